@@ -42,7 +42,7 @@ const endlessRun: Limit = {
   solution: repeat(3, ...bivalentRound),
   measure: { id: 'bivalentRounds', min: 3 },
   answer:
-    'FLP: if a deterministic, asynchronous algorithm tolerates a crash, some schedule delivers every message and never decides.',
+    'FLP: if deterministic, asynchronous consensus tolerates a crash, some schedule delivers every message and never decides.',
   remedy: 'ben-or',
 }
 

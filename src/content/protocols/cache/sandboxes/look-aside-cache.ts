@@ -38,7 +38,7 @@ const staleSet: Limit = {
   steps: [click('Write')],
   violates: 'no-stale-value',
   answer:
-    'Without fill tokens (memcache’s leases), a slow reader’s SET arrives after the DELETE, so the stale value stays in the cache.',
+    'Without fill tokens (memcache’s leases), a slow reader’s SET arrives after the DELETE and leaves a stale value in the cache.',
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -50,7 +50,7 @@ const invariant: Limit = {
   solution: repeat(8, click('Decrement')),
   measure: { id: 'leastCount', max: -1 },
   answer:
-    'CRDTs guarantee convergence, but not invariants: each replica checks only its own state, so the merged counter is negative.',
+    'CRDTs guarantee convergence, but not invariants: each replica checks only its own state, so the merged counter goes below 0.',
 }
 
 const staleRead: Limit = {

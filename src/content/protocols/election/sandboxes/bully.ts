@@ -38,6 +38,7 @@ const partition: Limit = {
   title: 'Network partition',
   text: 'Draw a Partition line to cut off P1 and P2. Click Start election. How many processes win?',
   steps: [cutOff('n1', 'n2'), click('Start election'), note(['isHighest', 'getsNoAnswer'])],
+  shows: ({ sides }) => sides.length > 0,
   violates: 'one-coordinator',
   answer: 'Bully assumes that links never fail: a partition looks like a crash, so each side gets its own coordinator.',
   remedy: 'raft',

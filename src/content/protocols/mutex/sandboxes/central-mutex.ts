@@ -46,7 +46,7 @@ const forgottenHolder: Limit = {
   steps: [restart('n0')],
   violates: 'mutual-exclusion',
   answer:
-    'Without stable storage, a restarted coordinator forgets the holder and grants the lock again, so two nodes are inside.',
+    'Without stable storage, a restarted coordinator forgets the holder and grants the lock again before it is released.',
 }
 
 export const sandbox: AlgorithmSandbox = {

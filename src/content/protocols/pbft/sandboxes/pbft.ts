@@ -60,7 +60,7 @@ const noQuorum: Limit = {
   steps: [...repeat(2, crash(anyServer)), click('Submit')],
   settleMs: 200,
   never: ['committed'],
-  answer: 'A quorum is 2f + 1 = 3 of the 4 replicas, so no new request commits while two are down.',
+  answer: 'A quorum is 2f + 1 = 3 of the 4 replicas, so no new request commits while two or more are down.',
 }
 
 export const sandbox: AlgorithmSandbox = {

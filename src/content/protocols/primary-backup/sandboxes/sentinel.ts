@@ -92,11 +92,17 @@ const splitBrain: Limit = {
   remedy: 'raft',
 }
 
+/** After a failover, the restarted server is the one that copies, and the loss has another cause. */
+const copiesRestarted = note(
+  'resyncDiscarded',
+  ({ values }, action) => action?.kind === 'script' && values['primary'] === action.nodes[0],
+)
+
 const emptyRestart: Limit = {
   title: 'Restart without persistence',
   text: 'With persistence off, kill the primary. Restart it at once.',
   knobs: { appendOnly: 'off' },
-  steps: [crash(leader), wait(25), restart(anyServer), note('restartedEmpty'), note('resyncDiscarded')],
+  steps: [crash(leader), wait(25), restart(anyServer), note('restartedEmpty'), copiesRestarted],
   violates: 'acked-writes-survive',
   answer: 'Without persistence, a primary restarts with no data, so {node} discards {writes} when it copies {primary}.',
 }
