@@ -63,7 +63,7 @@ const hasTaskSettings = ({ knobs = {}, rulesOff = [], rulesOn = [] }: SandboxTas
   rulesOff.every((rule) => !config.rules[rule]) &&
   rulesOn.every((rule) => config.rules[rule])
 
-const isTaskSetting = (
+export const isTaskSetting = (
   entry: Intervention | undefined,
   { knobs = {}, rulesOff = [], rulesOn = [] }: SandboxTask,
 ): boolean =>

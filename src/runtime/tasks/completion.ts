@@ -9,8 +9,9 @@ import { findTaskAttempts, getScriptEntry, type TaskAttempt, type TaskAttempts, 
 import { isOpeningEvent } from './opening.ts'
 import { getTaskActions, getTaskSteps, hasSettings, isTaskAction } from './steps.ts'
 
-/** The facts of a completed task that its answer can quote. */
+/** The attempt that has completed a task, and the facts that its answer can quote. */
 export interface TaskCompletion {
+  readonly attempt: TaskAttempt
   readonly lastNote: TraceEventOf<'note'> | undefined
   readonly measure: number | null
 }
@@ -94,5 +95,7 @@ function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun):
   const isAsExpected = violates
     ? violations.some(({ check }) => check === violates)
     : violations.every(({ isNotGuaranteed }) => isNotGuaranteed)
-  return isAsExpected ? { lastNote: found.findLast((event) => event.kind === 'note'), measure: value } : undefined
+  return isAsExpected
+    ? { attempt, lastNote: found.findLast((event) => event.kind === 'note'), measure: value }
+    : undefined
 }

@@ -22,13 +22,13 @@ const ALTERNATIVES: Partial<Record<TaskAction['do'], Intervention['do']>> = {
 /** A request's values depend on how many were sent before. The script does not say, so this many are tried. */
 const MAX_REQUEST_COUNT = 200
 
-const getUserEntries = memoizeWeak((plan: RunPlan) => new Set(getAddedInterventions(plan)))
+export const getUserEntries = memoizeWeak((plan: RunPlan) => new Set(getAddedInterventions(plan)))
 
-const getWorldBefore = memoizeWeak((event: TraceEvent, timeline: Timeline) =>
+export const getWorldBefore = memoizeWeak((event: TraceEvent, timeline: Timeline) =>
   timeline.worldAt(timeline.momentOfStep(event.step - 1)),
 )
 
-const hasFields = (entry: object, fields: object): boolean =>
+export const hasFields = (entry: object, fields: object): boolean =>
   Object.entries(fields).every(([name, value]) => isSameJsonValue(Reflect.get(entry, name), value))
 
 /** Returns true if `entries` begins with entries that have all the fields of `wanted`. */

@@ -62,6 +62,7 @@ function ChosenLimit({ sandbox, limit }: { sandbox: AlgorithmSandbox; limit: Lim
   const answer = usePlayerSelector((player) => findAnswer(player, limit))
   const reset = usePlayerSelector((player) => describeReset(sandbox, limit, origin, getShownSetup(player)))
   const remedy = findAlgorithm(limit.remedy ?? '')
+  const hint = answer === '' && 'Your other changes may affect the result. Set up removes them.'
 
   return (
     <>
@@ -71,7 +72,7 @@ function ChosenLimit({ sandbox, limit }: { sandbox: AlgorithmSandbox; limit: Lim
         {answer && remedy && (
           <Link href={getAlgorithmPath(remedy)} className="task-link">{`Remedy: ${remedy.name}`}</Link>
         )}
-        {!answer && <span className="text-muted">{reset}</span>}
+        {!answer && <span className="text-muted">{reset || hint}</span>}
       </div>
       <TaskControls sandbox={sandbox} task={limit} isDone={answer !== undefined} />
     </>

@@ -8,7 +8,7 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import { groupBy } from '#lib/lists.ts'
 import { attributeEntries } from '#runtime/tasks/attribution.ts'
 import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
-import { getAllTasks, getTaskActions, isTaskAction } from '#runtime/tasks/steps.ts'
+import { getAllTasks, getTaskActions, isLimit, isTaskAction } from '#runtime/tasks/steps.ts'
 import { followAction } from '#runtime/traffic/follow.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
@@ -107,6 +107,7 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('in %s', async (slug) => 
       }
       attributeEntries(player.run().plan.script, { chosen: task })
       expect.soft(watch(user, sandbox), task.text).toEqual([task.text])
+      expect.soft(isLimit(task) && findTaskAnswer(player, sandbox, task), task.text).not.toBe('')
     }
   })
 })

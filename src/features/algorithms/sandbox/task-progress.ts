@@ -7,7 +7,8 @@ import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, simulateToTime } from '#runtime/player/session.ts'
 import type { TaskContext } from '#runtime/tasks/attempts.ts'
 import { findTaskCompletion } from '#runtime/tasks/completion.ts'
-import { countServers, getAllTasks, getTaskActions, withTaskSettings } from '#runtime/tasks/steps.ts'
+import { hasInterference } from '#runtime/tasks/interference.ts'
+import { countServers, getAllTasks, getTaskActions, isLimit, withTaskSettings } from '#runtime/tasks/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { webStorageItem } from '#ui/browser/web-storage.ts'
 import { createStoredState } from '#ui/state/stored-state.ts'
@@ -55,10 +56,15 @@ export function findTaskAnswer(
   // The faults in a link are someone else's, and a drag only passes through its steps.
   if (player.session().isPreparedDemo || player.getState().isPreview) return undefined
   const { run, moment } = getJudgedRun(player, task)
-  const completion = findTaskCompletion(getTaskContext(player, sandbox, task), run, moment)
+  const context = getTaskContext(player, sandbox, task)
+  const completion = findTaskCompletion(context, run, moment)
   if (!completion) return undefined
   if (!hasPrescribedSettings(player, sandbox, task)) return ''
-  const { lastNote, measure } = completion
+
+  const { attempt, lastNote, measure } = completion
+  // A limit's answer names the cause of a failure.
+  if (isLimit(task) && hasInterference(context, attempt, run, moment)) return ''
+
   const text = answer.replace('{measure}', String(Math.round(Math.abs(measure ?? 0))))
   return lastNote ? humanizeIdsAndTimes(fillNoteTemplate(text, lastNote), run.plan) : text
 }

@@ -9,6 +9,7 @@ import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { playForSeconds } from '#runtime/player/testing/test-player.ts'
 import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
 import { createTaskForecaster } from '#runtime/tasks/forecast.ts'
+import { getLimits } from '#runtime/tasks/steps.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -213,6 +214,46 @@ it('Set up switches the rule off, removes earlier changes, says so, and can be u
 
   player.undo()
   expect(player.run().plan.script).toEqual(script)
+})
+
+describe('the answer of a limit', () => {
+  async function openLimit(slug: string) {
+    const { sandbox, player, click } = await openTask(slug, 0)
+    const limit = getLimits(sandbox)[0]!
+    await setUpTask(player, sandbox, limit, ANCHOR)
+    return { player, click, limit, play: () => playUntilDone(player, sandbox, limit) }
+  }
+
+  it('goes away after a repair', async () => {
+    const { player, limit, play } = await openLimit('berkeley')
+    player.intervene({ do: 'crash', node: 'n1' })
+    expect(play()).toBe(limit.answer)
+
+    player.seek(player.getState().at + msToMicros(limit.settleMs!))
+    player.intervene({ do: 'restart', node: 'n1' })
+    expect(play()).toBe('')
+  })
+
+  it('does not blame a partition for the effect of a crash', async () => {
+    const { player, play } = await openLimit('swim')
+    player.intervene({ do: 'crash', node: 'n6' }, { do: 'cut', from: 'n1', to: 'n2' })
+    expect(play()).toBe('')
+  })
+
+  it('is shown after an earlier fault that is over', async () => {
+    const { player, limit, play } = await openLimit('berkeley')
+    player.intervene({ do: 'crash', node: 'n2' }, { do: 'restart', node: 'n2' })
+    playForSeconds(player, 1)
+    player.intervene({ do: 'crash', node: 'n1' })
+    expect(play()).toBe(limit.answer)
+  })
+
+  it('does not mention sides if only one link is cut', async () => {
+    const { player, click, play } = await openLimit('bully')
+    player.intervene({ do: 'cut', from: 'n3', to: 'n4' })
+    click('Start election')
+    expect(play()).toBeUndefined()
+  })
 })
 
 describe('the status of a task', () => {

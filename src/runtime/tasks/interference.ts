@@ -1,0 +1,51 @@
+import { isFaultOrRepair, isRepair, type InterventionKind } from '#core/engine/faults/interventions.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Run } from '#runtime/run.ts'
+import { getScriptEntry, isTaskSetting, type TaskAttempt, type TaskContext } from './attempts.ts'
+import { getTaskActions, isTaskAction } from './steps.ts'
+import { getUserEntries, getWorldBefore, hasFields, isActionEvent } from './user-actions.ts'
+
+/** The faults that are over once the cluster is healthy. */
+const TRANSIENT = new Set<InterventionKind>(['crash', 'pause', 'partition', 'cut', 'slowLink', 'hold', 'drop'])
+
+const isHealthy = ({ nodes, sides, links, inFlight }: WorldSnapshot): boolean =>
+  nodes.every(({ state }) => state.up === 'up') &&
+  sides.length === 0 &&
+  links.every(({ cut, slowUs }) => !cut && slowUs === 0) &&
+  inFlight.every(({ heldAt }) => heldAt === undefined)
+
+/** Returns true if a fault, repair or setting that the task does not ask for may have caused or ended its result. */
+export function hasInterference(context: TaskContext, attempt: TaskAttempt, run: Run, moment: RunMoment): boolean {
+  const { task, requests } = context
+  const { timeline, plan } = run
+  const count = timeline.traceCount(moment)
+  const edits = timeline.trace.filter((event) => event.kind === 'script' && event.applied && event.id < count)
+
+  const actions = [...(task.setUp ?? []).filter(isTaskAction), ...getTaskActions(task, plan)]
+  const buttonFaults = requests
+    .filter(({ label }) => actions.some((action) => action.do === 'click' && action.label === label))
+    .flatMap((request) => request.createFaults?.(1, timeline.worldAt(moment)) ?? [])
+  const isAskedFor = (event: TraceEvent) => actions.some((action) => isActionEvent(action, event, timeline, requests))
+
+  const startId = attempt[0]?.id ?? -1
+  const healthyId =
+    edits.findLast((event) => event.id <= startId && isHealthy(getWorldBefore(event, timeline)))?.id ?? -1
+
+  // A check or a metric also covers what an earlier fault has left behind.
+  const coversPast = (task.violates ?? task.measure) !== undefined
+
+  return edits.some((event) => {
+    const entry = getScriptEntry(event, run)
+    if (!entry || !getUserEntries(plan).has(entry)) return false
+    if (entry.do === 'set') return event.id > startId && !isTaskSetting(entry, task)
+    if (!isFaultOrRepair(entry) || entry.do === 'release' || attempt.includes(event)) return false
+    if (!coversPast && event.id < healthyId && TRANSIENT.has(entry.do)) return false
+    if (event.id < startId && isRepair(entry)) return false
+
+    // A new partition replaces the previous one.
+    if (event.id > startId && entry.do === 'partition') return true
+    return !isAskedFor(event) && !buttonFaults.some((fault) => hasFields(entry, fault))
+  })
+}
