@@ -21,13 +21,16 @@ test('two clicks lead from a harmless crash to a split brain, and a third to the
   await expect(page.getByRole('region', { name: 'Try this' })).toContainText('When does the entry commit?')
 })
 
-test('a link opens the limits on a slide and on a phone, one at a time', async ({ page }) => {
-  await openApp(page, 'algorithms/bully/?limits&theme=projector')
-  await expect(limits(page).getByRole('listitem')).toContainText('Network partition')
+test('a slide and a phone show one limit at a time, and a clicker plays it', async ({ page }) => {
+  await openApp(page, 'algorithms/paxos/?limits&theme=projector')
+  await limits(page).getByRole('button', { name: 'Set up' }).click()
+  await expect(limits(page)).toContainText('Press Play for the result')
+  await page.keyboard.press('PageDown')
+  await expect(limits(page).getByRole('listitem')).toContainText('which is a livelock')
 
   await page.setViewportSize(phone.viewport)
   await limits(page).getByRole('button', { name: 'Next limit' }).click()
-  await expect(limits(page).getByRole('listitem')).toContainText('Message slower than the timeout')
+  await expect(limits(page).getByRole('listitem')).toContainText('No majority')
 
   await limits(page).getByRole('button', { name: 'Close' }).click()
   await expect(limits(page)).toBeHidden()

@@ -1,4 +1,4 @@
-import { useState, type MouseEvent } from 'react'
+import { useEffect, useState, type MouseEvent } from 'react'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import type { Micros } from '#core/engine/protocol.ts'
@@ -8,6 +8,7 @@ import { needsSetUp } from '#runtime/tasks/steps.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { expectLimit, useShowsLimits } from './limits.ts'
 import { describeTaskStatus, getTaskStatus } from './task-status.ts'
 import { useTaskForecast } from './useTaskForecast.ts'
 
@@ -26,6 +27,8 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
   const isPlaying = usePlayerState().status === 'playing'
   const status = usePlayerSelector(() => getTaskStatus(player, sandbox, task))
   const forecast = useTaskForecast(sandbox, task, !isDone && status?.phase === 'waiting')
+  const limitAt = useShowsLimits() && typeof forecast === 'number' ? forecast : undefined
+  useEffect(() => (limitAt === undefined ? undefined : expectLimit(player, limitAt)), [player, limitAt])
 
   // The first task of an unchanged sandbox usually has nothing to set up.
   const [isFreshStart] = useState(() => task === sandbox.tasks[0] && isUneditedRun(player.run().plan))

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { Micros } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { closeExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -19,3 +20,17 @@ export function openLimits(player: Player): void {
 export const closeLimits = (): void => useLimitsStore.setState({ player: null })
 
 export const useShowsLimits = (): boolean => useLimitsStore().player === usePlayer()
+
+const resultTimes = new WeakMap<Player, Micros>()
+
+/** Records when the run will complete the chosen limit. Returns a function that removes the record. */
+export function expectLimit(player: Player, at: Micros): () => void {
+  resultTimes.set(player, at)
+  return () => void resultTimes.delete(player)
+}
+
+/** Returns when the run will complete the chosen limit, so that a clicker does not stop short of its answer. */
+export function getLimitTime(player: Player): Micros | undefined {
+  const at = resultTimes.get(player) ?? 0
+  return at > player.getState().at ? at : undefined
+}

@@ -8,6 +8,7 @@ import { stepLogOrder } from '#features/simulator/logs/view-state.ts'
 import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
 import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
 import { updateLessonState } from '#features/course/lesson/store.ts'
+import { getLimitTime } from '#features/algorithms/sandbox/limits.ts'
 import { openLectureAtSlide, isFreeSandbox, showSlide } from '../part-workspace.ts'
 import {
   getLecturePosition,
@@ -49,9 +50,12 @@ export async function stepToAdjacentSlide(
   direction: 1 | -1,
   isInExercise = false,
 ): Promise<void> {
+  const { player } = workspace
+  const limitAt = direction === 1 ? getLimitTime(player) : undefined
+  if (limitAt !== undefined) return (await import('./result-playback.ts')).advanceTo(player, limitAt)
+
   presentOriginalIfShown(workspace)
 
-  const { player } = workspace
   const { part: partIndex, slide } = useLecturePosition.getState()
   if (slide === null) return player.stepStop(direction)
   if (!getLecturePosition(workspace)) return stepThroughOtherRun(player, show, direction)

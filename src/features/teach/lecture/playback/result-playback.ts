@@ -29,6 +29,12 @@ export async function advanceToResult(player: Player, playsScript: boolean): Pro
   return isEndlessRun(player.run().plan) ? advanceSandbox(player, playsScript) : advanceToEnd(player)
 }
 
+/** Plays a sandbox or, during playback, jumps to the time `at`. */
+export function advanceTo(player: Player, at: Micros): void {
+  if (player.getState().status === 'playing') jumpTo(player, at)
+  else player.play()
+}
+
 function advanceToEnd(player: Player): boolean {
   const { status, at } = player.getState()
   // A fault at the very end has had no effect yet. Playing extends the run.
