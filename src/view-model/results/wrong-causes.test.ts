@@ -85,3 +85,8 @@ test('a split brain is blamed on the faults that give the same rivals', async ()
   const { answer } = (await openAt('E5', 7.6)).act({ do: 'crash', node: 'n3' })
   expect(answer.results.at(-1)?.faults.map((entry) => entry.do)).toContain('heal')
 })
+
+test('a call that waits at a slow server is not called undelivered', async () => {
+  const user = (await SandboxUser.open('load-balancing-3', { balance: 'turns' })).wait(10)
+  expect(getLastText(user.act({ do: 'slow', node: 'n2', delayMs: 150 }))).toMatch(/^Delayed: .* times out/)
+})

@@ -26,7 +26,11 @@ export function observeRun(start: Run, from: Micros, to: Micros): Observation {
   const notes = (...names: readonly string[]) => allNotes.filter(({ note }) => names.includes(note))
 
   const earlierSends = worldAt(from - 1).inFlight.flatMap(({ sendId }) => timeline.trace[sendId] ?? [])
-  const undelivered = findUndelivered([...earlierSends, ...events], from, to)
+  // A message in the inbox of a slow node has reached it.
+  const running = worldAt(to).nodes.filter(({ state }) => state.up === 'up')
+  const isQueued = ({ why, message, to: receiver }: UndeliveredMessage) =>
+    why === 'waiting' && running.some(({ state, inbox }) => state.id === receiver && inbox.includes(message))
+  const undelivered = findUndelivered([...earlierSends, ...events], from, to).filter((lost) => !isQueued(lost))
   return { run, from, to, events, undelivered, momentAt, worldAt, serversAt, notes }
 }
 
