@@ -44,8 +44,8 @@ export function LimitList({ sandbox, isCompact }: TaskListProps) {
         </TaskRows>
       )}
       <div className="task-footer">
-        <button type="button" className="task-link" title="Search for other failures" onClick={() => openExplore()}>
-          Explore your own setup
+        <button type="button" className="task-link" onClick={() => openExplore()}>
+          Search this setup with Explore
         </button>
         <button type="button" className="task-link" onClick={closeLimits}>
           Close

@@ -1,14 +1,14 @@
 import { useEffect, useState, type MouseEvent } from 'react'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import type { Micros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { needsSetUp } from '#runtime/tasks/steps.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { expectLimit, useShowsLimits } from './limits.ts'
+import { recordLimitTime, useShowsLimits } from './limits.ts'
 import { describeTaskStatus, getTaskStatus } from './task-status.ts'
 import { useTaskForecast } from './useTaskForecast.ts'
 
@@ -27,8 +27,7 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
   const isPlaying = usePlayerState().status === 'playing'
   const status = usePlayerSelector(() => getTaskStatus(player, sandbox, task))
   const forecast = useTaskForecast(sandbox, task, !isDone && status?.phase === 'waiting')
-  const limitAt = useShowsLimits() && typeof forecast === 'number' ? forecast : undefined
-  useEffect(() => (limitAt === undefined ? undefined : expectLimit(player, limitAt)), [player, limitAt])
+  useLimitPacing(useShowsLimits() && typeof forecast === 'number' ? forecast : undefined, status?.lastActionAt)
 
   // The first task of an unchanged sandbox usually has nothing to set up.
   const [isFreshStart] = useState(() => task === sandbox.tasks[0] && isUneditedRun(player.run().plan))
@@ -64,6 +63,21 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
       )}
     </div>
   )
+}
+
+/** In seconds of playback. A fault's own result usually shows by then. */
+const PATIENCE_SECONDS = 10
+
+/** Lets a clicker reach a limit's answer at `dueAt`, and fast-forwards if that keeps the user waiting. */
+function useLimitPacing(dueAt: Micros | undefined, lastActionAt: Micros = 0): void {
+  const player = usePlayer()
+  useEffect(() => (dueAt === undefined ? undefined : recordLimitTime(player, dueAt)), [player, dueAt])
+
+  const patientUntil = lastActionAt + msToMicros(PATIENCE_SECONDS * player.run().plan.pace)
+  const isLate = usePlayerSelector(() => dueAt !== undefined && player.getState().at > patientUntil)
+  useEffect(() => {
+    if (isLate) player.expect(dueAt)
+  }, [player, isLate, dueAt])
 }
 
 function WaitBar({ from, to }: { from: Micros; to: Micros }) {

@@ -24,7 +24,7 @@ export const useShowsLimits = (): boolean => useLimitsStore().player === usePlay
 const resultTimes = new WeakMap<Player, Micros>()
 
 /** Records when the run will complete the chosen limit. Returns a function that removes the record. */
-export function expectLimit(player: Player, at: Micros): () => void {
+export function recordLimitTime(player: Player, at: Micros): () => void {
   resultTimes.set(player, at)
   return () => void resultTimes.delete(player)
 }

@@ -40,7 +40,7 @@ const hasS2AcceptedNothing = ({ nodes }: WorldSnapshot): boolean =>
 
 const duel: Limit = {
   title: 'Dueling proposers',
-  text: 'Set up gives S1 and S3 a short, fixed retry timeout. Press Play. Is a value chosen?',
+  text: 'Set up delays one request and shortens the retry timeout. Press Play. Is a value chosen?',
   size: 3,
   knobs: { retryMs: [30, 30] },
   // S1 starts half a retry timeout before S3.
