@@ -110,7 +110,7 @@ export const scenario: Scenario = {
     },
     hint: 'A new controller needs votes from a majority of all seven nodes. Crashed nodes count toward the total but cannot vote.',
     because:
-      'An election needs four of the seven nodes. With the first controller down, killing three more nodes leaves no majority to elect a new one.',
+      'You kill three drones, so four nodes are down, including HQ. An election needs four of the seven nodes, and only three are left.',
     solution: [
       { atMs: 5, do: 'set', knob: 'withoutOrders', value: 'elect' },
       { atMs: 5100, do: 'crash', node: 'hq' },

@@ -103,7 +103,7 @@ export const scenario: Scenario = {
     },
     hint: 'A blocked server waits for a message from S1, and S1 waits for a message from every other server.',
     because:
-      'A multi-partition transaction blocks its servers until it ends. So one late message can keep them all from executing other calls.',
+      'A multi-partition transaction blocks all four servers until it ends. A late message makes the servers or a client wait even longer.',
     solution: [{ atMs: 400, do: 'hold', from: 'n2', to: 'n1', type: 'stands', nth: 1, forMs: 1000 }],
     notes:
       'Ask the class to guess first, and expect “a tenth less”. Then work out what a multi-partition transaction costs. The main cost is not its work but the time that four servers spend waiting for messages. Ask which queries in the students’ own systems need every shard: reports, searches on a column other than the key, uniqueness checks, and constraints that span tables. That is one reason why some sharded databases have no foreign keys. Replicating a table to every server works only if the table is small and rarely changes. Otherwise, you can query each shard separately and accept a result that may not match any single point in time. VoltDB calls this pattern Run Everywhere. An architecture like this one, in which servers share neither memory nor disks, is called shared-nothing.',

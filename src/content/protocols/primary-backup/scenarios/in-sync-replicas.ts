@@ -135,7 +135,7 @@ export const scenario: Scenario = {
     },
     hint: 'S1 cannot change the ISR alone. Which node must store the change first?',
     because:
-      'S1 can acknowledge a write alone only after the controller has stored the smaller ISR. Until then, each acknowledged write is on every in-sync replica.',
+      'An acknowledged write is lost only if S1 shrinks the ISR, acknowledges the write alone, and is then replaced. Your fault prevents one of these steps.',
     solution: [{ atMs: 150, do: 'cut', from: 'n1', to: 'ctl' }, ...script],
     notes:
       'Compare the ISR with a majority quorum, which never shrinks. Then show the two settings separately. The last variant is an unclean shutdown, not an unclean election: the controller elects a member of the ISR that has lost data.',

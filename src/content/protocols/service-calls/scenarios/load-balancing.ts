@@ -111,7 +111,7 @@ export const scenario: Scenario = {
     },
     hint: 'What if another server were as slow as S4? It needs a delay of at least 100 ms per event.',
     because:
-      'Round robin ignores response times. It keeps sending each server its share of the requests, even if the responses come too late.',
+      'Round robin ignores response times, so a slow server keeps its share of the requests. A delay at the load balancer affects them all.',
     solution: [{ atMs: 5, do: 'slow', node: 's3', delayMs: 200 }],
     notes:
       'First ask the class what “fair” means for a load balancer. With identical servers, round robin is hard to beat, which is why it is the default in so many load balancers. It fails as soon as one server is older, busy with other work, or degraded but still passing its health checks. The least-connections policy counts each server’s open requests, so it adapts to a slow server automatically. With many load balancers, none of them knows the total count. In that case, sampling two random servers and picking the less busy one is cheap and works nearly as well as knowing the load of every server.',

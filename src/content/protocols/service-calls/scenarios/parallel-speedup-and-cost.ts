@@ -86,7 +86,7 @@ export const scenario: Scenario = {
       may: {},
     },
     hint: 'A round ends only when the slowest of the six workers has responded. Every round pays the delay again, so about 10 ms per event is enough.',
-    because: 'Each round waits for its slowest server, so the job pays for one slow server in every round.',
+    because: 'Each round waits for its slowest server, so one slow server delays the whole job.',
     solution: [{ atMs: 0, do: 'slow', node: 'w1', delayMs: 10 }],
     notes:
       'Have the class guess before the first round ends, and expect answers of 50 or 100 ms. Then show the variant “A job ten times as large”, in which the six workers win with 2.2 s against 3 s. So the question is at what job size distribution starts to pay off. In the cited paper, published results for clusters of 100 or more cores were 249 s or longer. A single laptop thread did the same job in 300 s, or in 110 s with a better program. Moore’s law has kept making single machines more powerful. You can rent a machine with hundreds of cores and terabytes of memory by the hour, so first ask whether one machine is enough. If it is not, decide what you need: higher throughput, lower latency, fault tolerance or room to grow. Before you build your own system, look for one that others have already built and tested. For the opposite view, see Marc Brooker’s “Why do we need distributed systems?” He argues that better tools, serverless in particular, should make distribution the default.',

@@ -110,7 +110,7 @@ export const scenario: Scenario = {
     },
     hint: 'Ana is charged a second time because the shop retries.',
     because:
-      'The shop sends no retry, so Ana pays once. But she gets neither an OK nor a rejection: the cashier’s response was lost, so her outcome is unknown.',
+      'No retry is executed in this run, so Ana pays once. She gets neither an OK nor a rejection: the cashier’s response was lost, so her outcome is unknown.',
     solution: [
       { atMs: 50, do: 'set', knob: 'callRetries', value: 0 },
       { atMs: 990, do: 'drop', from: 'pay1', to: 'shop', nth: 1 },

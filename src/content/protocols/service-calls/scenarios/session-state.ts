@@ -112,7 +112,7 @@ export const scenario: Scenario = {
     },
     hint: 'How many servers did the shop have before customers started finding their baskets empty?',
     because:
-      'Each server stores only its own sessions. With one server left, a read goes to the server that has the basket.',
+      'Each server stores only its own sessions. With your crash, every read goes to a server that has the basket.',
     solution: [{ atMs: 105, do: 'crash', node: 's2' }],
     notes:
       'Ask who has seen a basket empty and refill itself, or has been logged out on every other page. Then ask for fixes, and expect “always send a customer to the same server”. These sticky sessions work until a server crashes, as a variant shows. That server’s customers then lose their baskets, while the others are unaffected. Sticky sessions also make it hard to shut down a server. A shared store makes the servers stateless, so any server can handle any customer. The store itself now must not fail, but the problem has moved to a component that is responsible for replication. A third option is to keep the basket on the client, in a cookie.',

@@ -122,7 +122,7 @@ export const scenario: Scenario = {
     },
     hint: 'Ben’s read misses Ana’s write only if she sends the write after the keys have been migrated and before he reads.',
     because:
-      'An outdated shard map is harmful only if a write goes to the key’s old shard and a later read to its new one. With this timing, that does not happen.',
+      'With an outdated shard map, a write and a later read of the same key can go to different shards. With this timing, no read misses a write.',
     solution: [joinsAt(3005)],
     notes:
       'Ask for other examples of a stale map, such as a cached DNS entry, a bookmark, a phone number or a list of servers in a configuration file. It is impossible to update every copy of a map at once. Instead, the old owner must know that the key has moved and redirect the client. A stale map then costs only one extra round trip.',

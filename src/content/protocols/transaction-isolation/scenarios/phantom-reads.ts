@@ -107,7 +107,7 @@ export const scenario: Scenario = {
     },
     hint: 'When would Ben’s search have to run for it to find Ana’s booking?',
     because:
-      'One search now runs late enough to find the other booking. Only the timing has changed: this isolation level still allows phantoms.',
+      'One transaction now takes its snapshot after the other has committed, and finds that booking. Snapshot isolation still allows a double booking.',
     solution: [{ atMs: 1605, do: 'hold', from: 'c2', to: 'n1', type: 'statement', nth: 1, forMs: 5000 }],
     notes:
       'Ask for solutions before you show one. “Lock what you read” fails, because the query returned no rows. “Lock the room” is what many booking systems do, and it works if each statement sees the latest committed data. Under snapshot isolation it fails (see the variant): Ben waits for the lock and gets it, but still reads from his old snapshot. If the rule is simple enough, a unique key on room and night prevents the second booking.',
