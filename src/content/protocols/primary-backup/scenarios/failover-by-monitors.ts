@@ -113,6 +113,8 @@ export const scenario: Scenario = {
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
       ],
       faultsMax: 1,
+      // A new partition would replace the one that must stay.
+      faultKinds: ['crash', 'pause', 'cut', 'lossy', 'slowLink'],
       keepsFaults: true,
       may: {},
     },

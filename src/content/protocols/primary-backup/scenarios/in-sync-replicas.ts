@@ -123,7 +123,7 @@ export const scenario: Scenario = {
     textbook: 'In-sync replicas (ISR)',
     principle:
       'A write that all in-sync replicas have acknowledged may have only as many copies as the minimum size of the ISR. Electing a replica from outside the ISR can lose it.',
-    goal: 'Keep the settings and the faults. Add one fault so that S1 cannot shrink the ISR, and no acknowledged write is lost. At least one write must succeed.',
+    goal: 'Keep the settings and the faults. Add one fault so that no acknowledged write is lost. At least one write must succeed.',
     reached: {
       expect: [
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },

@@ -134,7 +134,7 @@ export const scenario: Scenario = {
   lesson: {
     textbook: 'Scaling out under load (resharding, live migration)',
     principle: 'Migrating data uses capacity, so start resharding before a server is fully loaded.',
-    goal: 'Disrupt the migration with one fault so that at least eight of Ana’s requests are rejected.',
+    goal: 'Add one fault so that at least eight of Ana’s requests are rejected.',
     reached: {
       expect: [{ measure: 'failed', min: 8, missed: 'Requests from Ana that were rejected: {came}.' }],
       faultsMax: 1,
