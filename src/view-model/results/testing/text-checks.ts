@@ -46,8 +46,9 @@ function checkUndelivered({ at, text }: ShownResult, { run }: Evidence): string 
   return from === undefined || findNodes(receivers, run, at).every(isMissing) ? undefined : 'The message arrived'
 }
 
-/** The sentence stays, so a fault in the present tense must last. */
-function checkTense({ text }: ShownResult, { run, shownUntil: until }: Evidence): string | undefined {
+/** A fault in the present tense must last until the page marks the sentence as earlier. */
+function checkTense({ text, until: currentUntil }: ShownResult, { run, shownUntil }: Evidence): string | undefined {
+  const until = Math.min(shownUntil, currentUntil - 1)
   const { sides, nodes } = worldAt(run, until)
   if (/partition separates/.test(text) && sides.length === 0) return 'The partition has healed'
 

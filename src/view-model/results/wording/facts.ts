@@ -108,7 +108,7 @@ function describeRivals({ nodes, duration }: Finding, { plan, names, formatDurat
 function describeResponse(
   fact: Extract<Fact, { readonly request: OperationRecord }>,
   { kind, at }: Finding,
-  { plan, from, names, formatDuration }: Context,
+  { plan, run, from, names, formatDuration }: Context,
 ): string {
   const { client, op, value, calledAt } = fact.request
   const isInDoubt = kind === 'outcome-unknown' && !isReadOnlyOp(op, plan.protocol)
@@ -125,8 +125,14 @@ function describeResponse(
       return `times out${doubt}`
     case 'noResponse':
       return `gets no response${doubt}`
-    case 'otherValue':
-      return `returns ${formatResponseValue(value)} instead of ${formatResponseValue(fact.usual)}`
+    case 'otherValue': {
+      // A lookup returns the id of a server.
+      const format = (response: typeof value) => {
+        const server = run.serversAt(at).find(({ id }) => id === response)
+        return server ? names(server.id) : formatResponseValue(response)
+      }
+      return `returns ${format(value)} instead of ${format(fact.usual)}`
+    }
   }
 }
 
