@@ -80,6 +80,8 @@ export interface InFlightMessage {
   /** True if the link was cut at send time. The message is then dropped halfway, even if the link heals. */
   readonly isBlocked?: true
   readonly sendId: number
+  /** Set on a copy that keeps the place of its original: the original's `sendId`. */
+  readonly placeId?: number
 }
 
 export interface FaultyLinkSnapshot {

@@ -109,7 +109,8 @@ const kindSchemas = [
     partitionOnly: v.optional(booleanSchema),
   }),
   kindSchema('drop', messageFields),
-  kindSchema('duplicate', messageFields),
+  // With `keepsPlace`, the copy directly follows the original on its link. Otherwise, it follows all messages so far.
+  kindSchema('duplicate', { ...messageFields, keepsPlace: v.optional(booleanSchema) }),
   kindSchema('hold', { ...messageFields, forMs: v.optional(nonNegativeMsSchema) }),
   kindSchema('release', messageFields),
   kindSchema('tamper', { ...messageFields, patch: uncheckedRecordSchema }),

@@ -10,12 +10,24 @@ import type { MessageIntervention } from './interventions.ts'
 import { recordInterventionStart, recordInterventionResult } from './intervention-trace.ts'
 import { whyForgeryRefused } from './forgery-limits.ts'
 import { whyMalformed } from './message-shape.ts'
-import { enforceLinkGuarantees, isFifoMessage, isMessageBlocked, isMessageOnLink } from '../network/link-guarantees.ts'
+import {
+  compareSendOrder,
+  enforceLinkGuarantees,
+  isFifoMessage,
+  isMessageBlocked,
+  isMessageOnLink,
+} from '../network/link-guarantees.ts'
 import { deliverManually } from '../network/manual-delivery.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 import { isMessageDuplicated } from '../network/links.ts'
-import { recordMessageLoss, getHeldProgress, sendDuplicateMessage, getFlightProgress } from '../network/transmission.ts'
+import {
+  recordMessageLoss,
+  getHeldProgress,
+  sendDuplicateMessage,
+  getFlightProgress,
+  type CopyOptions,
+} from '../network/transmission.ts'
 import { applyJsonMergePatch } from '../scenario/parser.ts'
 
 const LINK_IS_CUT = 'the link carrying the message is cut'
@@ -79,7 +91,7 @@ export function applyMessageFault(
       return null
 
     case 'duplicate':
-      duplicateMessage(sim, envelope, cause)
+      duplicateMessage(sim, envelope, cause, intervention.keepsPlace ? { arrivesAt: event.at, keepsPlace: true } : {})
       return null
 
     case 'tamper': {
@@ -93,7 +105,7 @@ export function applyMessageFault(
       if (sim.isManual) return releaseByHand(sim, event, envelope)
 
       const isAhead = (other: ScheduledEvent) => other.kind === 'message' && isAheadOnFifoLink(sim, other, event)
-      const earlier = sim.eventQueue.items.filter(isAhead).sort((a, b) => a.cause - b.cause)
+      const earlier = sim.eventQueue.items.filter(isAhead).sort(compareSendOrder)
       for (const due of [...earlier, event]) replaceEvent(sim, due, due.reschedule(sim.at, sim.seq++))
       return null
     }
@@ -123,7 +135,7 @@ function holdMessage(sim: SimulationState, held: HeldMessage, forMs: number | un
 
 /** Returns true if `other` is still travelling and must be delivered before `event`. */
 const isAheadOnFifoLink = (sim: SimulationState, other: ScheduledEvent, event: ScheduledEvent): boolean =>
-  other.cause < event.cause &&
+  compareSendOrder(other, event) < 0 &&
   !other.slowed &&
   other.envelope?.loss === null &&
   isMessageOnLink(event, other.envelope) &&
@@ -157,9 +169,11 @@ export function applyFaultToHeldMessage(
       recordMessageLoss(sim, envelope, 'dropped', getHeldProgress(held), cause)
       return null
 
-    case 'duplicate':
-      duplicateMessage(sim, envelope, cause)
+    case 'duplicate': {
+      const arrivesAt = sim.at + held.remainingUs
+      duplicateMessage(sim, envelope, cause, intervention.keepsPlace ? { arrivesAt, keepsPlace: true } : {})
       return null
+    }
 
     case 'tamper': {
       const event = tamperWith(sim, held.event, envelope, intervention.patch)
@@ -214,12 +228,16 @@ function replaceEvent(sim: SimulationState, event: ScheduledEvent, replacement: 
 }
 
 /** Sends another copy of a message, with a copy number that the message has never had. */
-export function duplicateMessage(sim: SimulationState, envelope: MessageEnvelope, cause: number, isLate = false): void {
+export function duplicateMessage(
+  sim: SimulationState,
+  envelope: MessageEnvelope,
+  cause: number,
+  options: CopyOptions,
+): void {
   const { params } = sim.links.get(envelope.from, envelope.to, sim.nodes)
   const lastCopy = sim.duplicateCounts.get(envelope.key) ?? (isMessageDuplicated(params, envelope.key) ? 1 : 0)
   const copy = lastCopy + 1
   sim.duplicateCounts = new Map(sim.duplicateCounts).set(envelope.key, copy)
 
-  const leavesAt = isLate ? null : envelope.key.sentAt
-  sendDuplicateMessage(sim, envelope, copy, leavesAt, cause)
+  sendDuplicateMessage(sim, envelope, copy, cause, options)
 }

@@ -60,6 +60,6 @@ export function replayMessage(
   }
   if (!last) return lostOnly ? 'no such message has been lost' : 'no such message has arrived or been lost'
 
-  duplicateMessage(sim, last.envelope, cause, true)
+  duplicateMessage(sim, last.envelope, cause, { arrivesAt: sim.at })
   return null
 }

@@ -32,6 +32,10 @@ export const isFifoMessage = (sim: SimulationState, { envelope }: ScheduledEvent
 export const isMessageOnLink = ({ envelope }: ScheduledEvent, { from, to }: Route): boolean =>
   envelope?.from === from && envelope.to === to
 
+/** Orders messages as a FIFO link delivers them. */
+export const compareSendOrder = (a: ScheduledEvent, b: ScheduledEvent): number =>
+  (a.envelope?.placeId ?? a.cause) - (b.envelope?.placeId ?? b.cause) || a.cause - b.cause
+
 /** Returns true if a partition or a cut link stops the message. */
 export function isMessageBlocked(sim: SimulationState, envelope: Route & Pick<MessageEnvelope, 'message'>): boolean {
   const senderSide = sim.partition?.sideOf.get(envelope.from)
@@ -97,7 +101,7 @@ function listUnfinishedMessages(sim: SimulationState): readonly UnfinishedMessag
   const holds = sim.heldMessages.filter(({ waitsFor }) => waitsFor !== 'scheduler')
 
   const messages = [...moving.map((event) => ({ event })), ...holds.map((held) => ({ event: held.event, held }))]
-  return messages.sort((a, b) => a.event.cause - b.event.cause)
+  return messages.sort((a, b) => compareSendOrder(a.event, b.event))
 }
 
 /** Stops the messages that must wait, and restarts those that no longer must. Call it after every fault or repair. */

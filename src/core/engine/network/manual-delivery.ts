@@ -1,4 +1,4 @@
-import { isFifoMessage, isMessageOnLink, stallMessage } from './link-guarantees.ts'
+import { compareSendOrder, isFifoMessage, isMessageOnLink, stallMessage } from './link-guarantees.ts'
 import type { ScheduledEvent, SimulationState } from '../run/simulation-state.ts'
 import { resumeOverdueTimers } from '../nodes/timers.ts'
 
@@ -23,13 +23,16 @@ export function getDeliverableMessages(sim: SimulationState): readonly Scheduled
   const inFlight = sim.eventQueue.items.filter(
     ({ kind, slowed, envelope }) => kind === 'message' && !slowed && !envelope?.loss,
   )
-  return [...held, ...inFlight].sort((a, b) => a.cause - b.cause)
+  return [...held, ...inFlight].sort(compareSendOrder)
 }
 
 /** Delivers a message at once. On a FIFO link, the earlier messages are delivered first. */
 export function deliverManually(sim: SimulationState, event: ScheduledEvent): void {
   const isAhead = (other: ScheduledEvent) =>
-    other.cause < event.cause && other.envelope && isMessageOnLink(event, other.envelope) && isFifoMessage(sim, event)
+    compareSendOrder(other, event) < 0 &&
+    other.envelope &&
+    isMessageOnLink(event, other.envelope) &&
+    isFifoMessage(sim, event)
 
   const ahead = getDeliverableMessages(sim).filter(isAhead)
   deliverAtOnce(sim, [...ahead, event])
@@ -54,6 +57,8 @@ export function setManualDelivery(sim: SimulationState, on: boolean): string | n
   if (on) return null
 
   const waiting = sim.heldMessages.filter(({ waitsFor }) => waitsFor === 'scheduler').map(({ event }) => event)
+  // A copy that keeps its place may have joined the queue after later messages.
+  if (waiting.some(({ envelope }) => envelope?.placeId !== undefined)) waiting.sort(compareSendOrder)
   deliverAtOnce(sim, waiting)
   resumeOverdueTimers(sim)
   return null

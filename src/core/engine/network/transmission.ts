@@ -60,7 +60,7 @@ export function transmitMessage(
   const endsAt = loss ? midpoint(sim.at, arrivesAt) : arrivesAt
   enqueueMessage(sim, envelope, endsAt, arrivesAt, cause)
 
-  if (!loss && isMessageDuplicated(link.params, key)) sendDuplicateMessage(sim, envelope, 1, leavesAt, cause)
+  if (!loss && isMessageDuplicated(link.params, key)) sendDuplicateMessage(sim, envelope, 1, cause, { leavesAt })
   return envelope
 }
 
@@ -79,18 +79,29 @@ function decideLoss(
   return isMessageLost(link.params, link.fault, key) ? 'lost' : null
 }
 
-/** Sends another copy of a message. The copy departs at `leavesAt` and draws its own delay. With null, it arrives now. */
+export interface CopyOptions {
+  /** By default, the copy departs when the original was sent. */
+  readonly leavesAt?: number
+  /** By default, the copy draws its own delay. */
+  readonly arrivesAt?: number
+  /** True if the copy directly follows the original on a FIFO link. */
+  readonly keepsPlace?: boolean
+}
+
+/** Sends another copy of a message. */
 export function sendDuplicateMessage(
   sim: SimulationState,
   original: MessageEnvelope,
   copy: number,
-  leavesAt: number | null,
   cause: number,
+  options: CopyOptions,
 ): void {
+  const { leavesAt = original.key.sentAt, keepsPlace } = options
   const link = sim.links.get(original.from, original.to, sim.nodes)
-  const envelope: MessageEnvelope = { ...original, copy, sendId: sim.traceCount, loss: null }
+  const placeId = keepsPlace ? (original.placeId ?? original.sendId) : undefined
+  const envelope: MessageEnvelope = { ...original, copy, sendId: sim.traceCount, placeId, loss: null }
 
-  const arrivesAt = leavesAt === null ? sim.at : Math.max(sim.at, computeArrival(sim, link, envelope, leavesAt))
+  const arrivesAt = options.arrivesAt ?? Math.max(sim.at, computeArrival(sim, link, envelope, leavesAt))
   enqueueMessage(sim, envelope, arrivesAt, arrivesAt, cause)
 }
 

@@ -235,6 +235,8 @@ export interface MessageEnvelope {
   readonly sentInStep: number
   /** Why the message will be lost halfway, or null if it will arrive. */
   readonly loss: MessageLossReason | null
+  /** Set on a copy that keeps the place of its original: the original's `sendId`. */
+  readonly placeId?: number | undefined
   /** Set once the user has picked the message in manual delivery. */
   readonly isReleased?: true
 }

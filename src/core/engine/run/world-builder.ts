@@ -108,6 +108,7 @@ function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
     message: envelope.message,
     arrivesAt,
     sendId: envelope.sendId,
+    ...(envelope.placeId !== undefined && { placeId: envelope.placeId }),
     ...(envelope.loss === 'blocked' && { isBlocked: true }),
   })
 
@@ -122,7 +123,7 @@ function getInFlightMessages(sim: SimulationState): readonly InFlightMessage[] {
     envelope ? [{ ...describe(envelope, heldAt + remainingUs), heldAt, ...(waitsFor && { waitsFor }) }] : [],
   )
 
-  return [...moving, ...held].sort((a, b) => a.sendId - b.sendId)
+  return [...moving, ...held].sort((a, b) => (a.placeId ?? a.sendId) - (b.placeId ?? b.sendId) || a.sendId - b.sendId)
 }
 
 /** Returns an intervention's status. A fault whose message is never sent ends as `skipped`. */
