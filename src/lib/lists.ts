@@ -10,6 +10,10 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) =>
   return groups
 }
 
+/** Keeps the first item for each key. */
+export const uniqueBy = <Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] =>
+  [...groupBy(items, keyOf).values()].map(([first]) => first as Item)
+
 /** Counts the leading items that satisfy `predicate`, by binary search. All matching items must come first. */
 export function partitionPoint<T>(list: readonly T[], predicate: (item: T) => boolean): number {
   let low = 0

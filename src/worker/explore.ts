@@ -1,3 +1,4 @@
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { fitToRun } from '#runtime/explore/fit.ts'
 import { checkFurtherCases, type CaseReport, type FurtherOptions } from '#runtime/explore/further-cases.ts'
@@ -7,6 +8,7 @@ import { loadProblem, type ProblemRequest } from '#runtime/explore/loader.ts'
 import { StateGraph } from '#runtime/explore/outcomes.ts'
 import { createOpening, type Problem } from '#runtime/explore/problem.ts'
 import { findContinuedRun } from '#runtime/explore/run-end.ts'
+import { findScenarioViolations } from '#runtime/program-tests/challenge-case.ts'
 
 /** The exhaustive searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 
@@ -28,6 +30,7 @@ export const api = {
     return { requests, healing }
   },
   findContinuedRun: async (request: ProblemRequest) => findContinuedRun(await loadSupported(request)),
+  findViolations: async (scenario: Scenario) => findScenarioViolations(scenario, await loadProtocolFor(scenario)),
   fitToRun: async (request: ProblemRequest) => fitToRun(await loadSupported(request)),
   checkGuarantees: async (request: ProblemRequest, maxStates: number, onProgress?: ProgressListener) =>
     checkGuarantees(await loadSupported(request), { maxStates, onProgress }),

@@ -1,6 +1,8 @@
+import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { checkRuns } from '#runtime/explore/answer.ts'
 import { listChecks } from '#runtime/explore/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
 import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
@@ -10,13 +12,14 @@ import {
   loadProblem,
   loadRuleCase,
   loadSandboxCase,
+  withChosenBounds,
   type ProblemRequest,
 } from '#runtime/explore/loader.ts'
 import { StateGraph } from '#runtime/explore/outcomes.ts'
 import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/problem.ts'
 import { findContinuedRun } from '#runtime/explore/run-end.ts'
 import { DEFAULT_MAX_STATES } from '#runtime/explore/state-store.ts'
-import { getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
+import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
@@ -24,7 +27,7 @@ import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../s
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
 import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
-import { createAnswer, formatReport, toJsonReport, type Searched } from './report.ts'
+import { createAnswer, formatFurtherCases, formatReport, toJsonReport, type Searched } from './report.ts'
 
 const usage = `Tries every execution of a small cluster, and checks its guarantees.
 
@@ -32,7 +35,8 @@ const usage = `Tries every execution of a small cluster, and checks its guarante
   faultline explore --protocol ./mine.mjs [file.json] [options]
 
 A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
-only with --from. Unless you set a bound or a limit, it goes on with larger cases for up to half a minute.
+only with --from. A violation in the scenario's own run counts too. Unless you set a bound or a limit, the command prints
+its first answer, and then goes on with larger cases for up to half a minute.
 
   --protocol F    Explore the protocol that the module F exports. See docs/library.md.
   --from MS       Continue the scenario's run from this time, with the faults that are active then.
@@ -54,7 +58,7 @@ If time or chance decides what an algorithm does, the command tries random runs 
 It also tries them for a sandbox with --without, if you set no bounds and the small case has no counterexample.
 
 Exit status: 0 the checked guarantees hold within the bounds, 1 one is violated, 2 invalid input,
-3 the search is incomplete, or checks no guarantee.`
+3 the search is incomplete, checks no guarantee, or cannot check one of your protocol's invariants.`
 
 const exitStatuses = { holds: 0, violated: 1, incomplete: 3 } as const
 const boundNames = [...budgetNames, 'rounds'] as const
@@ -121,9 +125,10 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     throw new UsageError(`--rounds: ${loaded.protocol.title} has no rounds. Leave the option out.`)
 
   const fitted = { ...(first as ProblemRequest), ...(moment && fitMoment(loaded)) }
-  const request = { ...fitted, bounds: { ...fitted.bounds, ...bounds } }
+  const request = withChosenBounds(fitted, bounds)
   const problem = (await loadProblem(request)) as Problem
-  const report = checkGuarantees(problem, { ...limit, checks: parseChecks(values, problem) })
+  const checks = parseChecks(values, problem)
+  const report = checkGuarantees(problem, { ...limit, checks })
 
   // Random runs keep to no limit of the user's, so they must not overrule the answer that it has led to.
   const isLimited = report.isFinished ? name !== input.scenario.sandbox : 'max-states' in values
@@ -134,21 +139,28 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     if (search.found) return printRandomReport({ ...search, reason, states: report.states }, input, values)
   }
 
-  const cases: [Searched, ...Searched[]] = [{ problem, report }]
-  if (!limitOptions.some((option) => option in values)) {
-    for await (const further of checkFurtherCases(request, report, { variants }))
-      cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
+  const evidence = {
+    // Some algorithms show that they can block only in their outcomes.
+    outcomes: values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined,
+    continued: moment && findContinuedRun(problem),
+    runs: checkRuns({ ...problem, guaranteeIds: checks ?? problem.guaranteeIds }, report, findScenarioViolations),
   }
+  const listsOutcomes = values.outcomes === true
+  const hasFurtherCases = !limitOptions.some((option) => option in values)
 
-  // Some algorithms show that they can block only in their outcomes.
-  const outcomes = values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined
-  const answer = createAnswer(cases, outcomes, moment && findContinuedRun(problem))
+  const cases: [Searched, ...Searched[]] = [{ problem, report }]
+  const firstAnswer = createAnswer(cases, evidence)
+  if (!values.json) printEscapedLines(formatReport(firstAnswer, { listsOutcomes, goesOn: hasFurtherCases }))
 
-  if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, values.outcomes === true), null, 2))
-  else printEscapedLines(formatReport(answer, values.outcomes === true))
+  for await (const further of hasFurtherCases ? checkFurtherCases(request, report, { variants }) : [])
+    cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
+
+  const answer = createAnswer(cases, evidence)
+  if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, listsOutcomes), null, 2))
+  else if (hasFurtherCases) printEscapedLines(formatFurtherCases(firstAnswer, answer))
 
   const { counterexample: shown } = answer
-  await drawCounterexample(shown && { scenario: shown.scenario, check: shown.verdict.check }, problem.protocol, values)
+  await drawCounterexample(shown && { scenario: shown.scenario, violation: shown.verdict }, problem.protocol, values)
   return exitStatuses[answer.outcome]
 }
 
@@ -218,12 +230,12 @@ async function printRandomReport(
   else printEscapedLines(formatRandomReport(report))
 
   const { found } = search
-  await drawCounterexample(found && { scenario: found.scenario, check: found.result.check }, protocol, values)
+  await drawCounterexample(found && { scenario: found.scenario, violation: found.result.verdict }, protocol, values)
   return exitStatuses[search.found ? 'violated' : 'incomplete']
 }
 
 async function drawCounterexample(
-  found: { readonly scenario: Scenario; readonly check: string } | undefined,
+  found: { readonly scenario: Scenario; readonly violation: Verdict } | undefined,
   protocol: Protocol,
   { svg: file }: Options,
 ): Promise<void> {
@@ -231,5 +243,5 @@ async function drawCounterexample(
   if (!found) return printError(`${file} was not written, because the search found no counterexample to a guarantee.`)
 
   const { writeDiagramFile } = await import('../shared/diagram-file.ts')
-  writeDiagramFile(found.scenario, protocol, file, { check: found.check })
+  writeDiagramFile(found.scenario, protocol, file, { violation: found.violation })
 }

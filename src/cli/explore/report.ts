@@ -1,20 +1,23 @@
 import { isFault } from '#core/engine/faults/interventions.ts'
-import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
+import { createRunPlan, getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
 import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
 import { ANY_SERVER, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
+import { conclude, type RunEvidence } from '#runtime/explore/answer.ts'
 import { combineReports, type Violation } from '#runtime/explore/findings.ts'
 import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import type { Outcome, OutcomeReport } from '#runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '#runtime/explore/problem.ts'
-import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { RunEnd } from '#runtime/explore/run-end.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
 import {
+  CYCLE_HEADING,
   describeBlocking,
   describeFurtherCases,
   describeOtherProperties,
   describeResults,
 } from '#view-model/explore/answer.ts'
+import { getSteps } from '#view-model/narration/counterexample-report.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
@@ -30,11 +33,13 @@ const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: 
 
 const MAX_LISTED_REQUESTS = 8
 
-const toJsonCounterexample = ({ verdict, steps, isShortest, scenario }: Counterexample) => ({
+const toJsonCounterexample = ({ verdict, steps, cycleStart, source, isShortest, scenario }: Counterexample) => ({
   check: verdict.check,
   why: verdict.why,
   isShortest,
   steps,
+  cycleStart,
+  source,
   counterexample: scenario,
 })
 
@@ -63,19 +68,30 @@ export interface Searched {
 
 type Cases = readonly [Searched, ...Searched[]]
 
-/** Combines the searches. `run` is set if they continue a run of the user's. */
-export function createAnswer(cases: Cases, outcomes: OutcomeReport | undefined, run: ContinuedRun | undefined) {
+/** What is known besides the searches for a violation. `continued` is set if they continue a run of the user's. */
+interface Evidence {
+  readonly outcomes: OutcomeReport | undefined
+  readonly continued: RunEnd | undefined
+  readonly runs: RunEvidence
+}
+
+export function createAnswer(cases: Cases, { outcomes, continued, runs }: Evidence) {
   const [first, ...further] = cases
-  const findings = combineReports([first.report, ...further.map(({ report }) => report)], run)
+  const findings = combineReports(
+    cases.map(({ report }) => report),
+    runs.violations,
+  )
   const violation = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
-  const blocking = describeBlocking(first.problem, first.report, outcomes, run)
+  const blocking = describeBlocking(first.problem, first.report, outcomes, continued)
   return {
-    outcome: violation ? 'violated' : findings.holding.length > 0 ? 'holds' : 'incomplete',
+    ...conclude(first.problem, first.report, findings),
     first,
     further,
     /** The case with the counterexample, or else the first. */
     shown: cases[violation?.caseIndex ?? 0] as Searched,
     counterexample: violation?.counterexample,
+    run: violation?.run,
+    runAssumptions: runs.assumptions,
     notGuaranteed: findings.violations.filter(({ isGuaranteed }) => !isGuaranteed),
     results: describeResults(findings, blocking !== undefined, first.problem.protocol),
     blocking,
@@ -98,10 +114,10 @@ export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
     bounds: problem.bounds,
     case: toJsonCase(problem),
     warnings: report.warnings,
-    ...(outcome === 'incomplete' && { why: report.whyIncomplete }),
+    ...(outcome === 'incomplete' && { why: answer.whyIncomplete }),
     checked: (isConclusive ? findings.holding : report.checked).map(({ id }) => id),
     unchecked: (isConclusive ? findings.unchecked : report.unchecked).map(({ id }) => id),
-    assumptions: report.assumptions,
+    assumptions: [...report.assumptions, ...answer.runAssumptions],
     ...(counterexample && toJsonCounterexample(counterexample)),
     notGuaranteed: answer.notGuaranteed.map((violation) => toJsonCounterexample(violation.counterexample)),
     furtherCases: further.map((searched) => ({
@@ -118,16 +134,19 @@ export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
   }
 }
 
-export function formatReport(answer: Answer, listsOutcomes: boolean) {
-  const { shown, findings, counterexample, blocking } = answer
+/** With `goesOn`, larger cases are still to be tried. */
+export function formatReport(answer: Answer, { listsOutcomes = false, goesOn = false } = {}) {
+  const { shown, findings, counterexample, run, blocking } = answer
   const { problem, report } = shown
   const { plan } = createOpening(problem)
   const outcomes = listsOutcomes ? answer.outcomes : undefined
+  const remarks = [blocking ?? [], answer.runAssumptions, report.conditions, report.warnings, suggestMoment(problem)]
   const lines = [
     ...(answer.results ? [`${answer.results}.`] : []),
-    formatHeadline(answer),
-    ...[blocking ?? [], report.conditions, report.warnings, suggestMoment(problem)].flat().map((text) => `! ${text}`),
-    ...(counterexample ? ['', ...formatCounterexample(counterexample, plan)] : []),
+    formatHeadline(answer, goesOn),
+    ...(run ? formatRun(run, plan) : []),
+    ...remarks.flat().map((text) => `! ${text}`),
+    ...(counterexample && counterexample !== run ? ['', ...formatCounterexample(counterexample, plan)] : []),
     ...formatTableSection('Explored:', describeCase(problem)),
     ...formatList(
       'Assumptions:',
@@ -135,7 +154,7 @@ export function formatReport(answer: Answer, listsOutcomes: boolean) {
     ),
     ...formatList(
       'Checked:',
-      findings.holding.map(({ title, isFurther }) => title + (isFurther ? ' (in a further case)' : '')),
+      findings.holding.map(({ title }) => title),
     ),
     ...formatList('Other properties:', describeOtherProperties(findings, problem.guaranteeIds !== undefined)),
     ...formatList(
@@ -150,12 +169,33 @@ export function formatReport(answer: Answer, listsOutcomes: boolean) {
   return lines.map((line) => withNodeDisplayNames(line, plan))
 }
 
-function formatViolation({ counterexample: { verdict, isHeldBack, isOwnRun }, caseIndex }: Violation): string {
-  const remarks = [
-    isHeldBack && ', while the faults last',
-    caseIndex > 0 && ', in a further case',
-    isOwnRun && ', in the scenario’s own run',
+/** Formats what the further cases have added to the first answer. */
+export function formatFurtherCases(first: Answer, final: Answer): readonly string[] {
+  const { further, findings } = final
+  const tried = describeFurtherCases(further.map(({ report }) => report))
+  if (final.counterexample !== first.counterexample)
+    return ['', `${tried} One changes the answer:`, ...formatReport(final)]
+
+  const violations = findings.violations.filter(({ caseIndex }) => caseIndex > 0)
+  const holding = findings.holding.filter(({ isFurther }) => isFurther)
+  const { plan } = createOpening(final.first.problem)
+  const lines = [
+    '',
+    violations.length === 0 && further.length > 0 ? `${tried} They have shown no further violation.` : tried,
+    ...formatList(
+      'Violated in a further case:',
+      violations.map((violation) => formatViolation(violation) + (violation.isGuaranteed ? '' : ', not guaranteed')),
+    ),
+    ...formatList(
+      'Holds in a further case:',
+      holding.map(({ title }) => title),
+    ),
   ]
+  return lines.map((line) => withNodeDisplayNames(line, plan))
+}
+
+function formatViolation({ counterexample: { verdict, isHeldBack }, run }: Violation): string {
+  const remarks = [isHeldBack && ', while the faults last', run?.source === 'run' && ', in the scenario’s own run']
   return `${verdict.title} (${verdict.check})${remarks.filter(Boolean).join('')}`
 }
 
@@ -191,29 +231,42 @@ function describeCase(problem: Problem): readonly (readonly string[])[] {
   ]
 }
 
-function formatHeadline({ outcome, first, further, shown, findings, counterexample, results }: Answer): string {
+const sourceNames = { run: 'the scenario’s own run', test: 'a test', random: 'a random run' }
+
+function formatHeadline(answer: Answer, goesOn: boolean): string {
+  const { outcome, whyIncomplete, first, shown, findings, counterexample, run, results } = answer
   const count = formatCountWithNoun(shown.report.states, 'state')
-  if (counterexample?.isOwnRun) return `✗ Violated in the scenario’s own run: ${counterexample.verdict.title}`
+  if (run?.source) return `✗ Violated in ${sourceNames[run.source]}: ${run.verdict.title}`
   if (counterexample) return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
-  const larger = describeFurtherCases(further.map(({ report }) => report))
-  if (outcome === 'incomplete' && first.report.isFinished) return `? ${first.report.whyIncomplete} (${count}) ${larger}`
-  if (outcome === 'incomplete')
-    return `? Incomplete after ${count}, which proves nothing. ${first.report.whyIncomplete}`
+
+  const larger = goesOn ? 'Larger cases follow below.' : describeFurtherCases([])
+  if (outcome === 'incomplete' && first.report.isFinished) return `? Incomplete. ${whyIncomplete} (${count}) ${larger}`
+  if (outcome === 'incomplete') return `? Incomplete after ${count}, which proves nothing. ${whyIncomplete}`
 
   const lead = findings.unchecked.length > 0 ? 'Partial answer. ' : results ? '' : '✓ '
   return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
 }
 
+/** The user knows the faults of their own run. */
+function formatRun({ scenario, source, verdict }: Counterexample, { protocol }: RunPlan): readonly string[] {
+  if (source !== 'random') return [verdict.why]
+
+  const entries = getSteps(createRunPlan(scenario, protocol)).map(({ time, summary }) => [time, summary])
+  const title = `The run has the seed ${scenario.seed}, and ${entries.length === 0 ? 'no faults.' : 'these events:'}`
+  return [title, ...formatTableSection(title, entries).slice(2), verdict.why]
+}
+
 function formatCounterexample(counterexample: Counterexample, plan: RunPlan): readonly string[] {
-  const { steps, isShortest, isOwnRun, verdict } = counterexample
-  if (isOwnRun) return [verdict.why]
+  const { steps, cycleStart, isShortest, verdict } = counterexample
   const title = `${isShortest ? 'A shortest counterexample within the bounds' : 'A counterexample'}:`
   const toRow = ({ from, node, text }: WitnessStep, i: number) => [
     `${i + 1}.`,
     withNodeDisplayNames(from === undefined ? node : `${from} → ${node}`, plan),
     text,
   ]
-  return [...formatTableSection(title, steps.map(toRow)).slice(1), verdict.why]
+  const rows = formatTableSection(title, steps.map(toRow)).slice(2)
+  const marked = cycleStart === undefined ? rows : rows.toSpliced(cycleStart, 0, `  ${CYCLE_HEADING}`)
+  return [...(rows.length > 0 ? [title] : []), ...marked, verdict.why]
 }
 
 function formatBounds(bounds: Bounds): string {

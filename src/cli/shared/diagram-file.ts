@@ -9,8 +9,8 @@ import { writeOutputFile } from './output-file.ts'
 import { printError } from './output.ts'
 
 interface DiagramFileOptions {
-  /** The check whose violation to mark, if several are violated. */
-  readonly check?: string | undefined
+  /** The violation to mark, if there are several. The run's own verdict replaces it, except that no run shows a livelock. */
+  readonly violation?: Verdict | undefined
   /** Set if the user chose the run's end. If the run does not fit, the diagram then shows its last part. */
   readonly showsEnd?: boolean
 }
@@ -23,14 +23,15 @@ export function writeDiagramFile(
   scenario: Scenario,
   protocol: Protocol,
   file: string,
-  { check, showsEnd }: DiagramFileOptions = {},
+  { violation, showsEnd }: DiagramFileOptions = {},
 ): void {
   // The diagram must agree with the report of `sim`, so its verdicts have the same source.
   const verdicts = getListedVerdicts(runScenarioHeadless(scenario, protocol, scenario.seed, unlimitedRunBudget))
   const { timeline, plan } = Run.create(scenario, protocol, undefined, unlimitedRunBudget)
   timeline.advanceTo(plan.endsAt)
 
-  const violations = rankViolations(verdicts, scenario, check)
+  const ranked = rankViolations(verdicts, scenario, violation?.check)
+  const violations = violation && ranked[0]?.check !== violation.check ? [violation, ...ranked] : ranked
   const { svg, omissions } = drawStandaloneDiagram(timeline, { violations, showsEnd })
   writeOutputFile(file, svg)
 

@@ -111,6 +111,6 @@ export async function runFaultSearchCommand(
 
   for (const line of formatRandomResults(search, [chosen])) printError(line)
   printEscapedText(JSON.stringify(chosen.scenario, null, 2))
-  if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { check: chosen.result.check })
+  if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { violation: chosen.result.verdict })
   return 0
 }

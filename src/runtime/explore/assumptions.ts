@@ -1,21 +1,19 @@
 import { getInitialServerIds, getSystemAssumptions } from '#core/engine/plan.ts'
-import type { NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { NodeState } from '#core/engine/protocol.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
 import type { Check } from './checks.ts'
+import { mayUse } from './fixed-inputs.ts'
 import { hasFailed, type Model } from './model.ts'
-import { describeRequest, getRequester, type Request } from './problem.ts'
+import { describeRequest, getRequester, type FaultyLinks, type Link, type Request } from './problem.ts'
+import type { Waits } from './waits.ts'
 
 /** Sentences on what a search has held fixed or left out, besides its bounds. Nodes appear by their ids. */
 
 const canTimeOut = ({ problem: { bounds, spec } }: Model, timer: string): boolean =>
   bounds.timeouts > 0 && spec.timers.includes(timer)
-
-const listStartedTimers = ({ nodes }: Model): readonly string[] => [
-  ...new Set(nodes.states.values.flatMap(({ timers }) => timers)),
-]
 
 function describeTimers({ problem }: Model, timers: readonly string[], one: string, several: string): string | false {
   const labels = timers.map((name) => getIdLabel(problem.protocol, 'timers', name))
@@ -33,17 +31,38 @@ export function listConditions(model: Model): readonly string[] {
   const { problem, opening, first } = model
   const { freeTimers } = problem.spec
   const crashed = listCrashed(model)
-  const idle = listStartedTimers(model).filter((name) => !canTimeOut(model, name) && !freeTimers?.includes(name))
+  const idle = model.nodes.startedTimers.filter((name) => !canTimeOut(model, name) && !freeTimers?.includes(name))
 
   return [
     ...first.faults.sentences,
     crashed.length > 0 && `${joinWithAnd(crashed)} ${plural(crashed.length, 'stays', 'stay')} crashed.`,
     ...opening.changes,
+    describeFaultyLinks(model, 'drops', 'lose'),
+    describeFaultyLinks(model, 'duplicates', 'duplicate'),
     ...describeMessageOrder(model),
     describeTimers(model, idle, 'timer never fires', 'timers never fire'),
     describeClocks(model),
     describeRandomNumbers(model),
   ].filter((sentence) => sentence !== false)
+}
+
+const MAX_NAMED_LINKS = 3
+
+function describeFaultyLinks({ problem }: Model, fault: keyof FaultyLinks, verb: string): string | false {
+  const links = problem.faultyLinks?.[fault]
+  if (!links || problem.bounds[fault] === 0) return false
+
+  const describe = ({ from, to, type }: Link) => {
+    const isTwoWay = links.some((other) => other.from === to && other.to === from && other.type === type)
+    const name = isTwoWay ? [from, to].sort().join('–') : `${from} → ${to}`
+    return type === undefined ? name : `${name} (only ${getIdLabel(problem.protocol, 'messages', type)})`
+  }
+  const names = [...new Set(links.map(describe))]
+  const subject =
+    names.length > MAX_NAMED_LINKS
+      ? `${names.length} links that are faulty in the run`
+      : `${plural(names.length, 'link', 'links')} ${joinWithAnd(names)}`
+  return `Only the ${subject} can ${verb} messages.`
 }
 
 function describeMessageOrder({ problem, opening: { plan }, first: { config }, nodes }: Model): (string | false)[] {
@@ -56,16 +75,14 @@ function describeMessageOrder({ problem, opening: { plan }, first: { config }, n
   return [
     lacksFifo && 'The links are not FIFO, although the algorithm assumes that.',
     nodes.usesFifo && 'A FIFO link delivers its messages in the order in which they were sent.',
+    nodes.usesFifo && problem.bounds.duplicates > 0 && 'On such a link, a duplicate directly follows its original.',
     orderRule !== undefined &&
       `The rule “${orderRule.title.split(':')[0]}” restores the order in which the messages were sent.`,
   ]
 }
 
-/** A program is given the time and a random number in every event, whether or not it uses them. */
-const mayUse = ({ source }: Protocol, name: RegExp): boolean => source === undefined || name.test(source.text)
-
 function describeClocks({ problem: { protocol, spec }, nodes }: Model): string | false {
-  const usesClock = nodes.reads.has('clock') && mayUse(protocol, /\bDate\b/)
+  const usesClock = nodes.reads.has('clock') && mayUse(protocol, 'clock')
   if (!usesClock && spec.stoppedClockEffect === undefined) return false
 
   const ordering = nodes.advancesClock ? ' and where the protocol compares times to order two events' : ''
@@ -74,7 +91,7 @@ function describeClocks({ problem: { protocol, spec }, nodes }: Model): string |
 }
 
 function describeRandomNumbers({ problem: { protocol }, nodes }: Model): string | false {
-  const usesRandom = nodes.reads.has('random') && mayUse(protocol, /\brandom\b/)
+  const usesRandom = nodes.reads.has('random') && mayUse(protocol, 'random')
   if (!usesRandom) return false
 
   return protocol.source ? 'Math.random() gives the same numbers in every event.' : 'Every random number is 0.5.'
@@ -84,7 +101,7 @@ function describeRandomNumbers({ problem: { protocol }, nodes }: Model): string 
 export function listAssumptions(model: Model, checked: readonly Pick<Check, 'id'>[]): readonly string[] {
   const { problem, opening, first, nodes, maxRecovering } = model
   const { protocol, spec, bounds } = problem
-  const firing = listStartedTimers(model).filter((name) => canTimeOut(model, name))
+  const firing = nodes.startedTimers.filter((name) => canTimeOut(model, name))
   const failed = first.nodes.filter(({ state }) => hasFailed(protocol, state))
   const ignored = first.ops.flat().flatMap(({ op, request }) => (request && nodes.ignored.has(op.id) ? request : []))
   const hasChecked = (check: string) => checked.some(({ id }) => id === check)
@@ -108,6 +125,35 @@ export function listAssumptions(model: Model, checked: readonly Pick<Check, 'id'
     hasChecked(DURABILITY_CHECK) &&
       'A write counts as lost once no server stores it, or a write that replaces it. A message in flight does not count.',
     hasChecked('no-deadlock') && 'A deadlock is a wait while no message is in flight and no timer is running.',
+  ].filter((sentence) => sentence !== false)
+}
+
+interface LivenessFacts {
+  readonly model: Model
+  readonly waits: Waits
+  readonly isExhausted: boolean
+  readonly found: ReadonlyMap<Check, unknown>
+  readonly mostInFlight: number
+}
+
+const FAIRNESS =
+  'Liveness assumes fairness: every message in flight is eventually delivered, every request is eventually made, and ' +
+  'every running timer eventually fires, unless it is stopped or restarted.'
+
+/** Returns the sentences on how a search has decided liveness. */
+export function describeLiveness({ model, waits, isExhausted, found, mostInFlight }: LivenessFacts): readonly string[] {
+  const { freeTimers = [] } = model.problem.spec
+  const isUnbounded = model.nodes.startedTimers.some((name) => canTimeOut(model, name) && freeTimers.includes(name))
+  const isPartial = !isExhausted && found.size === 0
+
+  return [
+    FAIRNESS,
+    isUnbounded &&
+      'The bound on timeouts does not apply to liveness: a timer can fire at any moment, any number of times.',
+    isPartial &&
+      `Liveness is checked only in the executions that have fewer than ${mostInFlight} messages in flight at once.`,
+    waits.hasTurns &&
+      'The nodes can wait in turn forever. A node’s wait ends when the guarantee no longer names that node.',
   ].filter((sentence) => sentence !== false)
 }
 

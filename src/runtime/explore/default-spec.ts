@@ -7,6 +7,7 @@ export const DEFAULT_TIMEOUTS = 2
 
 /** Returns how to explore a protocol from outside the repository: every timer can fire at any moment. */
 export const createDefaultExploration = (protocol: Protocol): ExplorationSpec => ({
+  isUserCode: true,
   timers: protocol.timers,
   bounds: { timeouts: DEFAULT_TIMEOUTS },
   keepsIgnoredMessages: protocol.invariants.some(({ readsOnlyStates }) => !readsOnlyStates),

@@ -1,9 +1,9 @@
+import { uniqueBy } from '#lib/lists.ts'
 import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
-import type { ContinuedRun } from './run-end.ts'
 
 /** The combined results of all cases. */
 export interface Findings {
-  /** The violations of guarantees come first. */
+  /** The violations of guarantees come first, and among them those that a run has shown. */
   readonly violations: readonly Violation[]
   /** True if a guarantee is violated. Nothing is then said to hold. */
   readonly isViolated: boolean
@@ -19,32 +19,35 @@ export interface Violation {
   readonly isGuaranteed: boolean
   /** The index of the report that has it. */
   readonly caseIndex: number
+  /** A run that has shown the violation. It is also the `counterexample`, unless the search has found one. */
+  readonly run?: Counterexample
 }
 
 /**
- * The first report is that of the case which the user asked about. The `run` that its executions continue counts as
- * evidence too, because it may do what the bounds do not allow.
+ * The first report is that of the case which the user asked about. The violations in `runs` count too, because a run may do
+ * what the bounds do not allow.
  */
-export function combineReports(
-  reports: readonly [GuaranteeReport, ...GuaranteeReport[]],
-  run?: ContinuedRun,
-): Findings {
+export function combineReports(reports: readonly GuaranteeReport[], runs: readonly Counterexample[] = []): Findings {
   const [first, ...further] = reports
   const found = reports.flatMap(({ counterexample, notGuaranteed }, caseIndex) => [
     ...(counterexample ? [{ counterexample, isGuaranteed: true, caseIndex }] : []),
     ...notGuaranteed.map((other) => ({ counterexample: other, isGuaranteed: false, caseIndex })),
   ])
 
-  const isNew = ({ counterexample: { verdict } }: Violation) =>
-    !found.some(({ counterexample }) => counterexample.verdict.check === verdict.check)
-  const own = listOwnViolations(run).filter(isNew)
-  const all = [...found, ...own].toSorted((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed))
+  const seen = uniqueBy(runs, getCheck).map((run): Violation => {
+    const own = { counterexample: run, isGuaranteed: !run.verdict.isNotGuaranteed, caseIndex: 0 }
+    const same = found.find(({ counterexample }) => getCheck(counterexample) === getCheck(run))
+    const isAsSevere = same && (same.isGuaranteed || !own.isGuaranteed)
+    return { ...(isAsSevere ? same : own), run }
+  })
+  const violated = uniqueBy([...seen, ...found], ({ counterexample }) => getCheck(counterexample))
+  const all = violated.toSorted((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed))
 
   // One wait for a fault to end stands for all.
   const firstWait = all.find(({ counterexample }) => counterexample.isHeldBack)
   const violations = all.filter((violation) => violation === firstWait || !violation.counterexample.isHeldBack)
   const isViolated = violations.some(({ isGuaranteed }) => isGuaranteed)
-  if (isViolated || !first.isFinished) return { violations, isViolated, holding: [], unchecked: [], unviolated: [] }
+  if (isViolated || !first?.isFinished) return { violations, isViolated, holding: [], unchecked: [], unviolated: [] }
 
   const isOpen = ({ id }: CheckName) => !all.some(({ counterexample }) => counterexample.verdict.check === id)
   const holdsFurther = ({ id }: CheckName) =>
@@ -63,13 +66,4 @@ export function combineReports(
   }
 }
 
-function listOwnViolations(run: ContinuedRun | undefined): readonly Violation[] {
-  if (!run) return []
-
-  const { scenario, violated } = run
-  return violated.map((verdict) => ({
-    counterexample: { scenario, steps: [], verdict, isOwnRun: true, isHeldBack: false, isShortest: false },
-    isGuaranteed: !verdict.isNotGuaranteed,
-    caseIndex: 0,
-  }))
-}
+const getCheck = ({ verdict }: Counterexample): string => verdict.check

@@ -8,7 +8,7 @@ import { checkGuarantees } from './guarantees.ts'
 import { loadProblem, type ProblemRequest } from './loader.ts'
 import { StateGraph } from './outcomes.ts'
 import type { Problem } from './problem.ts'
-import { findContinuedRun } from './run-end.ts'
+import { findRunViolations } from './run-end.ts'
 
 const load = async (request: ProblemRequest) => (await loadProblem(request)) as Problem
 
@@ -79,8 +79,11 @@ describe('the faults on screen last', () => {
     ]
     const scenario = { ...(await loadScenario('paxos-3')), rulesOff: ['adopt-accepted'], script }
     const problem = await load({ scenario, fromMs: 157 })
-    const { holding, violations } = combineReports([checkGuarantees(problem)], findContinuedRun(problem))
-    expect([holding, violations[0]?.counterexample.isOwnRun]).toEqual([[], true])
+    const { holding, violations } = combineReports(
+      [checkGuarantees(problem)],
+      findRunViolations(scenario, problem.protocol),
+    )
+    expect([holding, violations[0]?.counterexample.source]).toEqual([[], 'run'])
   })
 
   test('a run whose fault comes later is not said to have the outcome of the executions', async () => {

@@ -1,13 +1,13 @@
 import type { Bounds, BudgetName } from '#core/engine/protocol/exploration.ts'
 import { checkGuarantees } from './guarantees.ts'
 import { StateGraph } from './outcomes.ts'
-import { createOpening, type Problem } from './problem.ts'
-import { findContinuedRun, type ContinuedRun } from './run-end.ts'
+import { createOpening, type FaultyLinks, type Problem } from './problem.ts'
+import { findContinuedRun, type RunEnd } from './run-end.ts'
 
 /** Chooses the bounds for a run of the user's, whose size nobody has tried in advance. */
 
 /** The choices of `fitToRun`. They can be added to a `ProblemRequest`. */
-export interface Fit extends Pick<Problem, 'bounds' | 'maxRequests'> {
+export interface Fit extends Pick<Problem, 'bounds' | 'maxRequests' | 'faultyLinks'> {
   readonly timers: readonly string[]
 }
 
@@ -37,7 +37,8 @@ export function fitToRun(problem: Problem): Fit {
   const wantedTimeouts = Math.max(problem.bounds.timeouts, run?.isBlocked || problem.isHealed ? RETRIES : 0)
 
   const bounds = withFaultsOf(run, problem.bounds)
-  const first = withTimeouts({ bounds, timers: problem.spec.timers }, fewestTimeouts)
+  const faultyLinks = run ? withoutAllowed(run.faultyLinks, problem.bounds) : problem.faultyLinks
+  const first = withTimeouts({ bounds, timers: problem.spec.timers, faultyLinks }, fewestTimeouts)
 
   let fit: Fit | undefined = first
   let best: Fit | undefined
@@ -60,7 +61,7 @@ export function fitToRun(problem: Problem): Fit {
 }
 
 /** Allows the faults that the run has later. */
-function withFaultsOf(run: ContinuedRun | undefined, bounds: Bounds): Bounds {
+function withFaultsOf(run: RunEnd | undefined, bounds: Bounds): Bounds {
   const allow = (name: Exclude<BudgetName, 'timeouts'>) =>
     Math.max(bounds[name], Math.min(run?.faults[name] ?? 0, MAX_FAULTS))
   return {
@@ -72,10 +73,16 @@ function withFaultsOf(run: ContinuedRun | undefined, bounds: Bounds): Bounds {
   }
 }
 
+/** Leaves out the kinds of fault that the bounds already allow on every link, and those that the run does not have. */
+const withoutAllowed = ({ drops = [], duplicates = [] }: FaultyLinks, bounds: Bounds): FaultyLinks => ({
+  ...(bounds.drops === 0 && drops.length > 0 && { drops }),
+  ...(bounds.duplicates === 0 && duplicates.length > 0 && { duplicates }),
+})
+
 const withTimeouts = (fit: Fit, timeouts: number): Fit => ({ ...fit, bounds: { ...fit.bounds, timeouts } })
 
 /** Tries each number of timeouts first with the usual timers, and then with all that fire in the run. */
-function withMoreTimers({ spec }: Problem, fit: Fit, run: ContinuedRun | undefined): Fit | undefined {
+function withMoreTimers({ spec }: Problem, fit: Fit, run: RunEnd | undefined): Fit | undefined {
   const { timeouts } = fit.bounds
   const missing = run?.timers.filter((name) => !fit.timers.includes(name) && !spec.freeTimers?.includes(name)) ?? []
   if (timeouts > 0 && missing.length > 0) return { ...fit, timers: [...fit.timers, ...missing] }
@@ -92,7 +99,7 @@ function withFewerRequests(problem: Problem, fit: Fit): Fit | undefined {
   return { ...fit, maxRequests: Math.min(length - 1, MAX_REDUCED_REQUESTS) }
 }
 
-function probe(problem: Problem, { timers, ...fit }: Fit, run: ContinuedRun | undefined) {
+function probe(problem: Problem, { timers, ...fit }: Fit, run: RunEnd | undefined) {
   const candidate = { ...problem, ...fit, spec: { ...problem.spec, timers } }
   const limit = { maxStates: PROBE_STATES }
 
@@ -100,6 +107,6 @@ function probe(problem: Problem, { timers, ...fit }: Fit, run: ContinuedRun | un
   const includesRun = run === undefined || !outcomes.some(({ isOutside }) => isOutside)
   if (!isComplete) return { isSmall: false, includesRun }
 
-  const { isFinished, outcome } = checkGuarantees(candidate, limit)
-  return { isSmall: isFinished || outcome === 'violated', includesRun }
+  const { isFinished, dependsOn, outcome } = checkGuarantees(candidate, limit)
+  return { isSmall: isFinished || dependsOn !== undefined || outcome === 'violated', includesRun }
 }

@@ -5,7 +5,7 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import type { Check } from './checks.ts'
 import type { GuaranteeReport } from './guarantee-report.ts'
 import { checkGuarantees } from './guarantees.ts'
-import { loadProblem, type ProblemRequest, type Raise } from './loader.ts'
+import { loadProblem, withChosenBounds, type ProblemRequest, type Raise } from './loader.ts'
 import { createOpening, UnsupportedMomentError, type Problem, type Request } from './problem.ts'
 
 /** One small case misses many bugs. After it, the search tries other requests and higher bounds while its budget lasts. */
@@ -86,8 +86,9 @@ function mayLoseWrite(report: GuaranteeReport, isKnown: (check: { id: string }) 
 async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
   const bases: { readonly request: ProblemRequest; readonly raises: readonly Raise[] }[] = []
   const withAllRequests = { ...main, maxRequests: undefined }
-  for (const request of [main, withAllRequests, ...variants]) {
-    const problem = await loadIfValid({ ...request, bounds: { ...request.bounds, ...chosen } })
+  for (const base of [main, withAllRequests, ...variants]) {
+    const request = withChosenBounds(base, chosen)
+    const problem = await loadIfValid(request)
     if (!problem) continue
 
     const raises = (request.raises ?? listRaises(problem)).filter((raise) => !(raise in chosen))

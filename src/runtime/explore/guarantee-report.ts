@@ -1,10 +1,12 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Invariant } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { listAssumptions, listConditions, listWarnings } from './assumptions.ts'
+import { describeLiveness, listAssumptions, listConditions, listWarnings } from './assumptions.ts'
 import type { Check } from './checks.ts'
+import type { FixedInput } from './fixed-inputs.ts'
 import type { Model } from './model.ts'
-import { VIOLATED } from './monitor.ts'
+import type { Risks } from './risk.ts'
 import type { StateStore } from './state-store.ts'
 import type { Waits } from './waits.ts'
 import type { Witness } from './witness.ts'
@@ -14,11 +16,21 @@ export interface Counterexample extends Witness {
   readonly verdict: Verdict
   /** True if something waits while a partition, a pause or a hold lasts. No guarantee excludes that. */
   readonly isHeldBack: boolean
-  /** Set if it is the run which the executions continue. It then has no steps. */
-  readonly isOwnRun?: true
+  /** Set if it is not from the search, but the user's own run, a test of a challenge or a random run. It has no steps. */
+  readonly source?: 'run' | 'test' | 'random'
   /** True if the search has shown that no execution within the bounds violates this property in fewer steps. */
   readonly isShortest: boolean
 }
+
+/** Returns a counterexample for each verdict on a run that is a violation. */
+export const toRunViolations = (
+  scenario: Scenario,
+  verdicts: readonly Verdict[],
+  source: NonNullable<Counterexample['source']>,
+): readonly Counterexample[] =>
+  verdicts
+    .filter(({ holds }) => holds === false)
+    .map((verdict) => ({ scenario, steps: [], verdict, source, isHeldBack: false, isShortest: false }))
 
 export type CheckName = Pick<Check, 'id' | 'title'>
 
@@ -26,7 +38,7 @@ export type CheckName = Pick<Check, 'id' | 'title'>
 export interface Unviolated extends CheckName {
   /**
    * - `no-risk`: nothing in these executions could violate it.
-   * - `endless`: it is about liveness, and an execution reaches a bound or a cycle while something waits.
+   * - `endless`: it is about liveness, and an execution can reach a bound while something waits.
    * - `unsupported`: it needs times, or a run that has settled.
    */
   readonly whyUnchecked?: 'no-risk' | 'endless' | 'unsupported'
@@ -35,8 +47,10 @@ export interface Unviolated extends CheckName {
 export interface GuaranteeReport {
   /** `holds` is about `checked` only. `incomplete` proves nothing. */
   readonly outcome: 'holds' | 'violated' | 'incomplete'
-  /** True if the search has visited every state, and has no violation that the simulator does not reproduce. */
+  /** True if the search has tried every execution, and has no violation that the simulator does not reproduce. */
   readonly isFinished: boolean
+  /** Set if the executions depend on an input that the search holds still. It has then not tried all of them. */
+  readonly dependsOn?: FixedInput
   readonly states: number
   /** The number of distinct steps of single nodes, which take most of the time for a user's program. */
   readonly nodeSteps: number
@@ -72,20 +86,38 @@ export interface SearchFacts {
   readonly waits: Waits
   /** True once a state has had no running timer. Only then can a wait count as a deadlock. */
   readonly hasSeenNoTimers: boolean
-  /** True once a state has had the `risk` of the protocol's spec. */
-  readonly hasSeenRisk: boolean
+  readonly risks: Risks
+  /** True if every state was visited. */
+  readonly isExhausted: boolean
+  /** The most messages that are in flight in a state whose successors were visited. */
+  readonly mostInFlight: number
 }
 
 /** The claim that replaces a liveness guarantee if the search cannot show that every wait ends. */
 const NO_DEADLOCK: CheckName = { id: 'no-deadlock', title: 'No deadlock' }
 
-export function createReport(facts: SearchFacts, isExhausted: boolean): GuaranteeReport {
-  const { model, checks, found, store } = facts
-  const hasCycle = isExhausted && facts.waits.hasCycle(store.size)
+export const isFinished = (facts: SearchFacts): boolean => facts.isExhausted && !findUnconfirmed(facts)
+
+export const mayWaitForever = (invariant: Invariant<unknown>, { mayCover, waits }: SearchFacts): boolean =>
+  waits.seen.has(invariant) && (mayCover || waits.unfinished.has(invariant))
+
+/** `liveness` is the search for a livelock, if there was one. It decides the guarantees that it has checked. */
+export function createReport(facts: SearchFacts, liveness?: SearchFacts): GuaranteeReport {
+  const { model, checks, store, isExhausted } = facts
+  const found = new Map([...facts.found, ...(liveness?.found ?? [])])
+  const dependsOn = model.nodes.dependsOn ?? liveness?.model.nodes.dependsOn
+
+  // That search takes the states with the fewest messages first, so it has finished those with fewer than it has reached.
+  const coversFirst = liveness?.isExhausted === true || (liveness?.mostInFlight ?? 0) > facts.mostInFlight
+  const whyUncheckedOf = (check: Check): Unviolated['whyUnchecked'] => {
+    if (dependsOn) return 'unsupported'
+    if (!liveness?.checks.includes(check)) return findWhyUnchecked(check, facts)
+    return coversFirst ? findWhyUnchecked(check, liveness) : 'endless'
+  }
   const listUnviolated = (isGuaranteed: boolean) => {
     const unviolated = checks.filter((check) => check.isGuaranteed === isGuaranteed && !found.has(check))
     return unviolated.map((check): Unviolated => {
-      const whyUnchecked = findWhyUnchecked(check, facts, hasCycle)
+      const whyUnchecked = whyUncheckedOf(check)
       return { id: check.id, title: check.title, ...(whyUnchecked && { whyUnchecked }) }
     })
   }
@@ -99,19 +131,28 @@ export function createReport(facts: SearchFacts, isExhausted: boolean): Guarante
   const counterexample = violated?.[1]
   const conditions = listConditions(model)
   const clientOps = model.first.ops.filter((_, node) => model.opening.plan.nodes[node]?.client).flat()
-  const unconfirmed = findUnconfirmed(facts)
+
+  const isTicked = ({ id, invariant }: Check) => invariant?.findWaiting && checked.some((other) => other.id === id)
+  const hasLivenessTick = isExhausted && !counterexample && checks.some(isTicked)
+  const hasLivelock = [...facts.found.values()].some(({ cycleStart }) => cycleStart !== undefined)
+  const decidesLiveness = hasLivenessTick || hasLivelock || Boolean(liveness?.found.size)
 
   const report = {
-    isFinished: isExhausted && !unconfirmed,
+    isFinished: isFinished(facts) && !dependsOn,
+    ...(dependsOn && { dependsOn }),
     states: store.size,
-    nodeSteps: model.nodes.stepCount,
+    nodeSteps: model.nodes.stepCount + (liveness?.model.nodes.stepCount ?? 0),
     checked,
     unchecked,
     notGuaranteed: [...found.values()].filter((other) => other !== counterexample),
     unviolated: listUnviolated(false),
     servesClients: clientOps.some(({ op }) => model.nodes.succeeded.has(op.id)),
     conditions,
-    assumptions: [...conditions, ...listAssumptions(model, checked)],
+    assumptions: [
+      ...conditions,
+      ...listAssumptions(model, checked),
+      ...(decidesLiveness ? describeLiveness(liveness ?? facts) : []),
+    ],
     warnings: isExhausted ? listWarnings(model, store.size) : [],
   }
 
@@ -120,8 +161,13 @@ export function createReport(facts: SearchFacts, isExhausted: boolean): Guarante
     return { outcome: 'violated', counterexample, ...report, checked: [...checked, { id, title }] }
   }
 
-  const whyIncomplete = findWhyIncomplete(unconfirmed, isExhausted, checked)
+  const whyIncomplete = dependsOn ? dependencyReasons[dependsOn] : findWhyIncomplete(facts, checked)
   return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
+}
+
+const dependencyReasons: Readonly<Record<FixedInput, string>> = {
+  clock: 'A server uses its clock for more than the duration of a timer, but the clocks do not advance in the search.',
+  random: 'A server uses a random number for more than the duration of a timer, but the search tries only one value.',
 }
 
 /** Returns a guarantee that the search has seen violated, but the simulator has not. */
@@ -130,48 +176,20 @@ function findUnconfirmed({ failedReplays, found }: SearchFacts): Check | undefin
   return failed.find((check) => check.isGuaranteed && check.id !== DURABILITY_CHECK && !found.has(check))
 }
 
-function findWhyIncomplete(unconfirmed: Check | undefined, isExhausted: boolean, checked: readonly CheckName[]) {
+function findWhyIncomplete(facts: SearchFacts, checked: readonly CheckName[]): string | false {
+  const unconfirmed = findUnconfirmed(facts)
   if (unconfirmed)
     return `The search found a violation of “${unconfirmed.title}” that the simulator does not reproduce.`
-  if (!isExhausted) return 'The search reached its limit before it had tried every execution.'
+  if (!facts.isExhausted) return 'The search reached its limit before it had tried every execution.'
   return checked.length === 0 && 'These executions test none of the guarantees.'
 }
 
-function findWhyUnchecked(check: Check, facts: SearchFacts, hasCycle: boolean): Unviolated['whyUnchecked'] {
+function findWhyUnchecked(check: Check, facts: SearchFacts): Unviolated['whyUnchecked'] {
   const { invariant } = check
-  const { model, waits } = facts
-
+  const { model, store, waits, risks } = facts
   if (!invariant || model.monitor.undecided.has(invariant) || facts.failedReplays.has(check)) return 'unsupported'
-  if (!isAtRisk(invariant, facts)) return 'no-risk'
+  if (mayWaitForever(invariant, facts)) return 'endless'
 
-  const mayBeEndless = invariant.findWaiting && (facts.mayCover || hasCycle || waits.unfinished.has(invariant))
-  return mayBeEndless ? 'endless' : undefined
-}
-
-function isAtRisk(invariant: Invariant<unknown>, { model, store, waits, hasSeenRisk }: SearchFacts): boolean {
-  const { monitor, problem } = model
-  const { timeouts, crashes, restarts, duplicates } = problem.bounds
-
-  if (store.size === 1) return false
-  if (invariant.findWaiting && !waits.seen.has(invariant)) return false
-  if (!hasSeenRisk && problem.spec.risk?.checks.includes(invariant.id)) return false
-
-  // A write is lost only if a server fails or is replaced, and is repeated only if it arrives twice.
-  const mayFail = crashes + restarts > 0 || (problem.spec.risk ? hasSeenRisk : timeouts > 0)
-  if (invariant.id === DURABILITY_CHECK && !mayFail) return false
-  if (invariant.id === 'no-duplicate-effects' && duplicates === 0 && !mayRepeat(model)) return false
-
-  const index = monitor.invariants.indexOf(invariant)
-  const states = new Set(monitor.states.values.map((all) => all.states[index]))
-  return [...states].some((state) => state !== VIOLATED && invariant.whyVacuous?.(state) === undefined)
-}
-
-/** Returns true if a client can retry, or if a retry or a duplicate is already in flight. */
-function mayRepeat({ problem: { spec, bounds }, first }: Model): boolean {
-  if (bounds.timeouts > 0 && spec.timers.includes('request')) return true
-
-  return first.inFlight.some(({ message, messageId }) => {
-    const isRetry = 'attempt' in message && message.attempt !== 1
-    return messageId.copy > 0 || isRetry
-  })
+  const neverWaits = invariant.findWaiting !== undefined && !waits.seen.has(invariant)
+  return store.size === 1 || neverWaits || !risks.includes(invariant) ? 'no-risk' : undefined
 }

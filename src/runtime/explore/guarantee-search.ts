@@ -5,10 +5,12 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import type { Check } from './checks.ts'
 import { createNoveltyCounter, Frontier } from './frontier.ts'
-import { createReport, type Counterexample, type GuaranteeReport, type SearchFacts } from './guarantee-report.ts'
+import type { Counterexample, SearchFacts } from './guarantee-report.ts'
 import { WrongGuessError } from './ignored-messages.ts'
+import { replayLivelock } from './livelock.ts'
 import type { Model, State } from './model.ts'
 import type { Move } from './moves.ts'
+import { Risks } from './risk.ts'
 import { StateStore, type SearchOptions } from './state-store.ts'
 import { Waits } from './waits.ts'
 import { findWitness, hasAllSteps, type Ending } from './witness.ts'
@@ -26,11 +28,15 @@ export interface GuaranteeOptions extends SearchOptions {
 
 /**
  * `breadth` finds a shortest counterexample. `novelty` first expands the states whose roles and disks have been seen
- * least often, which finds deep ones. Both visit every state in the end.
+ * least often, which finds deep ones. `messages` first expands those with the fewest messages in flight, which finds
+ * cycles even if messages can pile up without end. All visit every state in the end.
  */
-export type Order = 'breadth' | 'novelty'
+export type Order = 'breadth' | 'novelty' | 'messages'
 
 const DEFAULT_MAX_REPLAYS = 20
+/** A model can be infinite, so the search for cycles runs at this many states, and whenever they have grown fourfold. */
+const FIRST_CYCLE_SEARCH = 4096
+const CYCLE_SEARCH_GROWTH = 4
 const NONE: readonly never[] = []
 
 /** One pass over the states of a model. It ends at the first violation of a guarantee. */
@@ -41,9 +47,11 @@ export class GuaranteeSearch implements SearchFacts {
   readonly mayCover: boolean
   readonly found = new Map<Check, Counterexample>()
   readonly failedReplays = new Map<Check, number>()
-  readonly waits = new Waits()
+  readonly waits: Waits
+  readonly risks: Risks
   hasSeenNoTimers = false
-  hasSeenRisk = false
+  isExhausted = false
+  mostInFlight = 0
   private readonly order: Order
   private readonly frontier: Frontier
   private readonly hasLiveness: boolean
@@ -58,18 +66,47 @@ export class GuaranteeSearch implements SearchFacts {
 
     this.mayCover = options.isReduced !== false && !model.mayWaitForever && !hasFifoLink(model)
     this.store = new StateStore(model, options, this.mayCover)
-    this.frontier = new Frontier(order === 'novelty' ? createNoveltyCounter(model) : () => 0)
+    this.frontier = new Frontier(createPriority(model, order))
+    this.waits = new Waits(model, this.store)
+    this.risks = new Risks(model)
   }
 
-  run(): GuaranteeReport {
-    const isViolatedAtStart = this.visit(this.model.start())
-    if (isViolatedAtStart) return createReport(this, false)
+  get isViolated(): boolean {
+    return [...this.found].some(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)
+  }
 
-    for (let id = this.frontier.take(); id !== undefined; id = this.frontier.take()) {
-      if (!this.expand(id)) return createReport(this, false)
+  run(): this {
+    const isViolatedAtStart = this.visit(this.model.start())
+    if (isViolatedAtStart) return this
+
+    let nextCycleSearch = FIRST_CYCLE_SEARCH
+    let id = this.frontier.take()
+    for (; id !== undefined && this.expand(id); id = this.frontier.take()) {
+      if (this.store.size < nextCycleSearch) continue
+
+      nextCycleSearch *= CYCLE_SEARCH_GROWTH
+      this.findLivelocks()
+      if (this.isViolated) return this
     }
 
-    return createReport(this, true)
+    if (!this.isViolated) this.findLivelocks()
+    this.isExhausted = id === undefined
+    return this
+  }
+
+  private findLivelocks(): void {
+    const { model, waits } = this
+
+    for (const check of this.checks) {
+      const { invariant } = check
+      const livelock = invariant?.findWaiting && !this.found.has(check) && waits.findLivelock(invariant)
+      if (!livelock) continue
+
+      // A cycle may exist only because the clocks and the random numbers never change.
+      const counterexample = !model.nodes.dependsOn && replayLivelock(model, check, livelock)
+      if (counterexample) this.found.set(check, counterexample)
+      else waits.unfinished.add(invariant)
+    }
   }
 
   /** Visits the successors of a state. Returns false if the search has to end. */
@@ -77,6 +114,7 @@ export class GuaranteeSearch implements SearchFacts {
     const { model, store, waits } = this
     const state = store.get(id)
     const moves = model.listMoves(state)
+    this.mostInFlight = Math.max(this.mostInFlight, state.length - model.messagesAt)
 
     const waiting = this.listWaiting(state)
     const isWaiting = waiting.length > 0
@@ -96,7 +134,7 @@ export class GuaranteeSearch implements SearchFacts {
 
       // A move that uses up a budget cannot be part of a cycle.
       const mayWaitInCycle = !this.mayCover && isWaiting && move.budget < 0
-      if (mayWaitInCycle) waits.addMove(id, known ?? store.size - 1)
+      if (mayWaitInCycle) waits.addMove(id, state, move, known ?? store.size - 1)
     }
 
     return true
@@ -105,7 +143,7 @@ export class GuaranteeSearch implements SearchFacts {
   /** Stores and checks a new state. Returns true if it violates a guarantee, in the simulator too. */
   private visit(state: State, parent?: number, move?: Move): boolean {
     const id = this.store.add(state, parent, move)
-    this.hasSeenRisk ||= this.model.problem.spec.risk?.isPresent(this.model.serversOf(state)) ?? true
+    this.risks.observe(state)
 
     const violated = this.listViolated(state)
     const checks =
@@ -159,7 +197,7 @@ export class GuaranteeSearch implements SearchFacts {
     const path = isShortest ? found : this.shrink(check, found)
 
     let verdict: Verdict | undefined
-    const witness = findWitness(model, path, getEnding(check, model), (scenario) => {
+    const witness = findWitness(model, path, getEnding(check, model), ({ scenario }) => {
       const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
       const isViolation = ({ holds }: Verdict) => (mayBeHeldBack ? !holds : holds === false)
       verdict = verdicts.find((other) => other.check === check.id && isViolation(other))
@@ -196,6 +234,11 @@ export class GuaranteeSearch implements SearchFacts {
     }
     return undefined
   }
+}
+
+function createPriority(model: Model, order: Order): (state: State) => number {
+  if (order === 'novelty') return createNoveltyCounter(model)
+  return order === 'messages' ? (state) => state.length - model.messagesAt : () => 0
 }
 
 /** Returns true if a violation ends its execution. A write that only seems lost must not hide what follows. */

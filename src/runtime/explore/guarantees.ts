@@ -1,14 +1,21 @@
 import { omit } from '#lib/omit.ts'
-import { listChecks } from './checks.ts'
-import type { GuaranteeReport } from './guarantee-report.ts'
+import { listChecks, type Check } from './checks.ts'
+import { createReport, isFinished, mayWaitForever, type GuaranteeReport } from './guarantee-report.ts'
 import { GuaranteeSearch, type GuaranteeOptions, type Order } from './guarantee-search.ts'
 import { retryOnWrongGuess } from './ignored-messages.ts'
 import { Model } from './model.ts'
 import { createOpening, type Problem } from './problem.ts'
-import { DEFAULT_MAX_STATES, type SearchOptions } from './state-store.ts'
+import { DEFAULT_MAX_STATES } from './state-store.ts'
 
 /** With a rule off or a user's program, a violation is likely. If it is not among this many states, it is too deep for breadth first. */
 const SHALLOW_STATES = 20_000
+
+/**
+ * Without a bound on timeouts, many models are infinite. So the search for a livelock gets only this share of the limit,
+ * or this many times the states of the first search.
+ */
+const LIVELOCK_SHARE = 0.1
+const LIVELOCK_FACTOR = 4
 
 /**
  * Checks the guarantees in every execution of a problem (explicit-state model checking). Deterministic. Throws a
@@ -38,22 +45,61 @@ export function checkGuarantees(problem: Problem, options: GuaranteeOptions = {}
 }
 
 function searchGuarantees(problem: Problem, options: GuaranteeOptions): GuaranteeReport {
-  const { maxStates = DEFAULT_MAX_STATES, checks: wanted = problem.guaranteeIds, skipped, onProgress } = options
+  const { checks: wanted = problem.guaranteeIds, skipped } = options
   const opening = createOpening(problem)
   const checks = listChecks(opening, wanted).filter((check) => !skipped?.(check))
-  const invariants = checks.flatMap(({ invariant }) => invariant ?? [])
-  const model = new Model(problem, opening, invariants, options.isReduced)
-  const search = (order: Order, limits: SearchOptions) =>
-    retryOnWrongGuess(() => new GuaranteeSearch(model, checks, order, { ...options, ...limits }).run())
+  const model = new Model(problem, opening, listInvariants(checks), options.isReduced)
 
-  if (options.isDeep) return search('novelty', {})
+  const search = searchWithinBounds(model, checks, options)
+  return createReport(search, searchForLivelock(search, options))
+}
 
-  const isSuspect = problem.protocol.source !== undefined || Object.values(model.first.config.rules).includes(false)
+const listInvariants = (checks: readonly Check[]) => checks.flatMap(({ invariant }) => invariant ?? [])
+
+const runSearch = (model: Model, checks: readonly Check[], order: Order, options: GuaranteeOptions) =>
+  retryOnWrongGuess(() => new GuaranteeSearch(model, checks, order, options).run())
+
+function searchWithinBounds(model: Model, checks: readonly Check[], options: GuaranteeOptions): GuaranteeSearch {
+  const { maxStates = DEFAULT_MAX_STATES } = options
+  if (options.isDeep) return runSearch(model, checks, 'novelty', options)
+
+  const isSuspect =
+    model.problem.protocol.source !== undefined || Object.values(model.first.config.rules).includes(false)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates
-  const shallow = search('breadth', { maxStates: shallowStates })
-  const isDone = shallow.isFinished || shallow.outcome === 'violated' || shallowStates === maxStates
-  if (isDone) return shallow
+  const shallow = runSearch(model, checks, 'breadth', { ...options, maxStates: shallowStates })
+  const isDone = isFinished(shallow) || shallow.isViolated || shallowStates === maxStates
 
-  // The reported progress does not go back when the second search starts.
-  return search('novelty', { onProgress: onProgress && ((states) => onProgress(Math.max(states, shallow.states))) })
+  return isDone ? shallow : runSearch(model, checks, 'novelty', continueAfter(shallow, options))
+}
+
+/** The reported progress does not go back when another search starts. */
+const continueAfter = ({ store: { size } }: GuaranteeSearch, options: GuaranteeOptions): GuaranteeOptions => ({
+  ...options,
+  onProgress: (states) => options.onProgress?.(Math.max(states, size)),
+})
+
+/**
+ * The first search can miss a cycle: each timeout uses up the bound, the reductions skip states, and another invariant
+ * may count steps. This one has only the liveness guarantees, and none of these. It is for the algorithms that claim to
+ * make progress without timing. Returns undefined if the first search leaves no doubt.
+ */
+function searchForLivelock(first: GuaranteeSearch, options: GuaranteeOptions): GuaranteeSearch | undefined {
+  const { problem, opening, nodes } = first.model
+  const { spec, bounds } = problem
+  const checks = first.checks.filter((check) => check.invariant?.findWaiting && !first.found.has(check))
+  const needsTiming = spec.isUserCode ? false : spec.timers.length > 0 || bounds.rounds !== undefined
+  if (checks.length === 0 || needsTiming || first.isViolated || nodes.dependsOn) return undefined
+
+  const invariants = listInvariants(checks)
+  const hasTimeouts = bounds.timeouts > 0 && spec.timers.length > 0 && nodes.startedTimers.length > 0
+  const hasOpenWait = invariants.some((invariant) => mayWaitForever(invariant, first))
+  const isCutShort = spec.isUserCode === true && !first.isExhausted
+  if (!hasTimeouts && !hasOpenWait && !isCutShort) return undefined
+
+  const freeTimers = [...(spec.freeTimers ?? []), ...(bounds.timeouts > 0 ? spec.timers : [])]
+  const model = new Model({ ...problem, spec: { ...spec, freeTimers } }, opening, invariants, false)
+
+  const { maxStates: limit = DEFAULT_MAX_STATES } = options
+  const maxStates = Math.min(limit, Math.max(LIVELOCK_SHARE * limit, LIVELOCK_FACTOR * first.store.size))
+  return runSearch(model, checks, 'messages', { ...continueAfter(first, options), maxStates, isReduced: false })
 }

@@ -32,6 +32,12 @@ export interface ProblemRequest
 /** One more step of some kind, or the freedom to send each request to any server. */
 export type Raise = keyof Bounds | 'servers'
 
+/** Applies the bounds that the user has chosen. They allow their faults on every link. */
+export function withChosenBounds(request: ProblemRequest, chosen: Partial<Bounds>): ProblemRequest {
+  const limited = Object.entries(request.faultyLinks ?? {}).filter(([name]) => !(name in chosen))
+  return { ...request, bounds: { ...request.bounds, ...chosen }, faultyLinks: Object.fromEntries(limited) }
+}
+
 /** Only the random search applies. `whyUnsupported` completes “An exhaustive search cannot decide this, because …”. */
 export interface Unsupported {
   readonly whyUnsupported: string

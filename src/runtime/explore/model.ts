@@ -7,7 +7,7 @@ import { Interner } from './interner.ts'
 import { Monitor, type MonitorState } from './monitor.ts'
 import { isOptional, type Envelope, type Move } from './moves.ts'
 import { Nodes, type LocalState } from './nodes.ts'
-import type { Opening, Problem } from './problem.ts'
+import type { FaultyLinks, Link, Opening, Problem } from './problem.ts'
 
 /**
  * A global state, as numbers: the local state of each node, the state of the invariants, what is left of each budget,
@@ -166,7 +166,7 @@ export class Model {
       if (!isDeliverable) continue
       moves.push(deliver)
       if (this.isAffordable(state, duplicate) && this.mayDuplicate(envelope)) moves.push(duplicate)
-      if (this.isAffordable(state, drop)) moves.push(drop)
+      if (this.isAffordable(state, drop) && this.mayFail(envelope, 'drops')) moves.push(drop)
     }
 
     // Nothing else happens between a halt and its reboot.
@@ -211,11 +211,10 @@ export class Model {
     const next = state.slice()
 
     if (budget >= 0) (next[this.budgetsAt + budget] as number)--
-    if (envelope) {
+    if (envelope && kind !== 'duplicate') {
       const position = kind === 'lose' ? next.lastIndexOf(envelope.id) : next.indexOf(envelope.id, this.messagesAt)
       removeAt(next, position)
     }
-    if (kind === 'duplicate') this.insert(next, envelope)
 
     const local = nodes.states.at(state[node])
     const step = nodes.step(local, move)
@@ -243,10 +242,18 @@ export class Model {
     return -1
   }
 
-  private mayDuplicate({ from, to }: Envelope): boolean {
+  private mayDuplicate(envelope: Envelope): boolean {
     const { nodes } = this.opening.plan
-    if (!this.problem.spec.hasExactClientLinks) return true
-    return !nodes[from]?.client && !nodes[to]?.client
+    const hasClient = nodes[envelope.from]?.client || nodes[envelope.to]?.client
+    if (hasClient && this.problem.spec.hasExactClientLinks) return false
+    return this.mayFail(envelope, 'duplicates')
+  }
+
+  private mayFail({ from, to, message }: Envelope, fault: keyof FaultyLinks): boolean {
+    const { nodes } = this.opening.plan
+    const isOnLink = ({ type = message.type, ...link }: Link) =>
+      link.from === nodes[from]?.id && link.to === nodes[to]?.id && type === message.type
+    return this.problem.faultyLinks?.[fault]?.some(isOnLink) ?? true
   }
 
   private isAffordable(state: State, { budget }: Move): boolean {

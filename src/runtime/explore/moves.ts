@@ -10,7 +10,7 @@ export type Move = MoveKind & {
 }
 
 export type MoveKind =
-  /** `duplicate` delivers a message and leaves a copy in flight. `lose` is a drop that the sender's crash causes. */
+  /** `duplicate` delivers a message and leaves a copy in its place. `lose` is a drop that the sender's crash causes. */
   | { readonly kind: 'deliver' | 'duplicate' | 'drop' | 'lose'; readonly envelope: Envelope }
   /** A `timeout` counts against the bounds, and a `tick` does not. */
   | { readonly kind: 'timeout' | 'tick'; readonly timer: string; readonly envelope?: undefined }
@@ -29,6 +29,7 @@ export interface Envelope {
   readonly arrives: boolean
   /** True if a lasting fault holds the message back, so that it stays in flight. */
   readonly isStuck: boolean
+  readonly isFifo: boolean
   /** Orders the messages in flight. Those on one FIFO link have the same rank, and stay in the order of sending. */
   readonly rank: number
   readonly moves: Record<'deliver' | 'duplicate' | 'drop' | 'lose', Move>

@@ -5,6 +5,8 @@ import type { Config, EngineEffect, HandledNodeEvent, Message, Micros } from '#c
 import type { NodeBootInfo, NodeId, NodeKind, NodeState, Op } from '#core/engine/protocol.ts'
 import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import type { CompiledStatechart } from '#core/engine/statechart/compiler.ts'
+import { FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInput } from './fixed-inputs.ts'
+import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
 import { Table, type Interner } from './interner.ts'
 import type { LastingFaults } from './lasting-faults.ts'
 import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
@@ -89,8 +91,6 @@ interface Setting {
 
 /** Protocols tell a node's incarnations apart by the time at which they started. */
 const RESTART_US = 1000
-/** Every random number that a node draws. */
-const FIXED_RANDOM = 0.5
 
 /** The steps of single nodes. Each is computed once, however many global states contain it. */
 export class Nodes {
@@ -98,7 +98,9 @@ export class Nodes {
   readonly envelopes = new Table<Envelope>()
   readonly moves = new Table<Move>()
   /** The inputs that servers have read although the search holds them constant. */
-  readonly reads = new Set<'clock' | 'random'>()
+  readonly reads = new Set<FixedInput>()
+  /** The first of them that a user's code has used for more than the duration of a timer. */
+  dependsOn: FixedInput | undefined
   /** The ids of the requests that have succeeded in some step. An operator's request succeeds if it has any effect. */
   readonly succeeded = new Set<string>()
   /** The ids of the operator's requests that have had no effect in some step. */
@@ -124,6 +126,10 @@ export class Nodes {
     this.requests = ops.map((planned) => planned.map(({ op }) => op))
     this.faults = faults
     this.interner = interner
+  }
+
+  get startedTimers(): readonly string[] {
+    return [...new Set(this.states.values.flatMap(({ timers }) => timers))]
   }
 
   add({ state, disk, timers, mono, wall, requestsMade, isBusy, isHalted }: NodeData): LocalState {
@@ -171,6 +177,7 @@ export class Nodes {
         message,
         arrives: link.exists && (isReliable || !isCut),
         isStuck: isHeld || isCut || faults.isPaused(to),
+        isFifo,
         // The ranks of the FIFO links come first. Every other message has a rank of its own.
         rank: isFifo ? from * nodeCount + to : nodeCount * nodeCount + id,
         moves: {} as Envelope['moves'],
@@ -307,13 +314,19 @@ export class Nodes {
   private handle(node: number, local: NodeData, event: NodeEvent): LocalStep {
     const { plan } = this
     const before = local.state
-    const stepper = plan.steppers.get(before.leaf.machine) as CompiledStatechart<unknown>
+    const values = { mono: local.mono, wall: local.wall, random: FIXED_RANDOM }
 
     const { source } = plan.protocol
     const fuelBefore = source?.fuelUsage.total ?? 0
-    const result = stepper.step(before, this.withInputs(node, local, event))
+    const { result, reads } = this.run(before, event, values)
     this.fuel += (source?.fuelUsage.total ?? 0) - fuelBefore
-    source?.afterStep?.()
+
+    // A client reads its clock only to name its session.
+    for (const input of plan.nodes[node]?.client ? [] : reads) {
+      this.reads.add(input)
+      const needsTest = this.spec.isUserCode && !this.dependsOn && mayUse(plan.protocol, input)
+      if (needsTest && this.isDecidedBy(input, before, event, values, result)) this.dependsOn = input
+    }
 
     const { leaf, context } = result
     const effects = result.effects as readonly EngineEffect[]
@@ -351,27 +364,47 @@ export class Nodes {
     return { ...state, context: this.spec.simplify(state.context, this.config, hasRequests) }
   }
 
-  /** Adds the clocks and the random number to an event. A client reads its clock only to name its session. */
-  private withInputs(node: number, { mono, wall }: NodeData, { type, from, message, op }: NodeEvent) {
-    const read = (input: 'clock' | 'random', value: number) => {
-      if (!this.plan.nodes[node]?.client) this.reads.add(input)
+  /** Steps a node's machine, and records which inputs it reads. */
+  private run(before: NodeState, { type, from, message, op }: NodeEvent, values: InputValues) {
+    const { steppers, protocol } = this.plan
+    const reads = new Set<FixedInput>()
+    const read = (input: FixedInput, value: number) => {
+      reads.add(input)
       return value
     }
 
-    return {
+    const event = {
       type,
       from,
       message,
       op,
       config: this.config,
-      random: () => read('random', FIXED_RANDOM),
+      random: () => read('random', values.random),
       get mono() {
-        return read('clock', mono)
+        return read('clock', values.mono)
       },
       get wall() {
-        return read('clock', wall)
+        return read('clock', values.wall)
       },
     }
+
+    const result = (steppers.get(before.leaf.machine) as CompiledStatechart<unknown>).step(before, event)
+    protocol.source?.afterStep?.()
+
+    return { result, reads }
+  }
+
+  /** Returns true unless a step has used an input only for the duration of a timer. Repeats it with other values. */
+  private isDecidedBy(input: FixedInput, before: NodeState, event: NodeEvent, values: InputValues, result: StepResult) {
+    // A few other values can miss a threshold, so a read without a timer counts at once. A program's reads are not known.
+    if (!this.plan.protocol.source && !startsTimer(result)) return true
+
+    const summarize = (step: StepResult) => {
+      const { context } = this.simplify({ ...before, context: step.context })
+      return summarizeStep({ ...step, context }, this.interner)
+    }
+    const expected = summarize(result)
+    return varyInput(input, values).some((other) => summarize(this.run(before, event, other).result) !== expected)
   }
 }
 

@@ -111,7 +111,7 @@ export class StateGraph {
     const expected = model.localsOf(search.store.get(id)).map(({ state }) => state)
     const isSameState = (a: NodeState, b: NodeState) => a.leaf === b.leaf && a.up === b.up
 
-    return findWitness(model, search.store.pathTo(id), 'none', (scenario) => {
+    return findWitness(model, search.store.pathTo(id), 'none', ({ scenario }) => {
       const world = simulate(model.problem, scenario).world()
       const actual = world.nodes.map(({ state }) => state)
       return hasAllSteps(world, model) && isSameList(actual, expected, isSameState)
@@ -177,7 +177,7 @@ export class StateGraph {
   private replayOutcome(name: string, ids: readonly number[]): Outcome | undefined {
     const { model, search } = this
     const { spec } = model.problem
-    const hasOutcome = (scenario: Scenario) => {
+    const hasOutcome = ({ scenario }: Witness) => {
       const simulation = simulate(model.problem, scenario)
       const input = toOutcomeInput(model.problem, simulation)
       if (!hasAllSteps(simulation.world(), model)) return false

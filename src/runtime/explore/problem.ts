@@ -31,9 +31,20 @@ export interface Problem {
   readonly maxRequests?: number | undefined
   /** The ids of the guarantees, for a program whose challenge states them. */
   readonly guaranteeIds?: readonly string[] | undefined
+  readonly faultyLinks?: FaultyLinks | undefined
   /** The nodes that take no step. Messages to them are delayed forever. */
   readonly frozen?: readonly NodeId[] | undefined
 }
+
+/** One direction of a link. With `type`, only the messages of that type. */
+export interface Link {
+  readonly from: NodeId
+  readonly to: NodeId
+  readonly type?: string
+}
+
+/** The only links that can lose messages, and the only ones that can duplicate them. By default, all can. */
+export type FaultyLinks = Partial<Record<'drops' | 'duplicates', readonly Link[]>>
 
 /** A request that a client or an operator can make at any moment, after the node's earlier requests. */
 export type Request = Omit<InterventionOf<'op'>, 'atMs' | 'do' | 'withinMs'>

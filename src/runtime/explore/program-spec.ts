@@ -13,6 +13,7 @@ export function createProgramExploration(protocol: Protocol): ExplorationSpec {
   const isLeader = (server: NodeState) => server.up === 'up' && protocol.view(server).kind === 'leader'
 
   return {
+    isUserCode: true,
     timers,
     maxTicks: MAX_TICKS,
     hasExactClientLinks: true,

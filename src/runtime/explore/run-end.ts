@@ -1,78 +1,113 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
 import type { InterventionKind } from '#core/engine/faults/interventions.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import { msToMicros, type Invariant } from '#core/engine/protocol.ts'
+import { msToMicros, type Invariant, type Protocol } from '#core/engine/protocol.ts'
 import type { Bounds, OutcomeInput } from '#core/engine/protocol/exploration.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
+import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
+import { uniqueBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
 import { getFirstState } from './first-state.ts'
-import { createOpening, isRepeated, type Problem } from './problem.ts'
+import { toRunViolations, type Counterexample } from './guarantee-report.ts'
+import { createOpening, isRepeated, type FaultyLinks, type Link, type Problem } from './problem.ts'
 
 /** The rest of an ordinary run, after the moment from which a problem's executions start. */
-interface RunEnd {
+export interface RunEnd {
   /** The name of the run's outcome. Undefined if it has none, because its requests repeat or it waits for the user. */
   readonly outcome: string | undefined
   /** The names of the timers that fire. */
   readonly timers: readonly string[]
   /** The number of faults of each kind. */
   readonly faults: Omit<Bounds, 'timeouts'>
+  readonly faultyLinks: FaultyLinks
   /** True if a client has a request, and none succeeds. */
   readonly isBlocked: boolean
-  /** The run, extended until its last fault has had its effect. */
-  readonly scenario: Scenario
-}
-
-export interface ContinuedRun extends RunEnd {
-  /** The verdicts on the properties that the run violates. */
-  readonly violated: readonly Verdict[]
 }
 
 /** Returns the end of the run that a problem continues, unless the problem heals other faults than the run does. */
-export function findContinuedRun(problem: Problem): ContinuedRun | undefined {
+export function findContinuedRun(problem: Problem): RunEnd | undefined {
   if (problem.fromMs === undefined) return undefined
 
-  const { plan, healing } = createOpening(problem)
+  const { healing } = createOpening(problem)
   const healsAsInRun = !healing || healing.kind === (healing.scripted.length > 0 ? 'scripted' : 'none')
-  if (!healsAsInRun) return undefined
+  return healsAsInRun ? findRunEnd(problem) : undefined
+}
 
-  const { checks } = plan.scenario
-  const end = findRunEnd(problem, { ...problem.scenario, ...(checks && { checks }) })
-
-  const { verdicts } = runScenarioHeadless(end.scenario, problem.protocol)
-  const isAsked = ({ check }: Verdict) => problem.guaranteeIds?.includes(check) ?? true
-  return { ...end, violated: verdicts.filter((verdict) => verdict.holds === false && isAsked(verdict)) }
+/** Returns the violations in a scenario's run, with all its faults. Empty if the run is too long to check. */
+export function findRunViolations(own: Scenario, protocol: Protocol): readonly Counterexample[] {
+  const scenario = withSettledEnd(own, protocol)
+  const verdicts = ignoreScenarioError(() => getListedVerdicts(runScenarioHeadless(scenario, protocol))) ?? []
+  return toRunViolations(scenario, verdicts, 'run')
 }
 
 /** A sandbox goes on after its `endMs`, so a late fault is followed for this much playback. */
 const SETTLE_SECONDS = 20
 
+/** Extends a sandbox's run until its last fault has had its effect. */
+function withSettledEnd(scenario: Scenario, protocol: Protocol, fromMs = 0): Scenario {
+  if (!scenario.sandbox) return scenario
+
+  const { pace, script, workload } = createRunPlan(scenario, protocol)
+  const lastMs = [...script, ...workload].reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), fromMs)
+  return { ...scenario, endMs: Math.max(scenario.endMs, Math.ceil(lastMs + SETTLE_SECONDS * pace)) }
+}
+
 /** Simulates a run to its end. By default, that is the run which the problem continues. */
 export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenario): RunEnd {
   const { protocol, spec, fromMs = 0 } = problem
-  const { pace, script, workload } = createRunPlan(scenario, protocol)
-  const lastMs = [...script, ...workload].reduce((latest, { atMs = 0 }) => Math.max(latest, atMs), fromMs)
-  const endMs = scenario.sandbox ? Math.max(scenario.endMs, Math.ceil(lastMs + SETTLE_SECONDS * pace)) : scenario.endMs
+  const plan = createRunPlan(withSettledEnd(scenario, protocol, fromMs), protocol)
+  const { endMs } = plan.scenario
+  const from = msToMicros(fromMs)
 
-  const plan = createRunPlan({ ...scenario, endMs }, protocol)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { reducers: spec.history ? [spec.history] : [], trace })
+  simulation.runTo(from)
+  const lossy = listLossyLinks(simulation.snapshot())
   simulation.runTo(plan.endsAt)
 
-  const from = msToMicros(fromMs)
   const later = trace.filter(({ at }) => at > from)
   const { isManual, operations } = simulation.world()
   const awaited = operations.filter(({ returnedAt = Infinity }) => returnedAt > from)
   const isBlocked = !isManual && awaited.length > 0 && awaited.every(({ outcome }) => outcome !== 'ok')
 
-  const goesOn = isManual === true || workload.some((op) => isRepeated(op) && (op.untilMs ?? endMs) >= endMs)
+  const goesOn = isManual === true || plan.workload.some((op) => isRepeated(op) && (op.untilMs ?? endMs) >= endMs)
   const input = toOutcomeInput(problem, simulation, goesOn)
   const outcome = spec.findDecision?.(input) ?? (goesOn ? undefined : spec.describeEnd(input))
 
   const timers = new Set(later.flatMap((event) => (event.kind === 'timer' ? event.name : [])))
-  return { outcome, timers: [...timers], faults: countFaults(later, plan), isBlocked, scenario: { ...scenario, endMs } }
+  const faults = countFaults(later, plan)
+  // A lossy link can lose a message even if it loses none in this run.
+  const drops = Math.max(faults.drops, Math.min(lossy.length, 1))
+  const faultyLinks = findFaultyLinks(later, lossy)
+  return { outcome, timers: [...timers], faults: { ...faults, drops }, faultyLinks, isBlocked }
+}
+
+function listLossyLinks({ links, nodes }: SimulationSnapshot): readonly Link[] {
+  const idOf = (node: number) => nodes[node]?.state.id ?? ''
+  return links.flatMap(({ from, to, fault }) =>
+    (fault?.loss ?? []).map(({ type }) => ({ from: idOf(from), to: idOf(to), ...(type !== null && { type }) })),
+  )
+}
+
+/** Returns the `lossy` links, and those on which the events lose or duplicate a message. */
+function findFaultyLinks(events: readonly TraceEvent[], lossy: readonly Link[]): FaultyLinks {
+  const isOnLossyLink = (message: Link) =>
+    lossy.some(
+      ({ from, to, type = message.type }) => from === message.from && to === message.to && type === message.type,
+    )
+  const toLinks = (messages: readonly Link[]) =>
+    uniqueBy(messages, ({ from, to }) => `${from} ${to}`).map(({ from, to }) => ({ from, to }))
+
+  const lost = events.flatMap((event) =>
+    event.kind === 'undelivered' && (event.why === 'lost' || event.why === 'dropped') ? event.messageId : [],
+  )
+  const copies = events.flatMap((event) => (event.kind === 'send' && event.messageId.copy > 0 ? event.messageId : []))
+  return {
+    drops: [...lossy, ...toLinks(lost.filter((message) => !isOnLossyLink(message)))],
+    duplicates: toLinks(copies),
+  }
 }
 
 function countFaults(events: readonly TraceEvent[], { script }: RunPlan): RunEnd['faults'] {

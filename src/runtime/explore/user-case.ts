@@ -1,6 +1,6 @@
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
-import { createRunPlan, resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
+import { createRunPlan, getPlanLinkParams, resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
@@ -20,11 +20,21 @@ interface CaseChoices {
   readonly variant?: Partial<ExplorationCase>
 }
 
+const RANDOM_FAULTS = [
+  ['drops', 'lossPct'],
+  ['duplicates', 'duplicatePct'],
+] as const
+
 const countServers = ({ nodes }: Pick<Scenario, 'nodes'>): number => toNodeSpecs('n', nodes).length
 
 /** Returns what a network says about single links, except for their delays, which do not exist in the search. */
 export const describeLinks = ({ topology, links = [] }: NetworkSpec = {}): string =>
-  JSON.stringify([topology, links.filter(({ fifo, reliable }) => (fifo ?? reliable) !== undefined)])
+  JSON.stringify([
+    topology,
+    links.filter(
+      ({ fifo, reliable, lossPct, duplicatePct }) => (fifo ?? reliable ?? lossPct ?? duplicatePct) !== undefined,
+    ),
+  ])
 
 /** Returns true if the user has added, removed or changed a request of the sandbox. */
 export async function hasOwnRequests(own: Scenario): Promise<boolean> {
@@ -81,7 +91,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const otherSettings = pick(own, except(clusterFields, 'nodes', 'network', 'clients', 'workload'))
   const scenario = { ...sized.scenario, ...otherSettings, ...cluster }
 
-  const request = { ...sized, bounds: { ...sized.bounds, ...getRandomFaults(own) } }
+  const request = withRandomFaults(sized, user)
   if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }
   if (keepsRequests) return { ...request, scenario }
 
@@ -107,8 +117,23 @@ function withLinkGuarantees(network: NetworkSpec = {}, { fifo, reliable }: Netwo
   }
 }
 
-/** A network that loses or duplicates messages at random may do that once in the search. */
-const getRandomFaults = (scenario: Scenario) => ({
-  ...(hasRandom(scenario, 'lossPct') && { drops: 1 }),
-  ...(hasRandom(scenario, 'duplicatePct') && { duplicates: 1 }),
-})
+/** A link that loses or duplicates messages at random may do that once in the search. */
+function withRandomFaults(request: ProblemRequest, user: RunPlan): ProblemRequest {
+  const { nodes, scenario } = user
+  const listLinks = (rate: 'lossPct' | 'duplicatePct') =>
+    nodes.flatMap((from) =>
+      nodes.flatMap((to) =>
+        from !== to && getPlanLinkParams(user, from, to)[rate] > 0 ? { from: from.id, to: to.id } : [],
+      ),
+    )
+
+  let result = request
+  for (const [name, rate] of RANDOM_FAULTS) {
+    if (!hasRandom(scenario, rate) || request.bounds?.[name]) continue
+
+    const isEverywhere = (scenario.network?.[rate] ?? 0) > 0
+    const faultyLinks = { ...result.faultyLinks, ...(!isEverywhere && { [name]: listLinks(rate) }) }
+    result = { ...result, bounds: { ...result.bounds, [name]: 1 }, faultyLinks }
+  }
+  return result
+}

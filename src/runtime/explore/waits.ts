@@ -1,49 +1,149 @@
-import type { Invariant } from '#core/engine/protocol.ts'
-import { IntList } from './state-store.ts'
+import type { Invariant, NodeId } from '#core/engine/protocol.ts'
+import type { Model, State } from './model.ts'
+import type { MonitorState } from './monitor.ts'
+import { MoveGraph, type Edge } from './move-graph.ts'
+import type { Move } from './moves.ts'
+import type { StateStore } from './state-store.ts'
+
+/** An endless execution in which something always waits: the moves to a state, and a fair cycle back to that state. */
+export interface Livelock {
+  readonly stem: readonly Move[]
+  readonly cycle: readonly Move[]
+  /** The nodes that wait in every state of the cycle. Empty if the guarantee names none. */
+  readonly nodes: readonly NodeId[]
+}
+
+/** `blocked` stands for a cycle that is unfair only because the bounds rule out the move that it owes. */
+type FairCycle = readonly Edge[] | 'blocked' | undefined
+
+/** Stands for whatever waits if a guarantee names no node. */
+const UNNAMED = ''
 
 /**
- * Decides whether a search has earned a liveness guarantee. Every wait ends if no execution stops during one, and no
- * cycle of states consists of waits.
+ * Decides the liveness guarantees of a search. Every wait ends if no execution stops during one, and no fair cycle of
+ * states consists of waits. As in TLC, fairness is weak, and the cycles are found among the strongly connected components.
  */
 export class Waits {
   /** The guarantees for which something has waited in some state. */
   readonly seen = new Set<Invariant<unknown>>()
-  /** The guarantees for which something still waits where the bounds end an execution. */
+  /** The guarantees for which a wait may never end, although the search cannot show that. */
   readonly unfinished = new Set<Invariant<unknown>>()
-  private readonly sources = new IntList()
-  private readonly targets = new IntList()
+  /** True if a fair cycle always has a wait, but of different nodes in turn. */
+  hasTurns = false
+  private readonly model: Model
+  private readonly store: StateStore
+  private readonly graph = new MoveGraph()
+  /** By the id of a state in which something waits. */
+  private readonly monitors: MonitorState[] = []
 
-  /** Records a move between two states in which something waits. Call it in the order in which states are expanded. */
-  addMove(from: number, to: number): void {
-    this.sources.push(from)
-    this.targets.push(to)
+  constructor(model: Model, store: StateStore) {
+    this.model = model
+    this.store = store
   }
 
-  /** Kahn's algorithm: removes the moves of each state to which no move leads. Only cycles keep moves from removal. */
-  hasCycle(states: number): boolean {
-    const { sources, targets } = this
-    const incoming = new Int32Array(states)
-    const firstMove = new Int32Array(states).fill(-1)
-    for (let move = sources.length - 1; move >= 0; move--) {
-      const target = targets.at(move)
-      incoming[target] = (incoming[target] as number) + 1
-      firstMove[sources.at(move)] = move
-    }
+  /** Records a move from the state `id`, in which something waits. */
+  addMove(id: number, state: State, move: Move, target: number): void {
+    this.monitors[id] = this.model.monitorOf(state)
+    this.graph.add(id, move.id, target)
+  }
 
-    const free = Array.from({ length: states }, (_, state) => state).filter((state) => incoming[state] === 0)
-    let removed = 0
-    for (const state of free) {
-      // The moves of one state are consecutive.
-      let move = firstMove[state] as number
-      while (move >= 0 && move < sources.length && sources.at(move) === state) {
-        const target = targets.at(move)
-        incoming[target] = (incoming[target] as number) - 1
-        if (incoming[target] === 0) free.push(target)
-        move++
-        removed++
+  /** Searches the moves so far. If it can neither find a livelock nor rule one out, the guarantee is `unfinished`. */
+  findLivelock(invariant: Invariant<unknown>): Livelock | undefined {
+    const { monitor, nodes } = this.model
+    const isWaiting = (id: number) => monitor.findWaiting(this.monitors[id] as MonitorState).includes(invariant)
+    if (!this.findFairCycle(isWaiting)) return undefined
+
+    // The nodes may take turns at waiting, so it must be the same one throughout.
+    const lists = monitor.states.values.map((state) => this.listWaiters(invariant, state))
+    const waitersIn = (id: number) => lists[this.monitors[id]?.id ?? -1] ?? []
+    for (const waiter of new Set(lists.flat())) {
+      const cycle = this.findFairCycle((id) => waitersIn(id).includes(waiter))
+      if (cycle === 'blocked') this.unfinished.add(invariant)
+      if (cycle === 'blocked' || cycle === undefined) continue
+
+      const { source: entry } = cycle[0] as Edge
+      const isStarved = (node: NodeId) => cycle.every(({ source }) => waitersIn(source).includes(node))
+      return {
+        stem: this.store.pathTo(entry),
+        cycle: cycle.map(({ move }) => nodes.moves.at(move)),
+        nodes: waitersIn(entry).filter((node) => node !== UNNAMED && isStarved(node)),
       }
     }
 
-    return removed < sources.length
+    // A guarantee that never names two nodes may name only the first of those that wait.
+    if (lists.every(({ length }) => length <= 1)) this.unfinished.add(invariant)
+    else this.hasTurns = true
+    return undefined
   }
+
+  private listWaiters(invariant: Invariant<unknown>, state: MonitorState): readonly NodeId[] {
+    const { monitor } = this.model
+    if (!monitor.findWaiting(state).includes(invariant)) return []
+
+    const { nodes = [] } = invariant.findWaiting?.(state.states[monitor.invariants.indexOf(invariant)]) ?? {}
+    return nodes.length > 0 ? nodes : [UNNAMED]
+  }
+
+  private findFairCycle(isIncluded: (id: number) => boolean): FairCycle {
+    let result: FairCycle
+    for (const component of this.graph.listComponents(isIncluded)) {
+      const cycle = this.tour(component)
+      if (typeof cycle === 'object') return cycle
+      result ??= cycle
+    }
+    return result
+  }
+
+  /**
+   * Returns a fair cycle through the first state of a component. A move that is not due there is not due forever, so the
+   * cycle only has to settle those that are.
+   */
+  private tour(component: readonly number[]): FairCycle {
+    const { graph, model, store } = this
+    const [entry = 0] = component
+    const states = new Set(component)
+    const first = store.get(entry)
+    const possible = model.listMoves(first)
+
+    const cycle: Edge[] = []
+    const walk = (isWanted: (edge: Edge) => boolean) => graph.findPath(cycle.at(-1)?.target ?? entry, states, isWanted)
+    let isBlocked = false
+
+    for (const due of listDueMoves(model, first)) {
+      const settles = (edge: Edge) => this.settles(edge, due)
+      const path = cycle.some(settles) ? [] : walk(settles)
+      if (!path && possible.includes(due)) return undefined
+
+      isBlocked ||= !path
+      for (const edge of path ?? []) cycle.push(edge)
+    }
+    if (isBlocked) return 'blocked'
+
+    const isClosed = cycle.at(-1)?.target === entry
+    return isClosed ? cycle : [...cycle, ...(walk(({ target }) => target === entry) ?? [])]
+  }
+
+  /** Returns true if an edge makes a move that is due, or cancels it. A timer that is restarted is a new timer. */
+  private settles({ source, move: moveId, target }: Edge, due: Move): boolean {
+    const { model, store } = this
+    const move = model.nodes.moves.at(moveId)
+    if (move === due || !listDueMoves(model, store.get(target)).includes(due)) return true
+    if (due.kind !== 'tick' || move.node !== due.node) return false
+
+    const local = model.nodes.states.at(store.get(source)[move.node])
+    const effects = model.nodes.step(local, move).observations.flatMap((observation) => observation.effects ?? [])
+    return effects.some(({ type, params }) => type === 'startTimer' && params.name === due.timer)
+  }
+}
+
+/** Returns the moves that a fair execution cannot put off forever, even those that the bounds rule out. */
+function listDueMoves(model: Model, state: State): readonly Move[] {
+  const deliveries = model.messagesOf(state).flatMap(({ isStuck, moves }) => (isStuck ? [] : moves.deliver))
+  const requests = model.listMoves(state).filter(({ kind }) => kind === 'request')
+  const ticks = model
+    .localsOf(state)
+    .flatMap(({ state: { up }, timers }, node) =>
+      up === 'up' ? timers.map((timer) => model.nodes.getMove(node, { kind: 'tick', timer })) : [],
+    )
+  return [...requests, ...deliveries, ...ticks]
 }

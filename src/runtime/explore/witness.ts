@@ -15,6 +15,8 @@ export interface Witness {
   /** Performs the steps with manual delivery, and leaves it on. */
   readonly scenario: Scenario
   readonly steps: readonly WitnessStep[]
+  /** Set for an endless execution. The steps from this index on are a cycle, which the scenario performs once. */
+  readonly cycleStart?: number
 }
 
 export interface WitnessStep {
@@ -28,22 +30,22 @@ export interface WitnessStep {
 }
 
 /** The real time that one step takes at 1× speed. */
-const STEP_PLAYBACK_SECONDS = 0.9
+export const STEP_PLAYBACK_SECONDS = 0.9
 /** So short that the clocks hardly advance, as in the search. */
 const SHORTEST_STEP_US = 2
 
 /**
  * The fate of the messages that are left in flight: they stay, those that were discarded arrive, or those that carry a
- * client's request to a server are lost.
+ * client's request to a server are lost. Or the execution goes on with a cycle.
  */
-export type Ending = 'none' | 'deliver-ignored' | 'lose-requests'
+export type Ending = 'none' | 'deliver-ignored' | 'lose-requests' | { readonly cycle: readonly Move[] }
 
 /** Converts moves to a scenario, and returns it if `reproduces` accepts it. */
 export function findWitness(
   model: Model,
   path: readonly Move[],
   ending: Ending,
-  reproduces: (scenario: Scenario) => boolean,
+  reproduces: (witness: Witness) => boolean,
 ): Witness | undefined {
   const watchableUs = msToMicros(Math.ceil(model.opening.plan.pace * STEP_PLAYBACK_SECONDS))
 
@@ -52,9 +54,10 @@ export function findWitness(
     for (const move of path) writer.add(move)
     if (ending === 'deliver-ignored') writer.deliverRest()
     if (ending === 'lose-requests') writer.loseRequests()
+    if (typeof ending === 'object') writer.addCycle(ending.cycle)
 
     const witness = writer.finish()
-    if (reproduces(witness.scenario)) return witness
+    if (reproduces(witness)) return witness
   }
   return undefined
 }
@@ -80,6 +83,7 @@ class ScriptWriter {
   private readonly script: Intervention[] = []
   private readonly steps: WitnessStep[] = []
   private at: Micros
+  private cycleStart: number | undefined
 
   constructor(model: Model, stepUs: Micros) {
     const { first, nodes, opening } = model
@@ -101,6 +105,11 @@ class ScriptWriter {
     const { next, sends } = this.model.nodes.step(local, move)
     this.locals[move.node] = next
     for (const envelope of sends) this.send(envelope)
+  }
+
+  addCycle(moves: readonly Move[]): void {
+    this.cycleStart = this.steps.length
+    for (const move of moves) this.add(move)
   }
 
   /** A message that a node has not ignored stays in flight. Only a node that is past the last round has those. */
@@ -134,7 +143,8 @@ class ScriptWriter {
     const endMs = microsToMs(this.at + msToMicros(Math.ceil(pace)))
     const script = [...scenario.script, ...this.script]
 
-    return { scenario: { ...scenario, endMs, script }, steps: this.steps }
+    const { steps, cycleStart } = this
+    return { scenario: { ...scenario, endMs, script }, steps, ...(cycleStart !== undefined && { cycleStart }) }
   }
 
   private inFlight(): readonly SentMessage[] {
@@ -154,14 +164,17 @@ class ScriptWriter {
     this.release(message)
   }
 
-  private duplicate({ envelope, messageId }: SentMessage): void {
-    this.script.push({ atMs: microsToMs(this.at + 1), do: 'duplicate', ...toMessageRef(messageId) })
+  private duplicate(original: SentMessage): void {
+    const { envelope, messageId } = original
+    const place = envelope.isFifo && { keepsPlace: true }
+    this.script.push({ atMs: microsToMs(this.at + 1), do: 'duplicate', ...toMessageRef(messageId), ...place })
 
     const copies = this.sent.filter(
       (other) => isSameSend(other.messageId, messageId) && other.messageId.k === messageId.k,
     )
     const copy = Math.max(...copies.map((other) => other.messageId.copy)) + 1
-    this.sent.push({ envelope, messageId: { ...messageId, copy } })
+    const position = envelope.isFifo ? this.sent.indexOf(original) + 1 : this.sent.length
+    this.sent.splice(position, 0, { envelope, messageId: { ...messageId, copy } })
   }
 
   private release(message: SentMessage): void {

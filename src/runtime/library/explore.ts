@@ -3,8 +3,11 @@ import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, NO_BUDGETS, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { omit } from '#lib/omit.ts'
+import { checkRuns, conclude } from '#runtime/explore/answer.ts'
 import { createDefaultExploration, DEFAULT_TIMEOUTS } from '#runtime/explore/default-spec.ts'
-import type { Counterexample as FoundCounterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
+import { combineReports } from '#runtime/explore/findings.ts'
+import type { Counterexample as FoundCounterexample } from '#runtime/explore/guarantee-report.ts'
 import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
@@ -12,7 +15,7 @@ import { createScenario } from './scenario.ts'
 
 /** The most steps of each kind in one execution, and the limit of the search. */
 export interface ExploreOptions {
-  /** Any running timer can fire at any moment, and counts as one timeout. Default: 2. */
+  /** Any running timer can fire at any moment, and counts as one timeout. Only 0 limits the search for a livelock. Default: 2. */
   readonly timeouts?: number
   /** Crashes from which a server does not return. A crash can lose the messages that the server has sent. Default: 0. */
   readonly crashes?: number
@@ -29,7 +32,12 @@ export interface ExploreOptions {
 export interface Counterexample {
   /** The violated property, and why it is violated. */
   readonly verdict: Verdict
+  /** Empty if `source` is set. The scenario's script then has the faults. */
   readonly steps: readonly WitnessStep[]
+  /** Set for a livelock. The steps from this index on are a fair cycle, which can repeat forever. */
+  readonly cycleStart?: number
+  /** Set if the violation was found in the scenario's own run or in a random run, and not by the search. */
+  readonly source?: FoundCounterexample['source']
   /** True if no execution within the bounds violates the property in fewer steps. */
   readonly isShortest: boolean
   /** Performs the steps. Pass it to `simulate`, or save it as JSON for `faultline sim`. */
@@ -39,7 +47,7 @@ export interface Counterexample {
 export interface ExploreResult {
   /**
    * `holds` is about the guarantees in `checked`, within `bounds` and under `assumptions`. The search is `incomplete` if it
-   * gives up, or cannot check one of the protocol's own invariants.
+   * gives up, cannot check one of the protocol's own invariants, or a server decides by its clock or by a random number.
    */
   readonly outcome: 'holds' | 'violated' | 'incomplete'
   /** Set if the outcome is `violated`. */
@@ -69,7 +77,8 @@ export interface ExploreResult {
  * const { outcome, counterexample } = explore(protocol, { nodes: 3 }, { restarts: 1 })
  * ```
  *
- * @param scenario the cluster, its settings and its requests, as for `simulate`. Its times and faults are left out.
+ * @param scenario the cluster, its settings and its requests, as for `simulate`. The search leaves out its times and
+ * faults. If it has faults, its own run is checked too.
  * @throws {ScenarioError} if the scenario or an option is invalid
  * @throws {ProtocolError} if the protocol's code has a mistake, such as an action that mutates its state
  */
@@ -80,35 +89,28 @@ export function explore(protocol: Protocol, scenario?: Partial<Scenario>, option
   const { maxStates, ...chosen } = parseOptions(options)
   const spec = createDefaultExploration(protocol)
   const bounds = { ...NO_BUDGETS, timeouts: DEFAULT_TIMEOUTS, ...chosen }
+  const problem = { protocol, scenario: parsed, spec, bounds }
 
-  const report = checkGuarantees({ protocol, scenario: parsed, spec, bounds }, { maxStates })
-  const { counterexample, states, assumptions, warnings } = report
-  const whyIncomplete = report.outcome === 'holds' ? describeUnchecked(report, protocol) : report.whyIncomplete
+  const report = checkGuarantees(problem, { maxStates })
+  const runs = checkRuns(problem, report)
+  const findings = combineReports([report], runs.violations)
+  const listViolations = (isGuaranteed: boolean) =>
+    findings.violations.flatMap((other) =>
+      other.isGuaranteed === isGuaranteed ? toCounterexample(other.counterexample) : [],
+    )
+  const [counterexample] = listViolations(true)
 
   return {
-    outcome: whyIncomplete === undefined ? report.outcome : 'incomplete',
-    ...(counterexample && { counterexample: toCounterexample(counterexample) }),
-    ...(whyIncomplete !== undefined && { whyIncomplete }),
-    states,
+    ...conclude(problem, report, findings),
+    ...(counterexample && { counterexample }),
+    states: report.states,
     bounds,
     checked: report.checked.map(({ id }) => id),
     unchecked: report.unchecked.map(({ id }) => id),
-    notGuaranteed: report.notGuaranteed.map(toCounterexample),
-    assumptions,
-    warnings,
+    notGuaranteed: listViolations(false),
+    assumptions: [...report.assumptions, ...runs.assumptions],
+    warnings: report.warnings,
   }
-}
-
-const reasons = {
-  'no-risk': 'nothing in these executions could violate it',
-  endless: 'something can still be waiting when an execution reaches a bound or a cycle',
-  unsupported: 'it reads times or step numbers, or the simulator does not reproduce its violation',
-}
-
-/** A caller takes `holds` to mean all the invariants that they wrote. Returns a sentence if one of them is not checked. */
-function describeUnchecked({ unchecked }: GuaranteeReport, { invariants }: Protocol): string | undefined {
-  const own = unchecked.find((check) => invariants.some(({ id }) => id === check.id))
-  return own && `“${own.title}” is not checked, because ${reasons[own.whyUnchecked ?? 'unsupported']}.`
 }
 
 /** Rejects a misspelled bound, because the search would hold without trying that fault. */
@@ -127,9 +129,4 @@ function parseOptions(options: ExploreOptions): ExploreOptions {
   return Object.fromEntries(entries)
 }
 
-const toCounterexample = ({ verdict, steps, isShortest, scenario }: FoundCounterexample): Counterexample => ({
-  verdict,
-  steps,
-  isShortest,
-  scenario,
-})
+const toCounterexample = (found: FoundCounterexample): Counterexample => omit(found, 'isHeldBack')

@@ -1,9 +1,13 @@
 import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 import type { Bounds } from '#core/engine/protocol/exploration.ts'
 import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { toRunViolations, type Counterexample } from '#runtime/explore/guarantee-report.ts'
 import type { ProblemRequest, Raise } from '#runtime/explore/loader.ts'
+import { findRunViolations } from '#runtime/explore/run-end.ts'
 import { findChallengeForScenario } from './base-scenario.ts'
+import { gradeChallengeScenario } from './grade.ts'
 import { getFaultModel } from './search/fault-model.ts'
 
 export const listExploredGuarantees = ({ guarantees }: CodingChallenge): readonly string[] => [
@@ -17,6 +21,15 @@ export function getScenarioCase(scenario: Scenario): ProblemRequest {
   return challenge
     ? { scenario, guaranteeIds: listExploredGuarantees(challenge), raises: listRaises(challenge) }
     : { scenario }
+}
+
+/** Returns the violations in a scenario's run. A run of a challenge is judged as its tests are. */
+export function findScenarioViolations(scenario: Scenario, protocol: Protocol): readonly Counterexample[] {
+  const challenge = findChallengeForScenario(scenario)
+  if (!challenge) return findRunViolations(scenario, protocol)
+
+  const { verdicts } = gradeChallengeScenario(challenge, protocol, scenario)
+  return toRunViolations(scenario, verdicts, 'run')
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Findings, Violation } from '#runtime/explore/findings.ts'
 import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from '#runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '#runtime/explore/outcomes.ts'
 import type { Problem, Request } from '#runtime/explore/problem.ts'
-import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { RunEnd } from '#runtime/explore/run-end.ts'
 import { compareKnobValues } from '#view-model/narration/compare/setup-differences.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
 import { formatWhatCanGoWrong, getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
@@ -79,16 +79,23 @@ export function describeRequests(requests: readonly Request[], plan: RunPlan): s
   return lists.length === 0 ? '' : `Requests: ${lists.join('; ')}.`
 }
 
-/** Only a finished search that has checked every guarantee says that none is violated. */
-export function describeGuarantees({ violations, holding, unchecked }: Findings, first: GuaranteeReport): string {
-  const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
-  if (violation?.counterexample.verdict.isOutsideModel) {
-    return 'A guarantee is violated, because an assumption of the algorithm does not hold'
-  }
-  if (violation?.counterexample.isOwnRun) return 'Your run violates a guarantee'
-  if (violation) return 'An execution violates a guarantee'
+const violationVerdicts = {
+  run: 'Your run violates a guarantee',
+  test: 'A test of the challenge violates a guarantee',
+  random: 'A random run violates a guarantee',
+  search: 'An execution violates a guarantee',
+}
 
-  if (!first.isFinished) return 'No answer: the search is incomplete'
+/** Only a finished search that has checked every guarantee says that none is violated. */
+export function describeGuarantees({ violations, holding, unchecked }: Findings, first?: GuaranteeReport): string {
+  const violation = violations.find(({ isGuaranteed }) => isGuaranteed)
+  if (violation) {
+    const { source = 'search', verdict } = violation.run ?? violation.counterexample
+    const text = violationVerdicts[source]
+    return verdict.isOutsideModel ? `${text}, because an assumption of the algorithm does not hold` : text
+  }
+
+  if (!first?.isFinished) return 'No answer: the search is incomplete'
   if (holding.length === 0) return 'These executions put no guarantee at risk'
   if (unchecked.length === 0) return 'No execution violates a guarantee'
 
@@ -112,7 +119,7 @@ export function describeBlocking(
   { spec }: Pick<Problem, 'spec'>,
   first: GuaranteeReport,
   outcomes: OutcomeReport | undefined,
-  run: ContinuedRun | undefined,
+  run: RunEnd | undefined,
 ): string | undefined {
   const blocked = outcomes?.outcomes.find(({ name }) => name === spec.blockedOutcome)
   const isOnly = outcomes?.isComplete === true && outcomes.outcomes.length === 1
@@ -168,10 +175,15 @@ export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: Ou
   return undefined
 }
 
-export function describeLength({ steps, isShortest, isOwnRun }: Counterexample): string {
-  if (isOwnRun) return 'This happens in your own run. The search has not found it within its bounds.'
+/** Stands before the steps of a livelock's cycle. */
+export const CYCLE_HEADING = 'These steps repeat forever:'
 
-  const length = countWithNoun(steps.length, 'step')
+export function describeLength({ steps, cycleStart, isShortest, source }: Counterexample): string {
+  if (source === 'test') return 'This happens in a test of the challenge.'
+  if (source) return 'This happens in your own run.'
+
+  const length = countWithNoun(steps.length - (cycleStart ?? 0), 'step')
+  if (cycleStart !== undefined) return `The cycle has ${length}. Playback repeats it.`
   return isShortest
     ? `The shortest counterexample has ${length}.`
     : `This counterexample has ${length}. A shorter one may exist.`

@@ -118,7 +118,7 @@ function getHeadline(scenario: Scenario, guarantee: string): string {
 }
 
 /** Returns all requests and interventions, sorted by time. */
-function getSteps(plan: RunPlan): readonly ReportStep[] {
+export function getSteps(plan: RunPlan): readonly ReportStep[] {
   const requests = plan.workload.map((spec) => {
     const { atMs = 0 } = spec
     const text = describeIntervention({ ...spec, atMs, do: 'op' }, plan)

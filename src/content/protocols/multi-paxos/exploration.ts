@@ -21,6 +21,7 @@ export const exploration: ExplorationSpec<ReplicaState, AcceptanceHistory> = {
   bounds: { timeouts: 1 },
   risk: {
     checks: ['one-value-per-slot', 'executed-prefixes-agree', 'one-leader-per-ballot'],
+    needsMajority: true,
     isPresent: (servers) => servers.some(({ leaf }) => leaf.path === 'candidate'),
   },
   stoppedClockEffect: 'So a follower sends at most one CATCH-UP.',

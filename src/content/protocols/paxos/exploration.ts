@@ -20,7 +20,7 @@ function hasRivalValue(servers: readonly NodeState<State>[]): boolean {
 export const exploration: ExplorationSpec<State, AgreementState> = {
   timers: ['retry'],
   bounds: {},
-  risk: { checks: ['one-value'], isPresent: hasRivalValue },
+  risk: { checks: ['one-value'], needsMajority: true, isPresent: hasRivalValue },
   history: {
     id: 'agreement',
     filter: (_event, { role }) => role !== 'client',

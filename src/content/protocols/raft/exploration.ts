@@ -18,6 +18,7 @@ export const exploration: ExplorationSpec<State, readonly NodeId[]> = {
   bounds: { timeouts: 2 },
   risk: {
     checks: ['one-leader-per-term', 'log-matching', 'leader-completeness', 'state-machine-safety'],
+    needsMajority: true,
     isPresent: hasSecondCandidate,
   },
   // ReadIndex compares times to tell whether an AppendEntries was sent after a read arrived.

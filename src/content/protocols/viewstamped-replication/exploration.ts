@@ -14,6 +14,7 @@ export const exploration: ExplorationSpec<State, readonly string[]> = {
   bounds: { timeouts: 1 },
   risk: {
     checks: ['committed-operations-survive', 'state-machine-safety'],
+    needsMajority: true,
     isPresent: (replicas) => replicas.some(({ up, leaf }) => up === 'up' && !leaf.path.startsWith('normal')),
   },
   history: {

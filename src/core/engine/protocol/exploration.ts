@@ -52,6 +52,11 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
    * arrives after termination”. By default, the search discards such a message early, which saves many states.
    */
   readonly keepsIgnoredMessages?: boolean
+  /**
+   * Set for a user's protocol or program, of which nobody has said whether time or chance decides. The search then tests
+   * that itself, and checks liveness without the bound on timeouts.
+   */
+  readonly isUserCode?: boolean
   /** True if only messages between servers can be duplicated. */
   readonly hasExactClientLinks?: boolean
   /** The default bounds, which may depend on the settings. Omitted ones are 0. */
@@ -77,9 +82,14 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
   readonly blockedOutcome?: string
   /**
    * The guarantees that only some cases test. Returns true if the servers are in a state that puts them at risk, such as
-   * two nodes that want the lock. If no execution has such a state, the guarantees are “not checked”.
+   * two nodes that want the lock. If no execution has such a state, the guarantees are “not checked”. They are not checked
+   * either if only one server can run or, with `needsMajority`, if no majority can communicate.
    */
-  readonly risk?: { readonly checks: readonly string[]; isPresent(servers: readonly NodeState<State>[]): boolean }
+  readonly risk?: {
+    readonly checks: readonly string[]
+    readonly needsMajority?: true
+    isPresent(servers: readonly NodeState<State>[]): boolean
+  }
   /** Returns the field's term for a state that can still reach several of these outcomes, if it has one. */
   nameOpenStates?(outcomes: readonly string[]): string | undefined
 }

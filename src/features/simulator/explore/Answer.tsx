@@ -25,6 +25,7 @@ import { Conditions, Details } from './Conditions.tsx'
 import { RandomAnswer } from './RandomAnswer.tsx'
 import { CounterexampleRow } from './WitnessRow.tsx'
 import { changeQuestion, useExploration, type Case, type Moment, type Question } from './store.ts'
+import { useRunViolations } from './useRunViolations.ts'
 import { exploreFromHere, hasOtherRequests, isAfterFault } from './useSearch.ts'
 import { showsWitnessOf } from './witness-runs.ts'
 
@@ -32,11 +33,21 @@ const MAX_NAMED_GUARANTEES = 4
 
 const isDurability = ({ id }: { readonly id: string }): boolean => id === DURABILITY_CHECK
 
+/** A violation that a run has shown is an answer even before the search has one. A tick waits for both. */
+function useFindings(): Findings | undefined {
+  const { guarantees, further } = useExploration()
+  const runs = useRunViolations()
+  const reports = guarantees.report ? [guarantees.report, ...further.map(({ report }) => report)] : []
+
+  const findings = runs && combineReports(reports, runs)
+  return guarantees.report || findings?.isViolated ? findings : undefined
+}
+
 /** Says what can go wrong, whether the guarantees hold in every execution, and within which bounds. */
 export function Answer() {
-  const { question, case: explored, guarantees, further, status } = useExploration()
+  const { question, case: explored, guarantees, status } = useExploration()
   const { report, error, states } = guarantees
-  const findings = report && combineReports([report, ...further.map((other) => other.report)], explored?.run)
+  const findings = useFindings()
   const isSearching = status === 'searching' && !report
   const lead = report?.isFinished
     ? 'tried every order of'
@@ -44,6 +55,8 @@ export function Answer() {
       ? 'is trying every order of'
       : 'tried orders of'
   const isCutShort = report !== undefined && !report.isFinished && !findings?.isViolated
+  // The bounds and conditions of the search do not apply to a violation that only a run has shown.
+  const leadsWithRun = findings?.isViolated === true && findings.violations[0]?.counterexample.source !== undefined
   return (
     <>
       <div aria-live="polite">
@@ -52,6 +65,7 @@ export function Answer() {
       </div>
       {question && explored && (
         <>
+          {findings && leadsWithRun && <Properties {...{ explored, findings }} />}
           <p className="explore-bounds">
             {error ? 'You asked about the executions' : `Faultline ${lead} the messages`}
             <BoundsSentence {...{ question, explored }} punctuation={error ? '.' : ':'} />
@@ -68,7 +82,7 @@ export function Answer() {
             <MomentNotice question={question} />
           )}
           {!error && <Conditions {...{ explored, report }} />}
-          {findings && <Properties {...{ explored, findings }} />}
+          {findings && !leadsWithRun && <Properties {...{ explored, findings }} />}
           {findings && <Details findings={findings} />}
           {isCutShort && !question.moment && <RandomFallback plan={explored.plan} />}
         </>
@@ -80,12 +94,12 @@ export function Answer() {
 function Headline({ findings }: { findings: Findings | undefined }) {
   const { case: explored, guarantees, outcomes, status } = useExploration()
   const { report, error } = guarantees
-  if (!report || !findings || !explored) {
-    const pending = status === 'searching' ? 'Trying every execution…' : 'No answer: the search was cancelled'
+  if (!findings || !explored) {
+    const pending = status === 'searching' || report ? 'Trying every execution…' : 'No answer: the search was cancelled'
     return <h3 className="explore-headline">{error ? 'No answer: the search could not run' : pending}</h3>
   }
 
-  const blocking = describeBlocking(explored.problem, report, outcomes.report, explored.run)
+  const blocking = report && describeBlocking(explored.problem, report, outcomes.report, explored.run)
   const results = describeResults(findings, blocking !== undefined, explored.plan.protocol)
   const verdict = describeGuarantees(findings, report)
   const isAllowed =
@@ -127,7 +141,7 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
     <>
       <ul aria-label="Properties" className="explore-properties">
         {violations.map((violation, i) => {
-          const { counterexample, isGuaranteed, caseIndex } = violation
+          const { counterexample, isGuaranteed, caseIndex, run } = violation
           const larger = further[caseIndex - 1]?.case
           return (
             <CounterexampleRow
@@ -137,6 +151,7 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
               explored={larger ?? explored}
               counterexample={counterexample}
             >
+              {run && run !== counterexample && 'The search has found it, so it can differ from the run. '}
               {larger && <CaseSummary {...larger} />}
             </CounterexampleRow>
           )

@@ -1,9 +1,11 @@
 import { useEffect, useId, useRef, type ReactNode } from 'react'
+import type { RunPlan } from '#core/engine/plan.ts'
 import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
+import type { WitnessStep } from '#runtime/explore/witness.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { usePlayer } from '#ui/state/usePlayer.ts'
-import { describeLength } from '#view-model/explore/answer.ts'
+import { CYCLE_HEADING, describeLength } from '#view-model/explore/answer.ts'
 import { omitDisclaimer } from '#view-model/narration/verdict-summary.ts'
 import { humanizeIdsAndTimes, withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { useExploration, type Case } from './store.ts'
@@ -73,7 +75,7 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
   const { title, explored, counterexample, remark, isAlwaysOpen, children } = props
   const player = usePlayer()
   const { plan } = explored
-  const { steps, verdict } = counterexample
+  const { steps, cycleStart = steps.length, verdict } = counterexample
   return (
     <WitnessRow
       title={title ?? verdict.title}
@@ -84,20 +86,33 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
       <p className={`font-semibold ${remark ? '' : 'text-lost'}`}>
         <Prose text={humanizeIdsAndTimes(omitDisclaimer(verdict), plan)} />
       </p>
-      <ol className="explore-steps">
-        {steps.map(({ atMs, kind, from, node, text }) => (
-          <li key={atMs}>
-            <span translate="no">{withNodeDisplayNames(from ? `${from} → ${node}` : node, plan)}</span>
-            <span translate="no">
-              {withNodeDisplayNames(kind === 'request' && text !== 'request' ? `requests: ${text}` : text, plan)}
-            </span>
-          </li>
-        ))}
-      </ol>
+      <StepList plan={plan} steps={steps.slice(0, cycleStart)} />
+      {cycleStart < steps.length && (
+        <div className="explore-cycle">
+          <p>{CYCLE_HEADING}</p>
+          <StepList plan={plan} steps={steps.slice(cycleStart)} />
+        </div>
+      )}
       <p className="explore-note">
         {title !== undefined && `That violates “${verdict.title}”. `}
         {describeLength(counterexample)} {children}
       </p>
     </WitnessRow>
+  )
+}
+
+function StepList({ plan, steps }: { plan: RunPlan; steps: readonly WitnessStep[] }) {
+  if (steps.length === 0) return null
+  return (
+    <ol className="explore-steps">
+      {steps.map(({ atMs, kind, from, node, text }) => (
+        <li key={atMs}>
+          <span translate="no">{withNodeDisplayNames(from ? `${from} → ${node}` : node, plan)}</span>
+          <span translate="no">
+            {withNodeDisplayNames(kind === 'request' && text !== 'request' ? `requests: ${text}` : text, plan)}
+          </span>
+        </li>
+      ))}
+    </ol>
   )
 }

@@ -3,7 +3,7 @@ import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import type { CaseReport } from '#runtime/explore/further-cases.ts'
-import { loadProblem, NO_CASE, type ProblemRequest } from '#runtime/explore/loader.ts'
+import { loadProblem, NO_CASE, withChosenBounds, type ProblemRequest } from '#runtime/explore/loader.ts'
 import type { Problem } from '#runtime/explore/problem.ts'
 import { hasOwnRequests, loadUserCase, loadUserVariants } from '#runtime/explore/user-case.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
@@ -84,14 +84,13 @@ export class ExplorationSearch {
     const loaded = await loadProblem(asked ?? { scenario: sandbox })
     if ('whyUnsupported' in loaded) return this.update({ ...loaded, hasGraph: false })
     if (!asked) return this.update({ ...NO_CASE, hasGraph: false })
-    const withChosenBounds = (request: ProblemRequest) => ({ ...request, bounds: { ...request.bounds, ...bounds } })
-    this.update({ case: await this.loadCase(withChosenBounds(asked), user), whyUnsupported: undefined })
+    this.update({ case: await this.loadCase(withChosenBounds(asked, bounds), user), whyUnsupported: undefined })
 
     const checker = this.reserveWorker()
     const { api } = checker
     this.grapher = this.reserveWorker()
     const isOwn = moment !== undefined || (!sandbox.program && (await hasOwnRequests(sandbox)))
-    const request = withChosenBounds(isOwn ? { ...asked, ...(await api.fitToRun(asked)) } : asked)
+    const request = withChosenBounds(isOwn ? { ...asked, ...(await api.fitToRun(asked)) } : asked, bounds)
     const run = moment && (await api.findContinuedRun(request))
     const explored = { ...(await this.loadCase(request, user)), ...(await api.describeOpening(request)), run }
     this.update({ case: explored })

@@ -5,7 +5,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '#runtime/explore/outcomes.ts'
 import type { Healing, Problem, Request } from '#runtime/explore/problem.ts'
-import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { RunEnd } from '#runtime/explore/run-end.ts'
 import type { FaultSearchCounterexample, FaultSearchRequest } from '#runtime/fault-search/search.ts'
 import type { WorkerApi } from '#ui/browser/workers.ts'
 
@@ -39,7 +39,7 @@ export interface Case {
   readonly requests?: readonly Request[]
   readonly healing?: Healing | undefined
   /** Set if the executions continue a run of the user's, with its faults and repairs. */
-  readonly run?: ContinuedRun | undefined
+  readonly run?: RunEnd | undefined
 }
 
 /** A search has a report when it has ended, and an error if it could not run. */

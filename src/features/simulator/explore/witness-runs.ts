@@ -2,7 +2,7 @@ import { msToMicros, type Config, type Micros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
 import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
-import type { Witness } from '#runtime/explore/witness.ts'
+import { STEP_PLAYBACK_SECONDS, type Witness } from '#runtime/explore/witness.ts'
 import { addRunToSession, showRunWithNewSetup } from '#runtime/player/edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -28,11 +28,15 @@ const origins = new WeakMap<Config, WitnessOrigin>()
 /** Returns the origin of the shown run if it is a witness, or continues one. */
 export const getWitnessOrigin = (player: Player): WitnessOrigin | undefined => origins.get(player.run().plan.config)
 
-/** Returns true if the shown run is one of the executions from `moment`, and the user has not changed it. */
-export function showsWitnessOf(moment: Moment, player: Player): boolean {
+/** Returns true if the shown run is a witness that the user has not changed. */
+export function isWitnessUnchanged(player: Player): boolean {
   const origin = getWitnessOrigin(player)
-  return origin?.moment === moment && scenariosProduceSameRun(origin.scenario, player.run().plan.scenario)
+  return origin !== undefined && scenariosProduceSameRun(origin.scenario, player.run().plan.scenario)
 }
+
+/** Returns true if the shown run is one of the executions from `moment`, and the user has not changed it. */
+export const showsWitnessOf = (moment: Moment, player: Player): boolean =>
+  getWitnessOrigin(player)?.moment === moment && isWitnessUnchanged(player)
 
 /** Returns the newest of the user's own runs if a witness is shown instead. */
 export function findOwnRun(player: Player): RunListEntry | undefined {
@@ -44,15 +48,14 @@ export function findOwnRun(player: Player): RunListEntry | undefined {
 function showWitness(player: Player, { scenario }: Witness, at: Micros): void {
   const before = player.run()
   const run = before.derive(scenario, before.plan.authored)
-  const shown = getWitnessOrigin(player)?.scenario
+  const replaces = isWitnessUnchanged(player)
   const { sandbox, moment } = useExploration.getState().question ?? {}
   origins.set(run.plan.config, { sandbox, moment, scenario: run.plan.scenario })
-  const session =
-    shown && scenariosProduceSameRun(shown, before.plan.scenario)
-      ? showRunWithNewSetup(player.session(), run)
-      : { ...addRunToSession(player.session(), run, { title: 'explored' }), loop: null }
+  const session = replaces
+    ? showRunWithNewSetup(player.session(), run)
+    : addRunToSession(player.session(), run, { title: 'explored' })
   useUiStore.setState({ tool: null, menu: null, selection: null })
-  player.setSession(seekToTime(session, at), false)
+  player.setSession(seekToTime({ ...session, loop: null }, at), false)
 }
 
 /** After this much playback, the messages of a step have left their sender, and the caption is still about the step. */
@@ -61,11 +64,27 @@ const AFTER_STEP_SECONDS = 0.3
 const getEndTime = ({ steps }: Witness, { plan, problem }: Case): Micros =>
   msToMicros((steps.at(-1)?.atMs ?? problem.fromMs ?? 0) + plan.pace * AFTER_STEP_SECONDS)
 
-/** Plays the steps of a witness. Playback pauses at its violation, or after its last step. */
+/** Returns the part of a witness's run that has its cycle. It begins and ends just before a step, in the same state. */
+function getLoop({ steps, cycleStart }: Witness, { plan }: Case) {
+  const first = cycleStart === undefined ? undefined : steps[cycleStart]
+  if (!first) return undefined
+
+  const from = msToMicros(first.atMs) - 1
+  const to = msToMicros((steps.at(-1)?.atMs ?? 0) + plan.pace * STEP_PLAYBACK_SECONDS)
+  return { from, to }
+}
+
+/** Plays the steps of a witness. Playback repeats its cycle, or pauses at its violation or after its last step. */
 export function playWitness(player: Player, witness: Witness | Counterexample, explored: Case): void {
-  showWitness(player, witness, msToMicros(explored.problem.fromMs ?? 0))
+  const endsAt = ('verdict' in witness ? witness.verdict.at : undefined) ?? getEndTime(witness, explored)
+  const startsAt = msToMicros(explored.problem.fromMs ?? 0)
+  // The user's own run may have violated a guarantee before the executions start.
+  showWitness(player, witness, endsAt < startsAt ? 0 : startsAt)
   useExploration.setState({ showsMoves: false })
-  pauseOnceAt(player, ('verdict' in witness ? witness.verdict.at : undefined) ?? getEndTime(witness, explored))
+
+  const loop = getLoop(witness, explored)
+  if (loop) player.loop(loop)
+  else pauseOnceAt(player, endsAt)
   player.play()
 }
 

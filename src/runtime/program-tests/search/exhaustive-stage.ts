@@ -80,7 +80,8 @@ function createProblem(run: BugSearchRun, scenario: Scenario, fromMs: number | u
     // Checking the responses would add the clients' history to every state. The other stages check them.
     guaranteeIds: listExploredGuarantees(challenge).filter((id) => !RESPONSE_CHECKS.has(id) && id !== DURABILITY_CHECK),
     protocol,
-    spec: { ...spec, timers: model.earlyTimers ? spec.timers : [] },
+    // The stage only looks for violations, so it need not test whether a tick would be true.
+    spec: { ...spec, isUserCode: false, timers: model.earlyTimers ? spec.timers : [] },
     bounds: {
       timeouts: rng.pick(challenge.clients > 0 ? [0, 1, 1, 2] : [2, 3]),
       restarts: Number(model.crashes && fault === 'restart'),

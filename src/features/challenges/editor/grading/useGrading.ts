@@ -11,6 +11,7 @@ import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { getBugSearchKey, useBugSearch } from './bug-search.ts'
+import { useFailedRuns } from './failed-runs.ts'
 import {
   countPassedRuns,
   PENDING_RESULTS,
@@ -61,6 +62,13 @@ export function useGrading(challenge: CodingChallenge | undefined, text: string,
     )
     return () => abort.abort()
   }, [challenge, found])
+
+  useEffect(() => {
+    const runs = [found, ...tests.results].flatMap((graded) => (graded?.violation ? graded : []))
+    useFailedRuns.setState({ runs })
+    return () => useFailedRuns.setState({ runs: [] })
+  }, [found, tests.results])
+
   if (!hasSearch) return tests
   return { ...tests, ...(explained?.found === found && explained), searchKey, hasSearchFailure: found !== undefined }
 }
