@@ -78,6 +78,19 @@ describe('simulate', () => {
     ])
   })
 
+  test('reports the fields that the condition has read, and no others', () => {
+    const holds = (servers: readonly Untyped[]) => servers.every(({ context }) => context.term < context.limits.max)
+    const protocol = define({
+      fields: () => ({ term: Infinity, limits: { max: 2, owners: ['a'] } }),
+      definition: { invariants: [always('mine', 'Mine', holds)] },
+    })
+
+    const n1 = 'n1 is in the state “idle” (term = Infinity, limits = {max: 2, owners: ["a"]})'
+    const explain = (nodes: number) => simulate(protocol, { nodes }).verdicts[0]?.why
+    expect(explain(2)).toContain(`${n1}, n2 is in the state “idle”.`)
+    expect(explain(9)).toContain(`${n1}, and 8 other servers are not listed.`)
+  })
+
   test('lists a fault that had no effect', () => {
     const { skipped } = simulate(define(), { script: [{ atMs: 10, do: 'restart', node: 'n2' }] })
     expect(skipped).toMatchObject([{ intervention: { do: 'restart' } }])
@@ -93,6 +106,22 @@ describe('explore', () => {
     const { counterexample } = explore(nobodyIsDone)
     expect(counterexample?.steps).toMatchObject([{ node: 'n1', text: 'PING' }])
     expect(simulate(nobodyIsDone, counterexample?.scenario).verdicts).toMatchObject([{ holds: false }])
+  })
+
+  test('checks a condition once for each combination of states, however many steps lead to it', () => {
+    const countChecks = (restarts: number) => {
+      let checks = 0
+      const protocol = withInvariant(() => ++checks > 0)
+      explore(protocol, { nodes: 2 }, { restarts })
+      return checks
+    }
+
+    expect(countChecks(4)).toBe(countChecks(2))
+  })
+
+  test('checks a condition in the state between a crash and its restart', () => {
+    const allAreUp = withInvariant((servers: Untyped[]) => servers.every(({ up }) => up === 'up'))
+    expect(explore(allAreUp, {}, { restarts: 1 }).outcome).toBe('violated')
   })
 
   test('finds a violation in the first state', () => {

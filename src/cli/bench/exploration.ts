@@ -3,8 +3,10 @@ import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/loader.ts'
 import { StateGraph } from '#runtime/explore/outcomes.ts'
 import type { Problem } from '#runtime/explore/problem.ts'
-import { measureMs } from './measurement.ts'
+import { explore, type Invariant } from '../../faultline.ts'
+import { measureBestSeconds, measureMs } from './measurement.ts'
 import type { BenchResult } from './result.ts'
+import { agreement, defineTwoPhaseCommit } from './two-phase-commit.ts'
 
 const base = { v: 1, id: 'bench', title: '', question: '', sources: [], seed: 1, endMs: 1000 } as const
 const cluster = { ...base, nodes: 3, script: [], expect: [] }
@@ -38,8 +40,40 @@ function* measure(label: string, search: () => number, atMostSeconds?: number): 
   yield { label: '', value: seconds, unit: 's', ...(atMostSeconds && { atMost: atMostSeconds }) }
 }
 
-/** Times the search of four fixed cases, and then both searches of each sandbox at its default bounds. */
+const LIBRARY_SERVERS = 7
+const LIBRARY_ROUNDS = 3
+
+/** Costs nothing, and allows the same reductions as `always`, so that the search visits the same states. */
+const emptyInvariant: Invariant<null> = {
+  id: 'empty',
+  title: 'Nothing is checked',
+  readsOnlyStates: true,
+  start: () => null,
+  step: (state) => ({ state }),
+}
+
+function measureLibraryRate(invariant: Invariant<unknown>): number {
+  const protocol = defineTwoPhaseCommit(invariant)
+
+  let states = 0
+  const seconds = measureBestSeconds(LIBRARY_ROUNDS, () => {
+    states = explore(protocol, { nodes: LIBRARY_SERVERS }, { timeouts: LIBRARY_SERVERS }).states
+  })
+  return states / seconds
+}
+
+/** Times a model that is written with the library, and compares it with the same search without a condition to check. */
+function* measureLibraryModel(): Generator<BenchResult> {
+  const rate = measureLibraryRate(agreement)
+  const emptyRate = measureLibraryRate(emptyInvariant)
+
+  yield { label: `Library: two-phase commit, ${LIBRARY_SERVERS} servers`, value: rate, unit: 'states/s' }
+  yield { label: '  time with `always` / with an empty invariant', value: emptyRate / rate, unit: '×', atMost: 4 }
+}
+
+/** Times the search of a library model and of four fixed cases, and then both searches of each sandbox at its default bounds. */
 export async function* benchExploration(): AsyncGenerator<BenchResult> {
+  yield* measureLibraryModel()
   for (const [label, request] of Object.entries(cases)) {
     const problem = (await loadProblem(request)) as Problem
     yield* measure(label, () => checkGuarantees(problem).states)

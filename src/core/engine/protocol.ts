@@ -366,6 +366,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   step(state: State, ...step: ReducerStep<S>): { readonly state: State; readonly violation?: InvariantViolation }
   /** Set if only the nodes' states decide the invariant. A message that changes no state then cannot violate it. */
   readonly readsOnlyStates?: true
+  /** Set if the servers' current states alone decide the result of `step`. Explore then checks each combination once. */
+  readonly isStatePredicate?: true
   /** The client operation that the invariant applies to. If set, runs without that operation do not report it. */
   readonly of?: string
   /** Returns true if this step resolves the violation. `state` is the new state. Default: never. */

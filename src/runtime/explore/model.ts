@@ -8,6 +8,7 @@ import { Monitor, type MonitorState } from './monitor.ts'
 import { isOptional, type Envelope, type Move } from './moves.ts'
 import { Nodes, type LocalState } from './nodes.ts'
 import type { Opening, Problem } from './problem.ts'
+import { ServerStates } from './server-states.ts'
 
 /**
  * A global state, as numbers: the local state of each node, the state of the invariants, what is left of each budget,
@@ -68,7 +69,7 @@ export class Model {
 
     const { config, nodes } = this.first
     this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
-    this.monitor = new Monitor(invariants, config)
+    this.monitor = new Monitor(invariants, config, new ServerStates(nodes, this.interner))
     this.ignored = isReduced && !problem.spec.keepsIgnoredMessages ? new IgnoredMessages(this.nodes) : undefined
 
     const serverCount = getInitialServerIds(opening.plan.nodes).length
@@ -86,14 +87,14 @@ export class Model {
   get bytes(): number {
     const { interner, nodes, monitor } = this
     const stepBytes = BYTES_PER_NODE_STEP * nodes.stepCount + BYTES_PER_MONITOR_STEP * monitor.stepCount
-    return interner.bytes + monitor.interner.bytes + stepBytes
+    return interner.bytes + monitor.bytes + stepBytes
   }
 
   start(): State {
     const { first, nodes, monitor, problem } = this
     const state = [
       ...first.nodes.map((node) => nodes.add(node).id),
-      monitor.add(first.invariantStates).id,
+      monitor.start(first.invariantStates).id,
       ...budgetNames.map((name) => problem.bounds[name]),
     ]
 

@@ -2,21 +2,30 @@ import type { Config, Invariant } from '#core/engine/protocol.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { Interner, Table } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
+import type { Combination, ServerStates } from './server-states.ts'
 
 /** Replaces the state of an invariant once it has been violated. */
 export const VIOLATED = Symbol('violated')
+
+/** An estimate of the memory that a state of the monitor takes, without the states of the invariants. */
+const BYTES_PER_STATE = 250
 
 /** The states of all invariants after some execution. */
 export interface MonitorState {
   readonly id: number
   readonly states: readonly unknown[]
+  /** The servers' states, if an invariant is a state predicate. */
+  readonly servers: Combination | undefined
   readonly violated: readonly Invariant<unknown>[]
   readonly next: Map<LocalStep, MonitorState>
   /** The result of `findWaiting`, once it has been computed. */
   waiting?: readonly Invariant<unknown>[]
 }
 
-/** Steps the invariants. Each of their steps is computed once. */
+/** A filter skips steps, so that the invariant no longer sees the current states. */
+const isPredicate = ({ isStatePredicate, filter }: Invariant<unknown>): boolean => isStatePredicate === true && !filter
+
+/** Steps the invariants. Each of their steps is computed once, and a state predicate is checked once for each state. */
 export class Monitor {
   readonly invariants: readonly Invariant<unknown>[]
   readonly states = new Table<MonitorState>()
@@ -24,28 +33,38 @@ export class Monitor {
   readonly undecided = new Set<Invariant<unknown>>()
   stepCount = 0
   /** The order of an invariant's fields decides at most which violation it names, and the simulator names that. */
-  readonly interner = new Interner({ ignoresOrder: true })
+  private readonly interner = new Interner({ ignoresOrder: true })
   private readonly config: Config
+  private readonly serverStates: ServerStates
 
-  constructor(invariants: readonly Invariant<unknown>[], config: Config) {
+  constructor(invariants: readonly Invariant<unknown>[], config: Config, serverStates: ServerStates) {
     this.invariants = invariants
     this.config = config
+    this.serverStates = serverStates
   }
 
-  add(states: readonly unknown[]): MonitorState {
-    return this.states.add(this.interner.keyOf(states), (id) => {
-      const violated = this.invariants.filter((_, i) => states[i] === VIOLATED)
-      return { id, states, violated, next: new Map() }
-    })
+  /** The approximate memory that the states take. */
+  get bytes(): number {
+    return this.interner.bytes + this.serverStates.bytes + BYTES_PER_STATE * this.states.values.length
+  }
+
+  /** Returns the state in which the executions start, given the first state of each invariant. */
+  start(states: readonly unknown[]): MonitorState {
+    return this.add(states, this.invariants.some(isPredicate) ? this.serverStates.first : undefined)
   }
 
   step(from: MonitorState, step: LocalStep): MonitorState {
     const known = from.next.get(step)
     if (known) return known
 
-    const states = step.observations.reduce((before, observation) => this.observe(before, observation), from.states)
-    const isUnchanged = states.every((state, i) => state === from.states[i])
-    const next = isUnchanged ? from : this.add(states)
+    let { states, servers } = from
+    for (const observation of step.observations) {
+      servers &&= this.serverStates.replace(servers, observation.after)
+      states = this.observe(states, observation, servers)
+    }
+
+    const isUnchanged = servers === from.servers && states.every((state, i) => state === from.states[i])
+    const next = isUnchanged ? from : this.add(states, servers)
 
     from.next.set(step, next)
     this.stepCount++
@@ -61,18 +80,33 @@ export class Monitor {
     return monitor.waiting
   }
 
+  private add(states: readonly unknown[], servers: Combination | undefined): MonitorState {
+    const { invariants, interner } = this
+
+    // The number of the combination stands for the states of the predicates that are not violated.
+    let key = `${servers?.id}`
+    for (const [i, state] of states.entries()) {
+      const isImplied = state !== VIOLATED && isPredicate(invariants[i] as Invariant<unknown>)
+      if (!isImplied) key += ` ${i}:${interner.keyOf(state)}`
+    }
+
+    return this.states.add(key, (id) => {
+      const violated = invariants.filter((_, i) => states[i] === VIOLATED)
+      return { id, states, servers, violated, next: new Map() }
+    })
+  }
+
   private isActive(invariant: Invariant<unknown>, state: unknown): boolean {
     return state !== VIOLATED && !this.undecided.has(invariant)
   }
 
-  private observe(states: readonly unknown[], { event, before, after, effects }: Observation): readonly unknown[] {
+  private observe(states: readonly unknown[], observation: Observation, servers?: Combination): readonly unknown[] {
     return this.invariants.map((invariant, i) => {
       if (!this.isActive(invariant, states[i])) return states[i]
 
       try {
-        if (invariant.filter && !invariant.filter(event, before, after)) return states[i]
-        const { state, violation } = invariant.step(states[i], event, before, after, this.config, effects)
-        return violation ? VIOLATED : state
+        if (!servers || !isPredicate(invariant)) return this.check(invariant, states[i], observation)
+        return (servers.results[i] ??= this.check(invariant, states[i], observation))
       } catch (error) {
         const isMistake = error instanceof ProtocolError && !(error.cause instanceof RangeError)
         if (isMistake) throw error
@@ -80,5 +114,13 @@ export class Monitor {
         return states[i]
       }
     })
+  }
+
+  /** Returns the next state of an invariant, or `VIOLATED`. */
+  private check(invariant: Invariant<unknown>, from: unknown, { event, before, after, effects }: Observation): unknown {
+    if (invariant.filter && !invariant.filter(event, before, after)) return from
+
+    const { state, violation } = invariant.step(from, event, before, after, this.config, effects)
+    return violation ? VIOLATED : state
   }
 }

@@ -1,3 +1,4 @@
+import { hashIntegers } from './hash.ts'
 import type { Model, State } from './model.ts'
 import type { Move } from './moves.ts'
 
@@ -24,10 +25,6 @@ const PROGRESS_INTERVAL = 4096
 const INITIAL_CAPACITY = 1024
 const LIST_GROWTH = 1.5
 const TABLE_GROWTH = 4
-
-/** The offset basis of FNV-1a, and the multiplier of Fibonacci hashing. */
-const HASH_SEED = 0x811c9dc5
-const HASH_MULTIPLIER = 0x9e3779b1
 
 /** The fields that precede a state's numbers in the store. */
 const ID = 0
@@ -145,13 +142,7 @@ export class StateStore {
   private hash(state: State): number {
     // A state must be in the same bucket as those that cover it.
     const length = this.mayCover ? this.model.budgetsAt : state.length
-
-    let hash = HASH_SEED
-    for (let i = 0; i < length; i++) {
-      hash = Math.imul(hash ^ (state[i] as number), HASH_MULTIPLIER)
-      hash ^= hash >>> 15
-    }
-    return hash & (this.buckets.length - 1)
+    return hashIntegers(state, length) & (this.buckets.length - 1)
   }
 
   private link(id: number, state: State): void {
