@@ -15,6 +15,7 @@ import type {
 } from './protocol/settings.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './protocol/system-model.ts'
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
+import type { ProgressSpec } from './protocol/progress.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
 import type { LaneBarSpec, LaneLabelSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
@@ -98,6 +99,8 @@ export interface ProtocolChecks {
   readonly metrics: readonly Metric<any>[]
   /** The shared checks that a scenario can turn on with `checks.also`. */
   readonly optionalChecks?: readonly OptionalCheckSpec[]
+  /** Declares that requests succeed once the faults have stopped. Explore checks that in random runs. */
+  readonly progress?: ProgressSpec
   /** Like an invariant's `whyNotGuaranteed`, for the shared checks by id. `consistency` covers all consistency models. */
   disclaimers?(this: void, config: Config, setup: RunSetup): Readonly<Record<string, Disclaimer>>
 

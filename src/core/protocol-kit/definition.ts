@@ -164,7 +164,17 @@ function getChecks(definition: Definition): ProtocolChecks {
     metrics: metrics.map((metric) => serverOnlyMetric(metric, isChecked)),
     replica: replica ?? (() => []),
     ...(!replica && { replicaChange: () => undefined, hidesData: true }),
+    ...getProgressCheck(definition),
   }
+}
+
+/** Offers the check with which the simulator reports a stall, unless the protocol offers it already. */
+function getProgressCheck({ progress, optionalChecks = [] }: Definition): Pick<ProtocolChecks, 'optionalChecks'> {
+  const check = 'enough-answered'
+  if (!progress || optionalChecks.some((spec) => spec.check === check)) return {}
+
+  const { needs, probe } = progress
+  return { optionalChecks: [...optionalChecks, { check, needs, requests: { change: probe.op, read: probe.op } }] }
 }
 
 function getDisplay(spec: Spec, definition: Definition, isOwnNode: (node: NodeState) => boolean): ProtocolDisplay {

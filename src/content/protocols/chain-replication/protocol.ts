@@ -189,6 +189,7 @@ export const protocol = defineProtocol(
       'replicas-converge': repairedBy === 'client' && 'if only clients resend lost updates',
     }),
     invariants: [updatePropagation, queriesSeeAcked],
+    progress: { needs: 'primary', probe: { op: 'write', key: 'x', value: 1 } },
     optionalChecks: [
       { check: 'somebody-leads' },
       { check: 'sure-entries-agree' },

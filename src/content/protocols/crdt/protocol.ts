@@ -143,6 +143,7 @@ export const protocol = defineProtocol(spec, machine, {
     }
   },
   invariants,
+  progress: { needs: 'all', probe: { op: 'increment', key: 'x', value: 1 } },
   optionalChecks: [
     { check: 'counts-add-up', requests: { change: 'increment', undo: 'decrement', read: 'count' } },
     { check: 'all-know-in-the-end', requests: { change: 'add', undo: 'remove', read: 'elements' } },

@@ -204,6 +204,7 @@ export const protocol = defineProtocol(spec, servers, {
     ]
   },
   invariants,
+  progress: { needs: 'majority', probe: { op: 'write', key: 'x', value: 1 } },
   metrics,
   usesLink: (from) => ['leader', 'candidate'].includes(view(from).kind),
   view,

@@ -647,6 +647,7 @@ export const protocol = defineProtocol(spec, machine, {
     }
   },
   invariants,
+  progress: { needs: 'all', probe: { op: 'write', key: 'x', value: 1 } },
   optionalChecks: [{ check: 'enough-answered' }],
   metrics,
   view,

@@ -108,6 +108,7 @@ export const protocol = defineProtocol(spec, machine, {
   byzantine,
   verifies: (_message, { rules }) => (rules['unforgeable-signatures'] ? 'signature' : undefined),
   invariants,
+  progress: { needs: 'all', probe: { op: 'submit', value: 'Z' } },
   metrics,
   view: viewReplica,
   visuals,

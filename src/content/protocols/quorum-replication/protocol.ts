@@ -326,6 +326,7 @@ export const protocol = defineProtocol(spec, machine, {
   clientClockFaults: (config) => (getTimestampSource(config) === 'client' ? ['skew', 'drift'] : []),
   disclaimers: getDisclaimers,
   invariants,
+  progress: { needs: 'all', probe: { op: 'write', key: 'x', value: 1 } },
   optionalChecks: [{ check: 'enough-answered' }],
   metrics,
   /** Warns unless R + W > N, which guarantees that read and write quorums overlap (Gifford 1979). */

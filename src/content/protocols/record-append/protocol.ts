@@ -463,6 +463,7 @@ export const protocol = defineProtocol(
     client: reader,
     clientView,
     invariants: [acknowledgedEverywhere, countedOnce],
+    progress: { needs: 'all', probe: { op: 'append', value: 'z' } },
     metrics,
     view: ({ leaf }) =>
       leaf.machine === primary ? { kind: 'leader', label: 'PRIMARY' } : { kind: 'follower', label: 'secondary' },

@@ -200,6 +200,7 @@ export const protocol = defineProtocol(
     ],
     assumes: getAssumptions,
     invariants,
+    progress: { needs: 'all', probe: { op: 'transfer', value: 1 } },
     metrics,
     optionalChecks: [{ check: 'falls-silent' }],
     usesLink: ({ context }) => context.kind === 'coordinator',

@@ -1,5 +1,6 @@
 import { countWithNoun } from '#lib/format-text.ts'
 import type { NodeId, Value } from '#core/engine/protocol.ts'
+import type { NeededServers } from '#core/engine/protocol/progress.ts'
 import { groupBy } from '#lib/lists.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { abbreviateValue } from '../history/call-text.ts'
@@ -88,8 +89,7 @@ export const createUniqueIdsChecker = (op: string): Checker => ({
 export interface AvailabilityRequirement {
   /** The operations that must succeed. Others may be rejected for valid reasons. */
   readonly ops: readonly string[]
-  /** The servers that must be connected: `all`, any `majority`, or a majority with the `primary` (the first server). */
-  readonly needs: 'all' | 'majority' | 'primary'
+  readonly needs: NeededServers
   /** The number of consecutive failed requests that counts as a violation. A single failure may be random loss. */
   readonly inARow: number
   /**

@@ -1,3 +1,5 @@
+import type { NeededServers } from './progress.ts'
+
 export type OptionalCheckId =
   | 'answers-say-what-was-asked'
   | 'answers-differ'
@@ -24,4 +26,6 @@ export interface OptionalCheckSpec {
   readonly check: OptionalCheckId
   /** The operations to observe. Default: `write` and `read`. */
   readonly requests?: CheckedOpNames
+  /** The servers that `enough-answered` needs. Default: `majority`. */
+  readonly needs?: NeededServers
 }

@@ -1,4 +1,7 @@
+import * as v from 'valibot'
 import { isRecord } from '#core/engine/scenario/errors.ts'
+import { opSchemaFields } from '#core/engine/scenario/schema-primitives.ts'
+import { pick } from '#lib/omit.ts'
 import type { ProtocolDefinition } from '../definition.ts'
 import type { Spec } from '../spec.ts'
 import { assertKnown, runAt } from './mistakes.ts'
@@ -34,6 +37,7 @@ const isFunctionByOption: {
   invariants: false,
   metrics: false,
   optionalChecks: false,
+  progress: false,
   disclaimers: true,
   tolerates: false,
   assumes: true,
@@ -114,7 +118,7 @@ function checkSpec(spec: Spec): void {
 }
 
 function checkMembers(definition: Readonly<Record<string, unknown>>): void {
-  const { id, invariants = [], operations = [] } = definition
+  const { id, invariants = [], operations = [], progress } = definition
 
   if (typeof id !== 'string' || !/^[\w-]+$/.test(id))
     throw new TypeError("Its last argument needs an id without spaces, as in `{ id: 'token-ring' }`.")
@@ -130,6 +134,8 @@ function checkMembers(definition: Readonly<Record<string, unknown>>): void {
   if (!Array.isArray(operations) || operations.some((operation) => typeof operation?.op !== 'string'))
     throw new TypeError("Declare the operations as in `operations: [{ op: 'send' }]`.")
 
+  if (progress !== undefined) checkProgressSpec(progress, operations)
+
   if (!Array.isArray(invariants) || !invariants.every(isInvariant))
     throw new TypeError(
       "Declare the invariants as in `invariants: [always('one-leader', 'At most one leader', holds)]`.",
@@ -138,6 +144,25 @@ function checkMembers(definition: Readonly<Record<string, unknown>>): void {
   const ids = invariants.map((invariant) => invariant.id)
   const repeated = ids.find((other, i) => ids.indexOf(other) < i)
   if (repeated !== undefined) throw new TypeError(`Two invariants have the id '${repeated}'. Give each its own.`)
+}
+
+function checkProgressSpec(progress: unknown, operations: Definition['operations']): void {
+  if (!isRecord(progress) || !isRecord(progress['probe']))
+    throw new TypeError(
+      "Declare it as in `progress: { needs: 'majority', probe: { op: 'write', key: 'x', value: 1 } }`.",
+    )
+
+  const { needs, probe } = progress
+  for (const key of Object.keys(progress)) assertKnown('part of `progress` named', key, ['needs', 'probe'])
+  assertKnown('value of `progress.needs` named', needs, ['all', 'majority', 'primary'])
+
+  const requests = operations.flatMap(({ op, by }) => (by === 'client' ? op : []))
+  const remedy = "`progress.probe` must name one of the `operations` with `by: 'client'`."
+  assertKnown('client operation', probe['op'], requests, remedy)
+
+  const parsed = v.safeParse(v.strictObject(pick(opSchemaFields, ['op', 'key', 'value'])), probe)
+  if (!parsed.success)
+    throw new TypeError('`progress.probe` may have only an `op`, a string as its `key`, and plain data as its `value`.')
 }
 
 const isInvariant = (value: unknown): value is { readonly id: string } =>

@@ -1,0 +1,180 @@
+import { formatMicrosAsMs } from '#core/checkers/verdict-text.ts'
+import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
+import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
+import { getProgressSpec, type NeededServers, type ProgressSpec } from '#core/engine/protocol/progress.ts'
+import { ignoreScenarioError, InputLimitError } from '#core/engine/scenario/errors.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import type { NetworkSpec, Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
+import { omit } from '#lib/omit.ts'
+import { MIN_BUDGET_RUNS, sampleProgress, STEPS_PER_RUN, type ProgressSample } from './progress-sample.ts'
+import { isStall, ProgressTrial, type Stall } from './progress-trial.ts'
+import { getLosslessNetwork } from './scripted-faults.ts'
+import { createStepDeadline } from './search.ts'
+import { isRecurringOp, shrinkScenario } from './shrink.ts'
+import { findStallCause, type StallCause } from './stall-cause.ts'
+import { stripNarration, TrialRunner } from './trial-runner.ts'
+
+/**
+ * Checks on a sample of random runs that requests succeed once the faults have stopped and the network is timely
+ * (Dwork, Lynch and Stockmeyer 1988). Finding no stall proves nothing.
+ */
+
+export type ProgressReport = {
+  /** The number of runs that were judged, without those that shrank a stall or looked for its cause. */
+  readonly runs: number
+  readonly needs: NeededServers
+} & (
+  | { readonly outcome: 'none-found' }
+  | { readonly outcome: 'undecided'; readonly why: string }
+  | {
+      readonly outcome: 'stalls'
+      readonly why: string
+      readonly scenario: Scenario
+      /** The time in `scenario` at which the last request has failed. */
+      readonly failsAtMs: number
+      readonly cause: StallCause
+    }
+)
+
+export type StallReport = Extract<ProgressReport, { readonly outcome: 'stalls' }>
+
+const DEFAULT_MAX_RUNS = 500
+/** A sample that looks for the cause has this many times the runs that it took to find the stall. */
+const CONTROL_FACTOR = 20
+const MIN_CONTROL_RUNS = 100
+
+/**
+ * Takes the scenario's cluster, settings and client requests, but not its faults. Returns undefined if the protocol
+ * declares no `progress` for these settings. The result depends only on the arguments, and the work is proportional to
+ * `maxRuns`. Throws a `ScenarioError` if the scenario is invalid.
+ */
+export function checkProgress(
+  scenario: Scenario,
+  protocol: Protocol,
+  { maxRuns = DEFAULT_MAX_RUNS }: { readonly maxRuns?: number } = {},
+): ProgressReport | undefined {
+  const spec = getProgressSpec(protocol, resolveInitialConfig(scenario, protocol))
+  if (!spec) return undefined
+
+  const { needs } = spec
+  const undecided = (why: string, runs = 0): ProgressReport => ({ outcome: 'undecided', runs, needs, why })
+  if (scenario.network?.topology) return undecided('The check needs a link between every two nodes.')
+
+  const trial = createTrial(scenario, protocol, spec)
+  if (!trial) return undecided('The cluster is too large.')
+
+  const { runs, unfinishedRuns, found } = sampleProgress(trial, maxRuns)
+  if (found) return reportStall(trial, found, runs, maxRuns)
+  if (unfinishedRuns > 0) {
+    return undecided(
+      `${countWithNoun(unfinishedRuns, 'run')} reached the limit on steps before a request succeeded.`,
+      runs,
+    )
+  }
+  return runs > 0 ? { outcome: 'none-found', runs, needs } : undecided('No random run could be judged.')
+}
+
+/** The faults and requests of a run start within this share of the time to recover. */
+const FAULT_PERIOD_SHARE = 0.8
+const MAX_OWN_REQUESTS = 20
+
+function createTrial(scenario: Scenario, protocol: Protocol, spec: ProgressSpec): ProgressTrial | undefined {
+  const runner = new TrialRunner(protocol)
+  const plan = createRunPlan(scenario, protocol)
+  const cluster: Scenario = {
+    ...omit(stripNarration(plan.scenario), 'sandbox', 'checks', 'stage'),
+    ...(scenario.network && { network: getTimelyNetwork(scenario) }),
+    ...(toNodeSpecs('c', scenario.clients ?? 1).length === 0 && { clients: 1 }),
+    script: [],
+    workload: [],
+  }
+
+  try {
+    const { recoveryMs } = new ProgressTrial(cluster, spec, runner)
+    const endMs = Math.ceil(FAULT_PERIOD_SHARE * recoveryMs)
+    return new ProgressTrial({ ...cluster, endMs, workload: listEarlyRequests(plan.scenario, endMs) }, spec, runner)
+  } catch (error) {
+    if (error instanceof InputLimitError) return undefined
+    throw error
+  }
+}
+
+/** Removes what never ends by itself: random loss and duplication, unbounded delays and manual delivery. */
+function getTimelyNetwork(scenario: Scenario): NetworkSpec {
+  const { links, ...network } = omit(getLosslessNetwork(scenario), 'tail', 'extraDelays', 'manual')
+  return { ...network, ...(links && { links: links.map((link) => omit(link, 'tail', 'extraDelays')) }) }
+}
+
+const MAX_REPETITIONS = 10
+
+/** Returns the first requests of the scenario's initial nodes. A recurring request ends by `endMs`. */
+function listEarlyRequests(scenario: Scenario, endMs: number): readonly WorkloadOpSpec[] {
+  const { workload = [], script } = scenario
+  const added = script.flatMap((entry) => (entry.do === 'add' ? entry.node : []))
+  const scripted = script.flatMap((entry) => (entry.do === 'op' ? omit(entry, 'do', 'withinMs') : []))
+
+  const isEarly = ({ atMs = 0, node, client = '', to = '' }: WorkloadOpSpec) =>
+    atMs < endMs && node === undefined && !added.includes(client) && !added.includes(to)
+  const withEnd = (request: WorkloadOpSpec): WorkloadOpSpec => {
+    const { atMs = 0, untilMs = endMs, poissonPerSecond = 1, every = 1000 / poissonPerSecond } = request
+    return { ...request, untilMs: Math.min(untilMs, endMs, Math.ceil(atMs + MAX_REPETITIONS * every)) }
+  }
+
+  const requests = [...workload, ...scripted].filter(isEarly).slice(0, MAX_OWN_REQUESTS)
+  return requests.map((request) => (isRecurringOp(request) ? withEnd(request) : request))
+}
+
+type Found = NonNullable<ProgressSample['found']>
+
+function reportStall(trial: ProgressTrial, found: Found, runs: number, maxRuns: number): StallReport {
+  const { run, stall } = shrinkStall(trial, found, maxRuns)
+  const controlRuns = Math.min(maxRuns, Math.max(MIN_CONTROL_RUNS, CONTROL_FACTOR * runs))
+  const cause = findStallCause(trial, run, controlRuns)
+
+  const lastReturn = stall.probes.at(-1)?.returnedAt
+  const failsAtMs = lastReturn === undefined ? stall.scenario.endMs : microsToMs(lastReturn)
+  const scenario = withAvailabilityCheck(stall.scenario, trial)
+  return {
+    outcome: 'stalls',
+    runs,
+    needs: trial.spec.needs,
+    why: explainStall(stall, trial),
+    scenario,
+    failsAtMs,
+    cause,
+  }
+}
+
+/** A candidate that has lost a repair is excused, so the shrinker rejects it. */
+function shrinkStall(trial: ProgressTrial, found: Found, maxRuns: number): Found {
+  const { protocol, scenario: original } = trial.plan
+  const shrink = (confirms: boolean): Found | undefined => {
+    const isOver = createStepDeadline(trial.runner, (STEPS_PER_RUN * Math.max(maxRuns, MIN_BUDGET_RUNS)) / 2)
+    const reproduces = (candidate: Scenario) => !isOver() && isStall(trial.judge(candidate, confirms))
+    const run = ignoreScenarioError(() => shrinkScenario(found.run, { protocol, original, reproduces }))
+
+    const stall = run && trial.judge(run)
+    return stall && isStall(stall) ? { run, stall } : undefined
+  }
+
+  // Shrinking is faster without the late probes, but can then end at a run that is only slow.
+  return shrink(false) ?? shrink(true) ?? found
+}
+
+/** Makes the simulator report the failed requests as a violation. */
+const withAvailabilityCheck = (scenario: Scenario, { recoveryMs }: ProgressTrial): Scenario => ({
+  ...scenario,
+  checks: { also: ['enough-answered'], patienceMs: recoveryMs },
+})
+
+function explainStall({ probes, down, stableFromMs }: Stall, { client }: ProgressTrial): string {
+  const [first] = probes
+  const failure = first
+    ? `No request of ${client} succeeds after ${formatMicrosAsMs(first.calledAt)}`
+    : `${client} is still waiting for the response to an earlier request`
+
+  const servers = down.length === 0 ? 'all servers' : `all servers except ${joinWithAnd(down)}`
+  const since = stableFromMs ? `since ${formatMicrosAsMs(msToMicros(stableFromMs))}` : 'from the start'
+  return `${failure}, although ${servers} have been running and connected ${since}.`
+}
