@@ -32,8 +32,12 @@ export const api = {
   findContinuedRun: async (request: ProblemRequest) => findContinuedRun(await loadSupported(request)),
   findViolations: async (scenario: Scenario) => findScenarioViolations(scenario, await loadProtocolFor(scenario)),
   fitToRun: async (request: ProblemRequest) => fitToRun(await loadSupported(request)),
-  checkGuarantees: async (request: ProblemRequest, maxStates: number, onProgress?: ProgressListener) =>
-    checkGuarantees(await loadSupported(request), { maxStates, onProgress }),
+  checkGuarantees: async (
+    request: ProblemRequest,
+    maxStates: number,
+    onProgress?: ProgressListener,
+    onViolation?: (report: GuaranteeReport) => void,
+  ) => checkGuarantees(await loadSupported(request), { maxStates, onProgress, onViolation }),
   async checkFurtherCases(
     main: ProblemRequest,
     first: GuaranteeReport,

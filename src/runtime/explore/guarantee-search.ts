@@ -5,7 +5,7 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import type { Check } from './checks.ts'
 import { createNoveltyCounter, Frontier } from './frontier.ts'
-import type { Counterexample, SearchFacts } from './guarantee-report.ts'
+import { createReport, type Counterexample, type GuaranteeReport, type SearchFacts } from './guarantee-report.ts'
 import { WrongGuessError } from './ignored-messages.ts'
 import { replayLivelock } from './livelock.ts'
 import type { Model, State } from './model.ts'
@@ -24,6 +24,10 @@ export interface GuaranteeOptions extends SearchOptions {
   readonly isDeep?: boolean
   /** The number of violations of one property that may fail to replay before the search stops trying. */
   readonly maxReplays?: number
+  /** The violations that an earlier search of the same model has found. */
+  readonly found?: ReadonlyMap<Check, Counterexample>
+  /** Gets the report so far whenever the search finds a violation. It goes on if that property is not guaranteed. */
+  readonly onViolation?: ((report: GuaranteeReport) => void) | undefined
 }
 
 /**
@@ -45,7 +49,7 @@ export class GuaranteeSearch implements SearchFacts {
   readonly checks: readonly Check[]
   readonly store: StateStore
   readonly mayCover: boolean
-  readonly found = new Map<Check, Counterexample>()
+  readonly found: Map<Check, Counterexample>
   readonly failedReplays = new Map<Check, number>()
   readonly waits: Waits
   readonly risks: Risks
@@ -55,13 +59,14 @@ export class GuaranteeSearch implements SearchFacts {
   private readonly order: Order
   private readonly frontier: Frontier
   private readonly hasLiveness: boolean
-  private readonly maxReplays: number
+  private readonly options: GuaranteeOptions
 
   constructor(model: Model, checks: readonly Check[], order: Order, options: GuaranteeOptions) {
     this.model = model
     this.checks = checks
     this.order = order
-    this.maxReplays = options.maxReplays ?? DEFAULT_MAX_REPLAYS
+    this.options = options
+    this.found = new Map(options.found)
     this.hasLiveness = checks.some(({ invariant }) => invariant?.findWaiting)
 
     this.mayCover = options.isReduced !== false && !model.mayWaitForever && !hasFifoLink(model)
@@ -160,12 +165,14 @@ export class GuaranteeSearch implements SearchFacts {
   /** Replays a violation in the simulator. Returns the counterexample if it is the first one for this property. */
   private confirm(check: Check, stateId: number): Counterexample | undefined {
     const failures = this.failedReplays.get(check) ?? 0
-    if (this.found.has(check) || failures === this.maxReplays) return undefined
+    if (this.found.has(check) || failures === (this.options.maxReplays ?? DEFAULT_MAX_REPLAYS)) return undefined
 
     const isShortest = this.order === 'breadth' && failures === 0
     const counterexample = this.replay(check, this.store.pathTo(stateId), isShortest)
     if (counterexample) this.found.set(check, counterexample)
     else this.failedReplays.set(check, failures + 1)
+
+    if (counterexample) this.options.onViolation?.(createReport(this))
     return counterexample
   }
 

@@ -7,7 +7,10 @@ import { Model } from './model.ts'
 import { createOpening, type Problem } from './problem.ts'
 import { DEFAULT_MAX_STATES } from './state-store.ts'
 
-/** With a rule off or a user's program, a violation is likely. If it is not among this many states, it is too deep for breadth first. */
+/**
+ * A violation is likely with a rule off, in a user's program, and of a property that is not guaranteed. If it is not among
+ * this many states, it is too deep for breadth first.
+ */
 const SHALLOW_STATES = 20_000
 
 /**
@@ -64,12 +67,16 @@ function searchWithinBounds(model: Model, checks: readonly Check[], options: Gua
   if (options.isDeep) return runSearch(model, checks, 'novelty', options)
 
   const isSuspect =
-    model.problem.protocol.source !== undefined || Object.values(model.first.config.rules).includes(false)
+    model.problem.protocol.source !== undefined ||
+    Object.values(model.first.config.rules).includes(false) ||
+    checks.some(({ invariant, isGuaranteed }) => invariant && !isGuaranteed)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates
   const shallow = runSearch(model, checks, 'breadth', { ...options, maxStates: shallowStates })
   const isDone = isFinished(shallow) || shallow.isViolated || shallowStates === maxStates
 
-  return isDone ? shallow : runSearch(model, checks, 'novelty', continueAfter(shallow, options))
+  if (isDone) return shallow
+
+  return runSearch(model, checks, 'novelty', { ...continueAfter(shallow, options), found: shallow.found })
 }
 
 /** The reported progress does not go back when another search starts. */
@@ -85,9 +92,11 @@ const continueAfter = ({ store: { size } }: GuaranteeSearch, options: GuaranteeO
  */
 function searchForLivelock(first: GuaranteeSearch, options: GuaranteeOptions): GuaranteeSearch | undefined {
   const { problem, opening, nodes } = first.model
-  const { spec, bounds } = problem
+  const { protocol, spec, bounds } = problem
   const checks = first.checks.filter((check) => check.invariant?.findWaiting && !first.found.has(check))
-  const needsTiming = spec.isUserCode ? false : spec.timers.length > 0 || bounds.rounds !== undefined
+  const needsTiming = spec.isUserCode
+    ? protocol.progress !== undefined
+    : spec.timers.length > 0 || bounds.rounds !== undefined
   if (checks.length === 0 || needsTiming || first.isViolated || nodes.dependsOn) return undefined
 
   const invariants = listInvariants(checks)

@@ -34,7 +34,11 @@ export class Risks {
     const { model } = this
     const { monitor, problem } = model
     const { timeouts, crashes, restarts, duplicates } = problem.bounds
-    const { risk } = problem.spec
+    const { risk, isUserCode } = problem.spec
+
+    // A user's guarantee may be about a single server.
+    const needsServers = !isUserCode && !invariant.findWaiting && problem.protocol.invariants.includes(invariant)
+    if (needsServers && !hasEnoughServers(model)) return false
 
     const hasRisk = this.hasSeenRisk && hasEnoughServers(model)
     if (risk?.checks.includes(invariant.id) && !hasRisk) return false

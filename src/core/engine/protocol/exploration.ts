@@ -82,8 +82,8 @@ export interface ExplorationSpec<State = unknown, History = unknown, C = Config>
   readonly blockedOutcome?: string
   /**
    * The guarantees that only some cases test. Returns true if the servers are in a state that puts them at risk, such as
-   * two nodes that want the lock. If no execution has such a state, the guarantees are “not checked”. They are not checked
-   * either if only one server can run or, with `needsMajority`, if no majority can communicate.
+   * two nodes that want the lock. If no execution has such a state, the guarantees are “not checked”. None of the
+   * protocol's invariants is checked if only one server can run or, with `needsMajority`, if no majority can communicate.
    */
   readonly risk?: {
     readonly checks: readonly string[]

@@ -33,14 +33,15 @@ const MAX_NAMED_GUARANTEES = 4
 
 const isDurability = ({ id }: { readonly id: string }): boolean => id === DURABILITY_CHECK
 
-/** A violation that a run has shown is an answer even before the search has one. A tick waits for both. */
+/** A violation is shown as soon as it is known. A tick waits until the search has ended and the run is checked. */
 function useFindings(): Findings | undefined {
-  const { guarantees, further } = useExploration()
+  const { guarantees, earlyReport, further } = useExploration()
   const runs = useRunViolations()
-  const reports = guarantees.report ? [guarantees.report, ...further.map(({ report }) => report)] : []
+  const first = guarantees.report ?? earlyReport
+  const findings = combineReports(first ? [first, ...further.map(({ report }) => report)] : [], runs)
 
-  const findings = runs && combineReports(reports, runs)
-  return guarantees.report || findings?.isViolated ? findings : undefined
+  const isComplete = guarantees.report !== undefined && runs !== undefined
+  return isComplete || (findings.violations.length > 0 && findings.holding.length === 0) ? findings : undefined
 }
 
 /** Says what can go wrong, whether the guarantees hold in every execution, and within which bounds. */
@@ -94,14 +95,14 @@ export function Answer() {
 function Headline({ findings }: { findings: Findings | undefined }) {
   const { case: explored, guarantees, outcomes, status } = useExploration()
   const { report, error } = guarantees
-  if (!findings || !explored) {
-    const pending = status === 'searching' || report ? 'Trying every execution…' : 'No answer: the search was cancelled'
-    return <h3 className="explore-headline">{error ? 'No answer: the search could not run' : pending}</h3>
-  }
+  const pending = status === 'searching' || report ? 'Trying every execution…' : 'No answer: the search was cancelled'
+  const noAnswer = error ? 'No answer: the search could not run' : pending
+  if (!findings || !explored) return <h3 className="explore-headline">{noAnswer}</h3>
 
   const blocking = report && describeBlocking(explored.problem, report, outcomes.report, explored.run)
   const results = describeResults(findings, blocking !== undefined, explored.plan.protocol)
   const verdict = describeGuarantees(findings, report)
+  const isSearching = !report && !findings.isViolated && status === 'searching'
   const isAllowed =
     !blocking &&
     findings.violations.every(({ isGuaranteed, counterexample }) => !isGuaranteed && !counterexample.isHeldBack)
@@ -115,7 +116,9 @@ function Headline({ findings }: { findings: Findings | undefined }) {
       </h3>
       {results && (
         <p className="explore-verdict">
-          {[blocking, isAllowed && 'The algorithm does not rule that out.', `${verdict}.`].filter(Boolean).join(' ')}
+          {[blocking, isAllowed && 'The algorithm does not rule that out.', !isSearching && `${verdict}.`]
+            .filter(Boolean)
+            .join(' ')}
         </p>
       )}
     </>
@@ -124,7 +127,7 @@ function Headline({ findings }: { findings: Findings | undefined }) {
 
 /** Names what holds and what can be violated, because “a guarantee” alone answers no exam question. */
 function Properties({ explored, findings }: { explored: Case; findings: Findings }) {
-  const { further, isGrowing } = useExploration()
+  const { guarantees, further, isGrowing } = useExploration()
   const { violations, isViolated } = findings
   // Whether a write can be lost is never folded into the count.
   const holding = findings.holding.toSorted((a, b) => Number(isDurability(b)) - Number(isDurability(a)))
@@ -136,7 +139,7 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
   ]
   const extent = isGrowing
     ? 'Trying larger cases…'
-    : !isViolated && describeFurtherCases(further.map(({ report }) => report))
+    : !isViolated && guarantees.report && describeFurtherCases(further.map(({ report }) => report))
   return (
     <>
       <ul aria-label="Properties" className="explore-properties">

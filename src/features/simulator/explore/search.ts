@@ -3,6 +3,7 @@ import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import type { CaseReport } from '#runtime/explore/further-cases.ts'
+import type { GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import { loadProblem, NO_CASE, withChosenBounds, type ProblemRequest } from '#runtime/explore/loader.ts'
 import type { Problem } from '#runtime/explore/problem.ts'
 import { hasOwnRequests, loadUserCase, loadUserVariants } from '#runtime/explore/user-case.ts'
@@ -47,7 +48,17 @@ export class ExplorationSearch {
     this.question = question
     this.protocol = protocol
     const { status, guarantees, further, isGrowing, outcomes, rules } = useExploration.getInitialState()
-    this.update({ status, guarantees, further, isGrowing, outcomes, rules, graph: undefined, path: undefined })
+    this.update({
+      status,
+      guarantees,
+      further,
+      isGrowing,
+      outcomes,
+      rules,
+      earlyReport: undefined,
+      graph: undefined,
+      path: undefined,
+    })
     void this.run()
       .catch((error: unknown) => this.fail(error))
       .then(() => this.stop('done'))
@@ -96,7 +107,8 @@ export class ExplorationSearch {
     this.update({ case: explored })
 
     const onProgress = proxy((states: number) => this.showProgress('guarantees', states))
-    const checking = api.checkGuarantees(request, MAX_STATES, onProgress).then((report) => {
+    const onViolation = proxy((earlyReport: GuaranteeReport) => this.update({ earlyReport }))
+    const checking = api.checkGuarantees(request, MAX_STATES, onProgress, onViolation).then((report) => {
       this.update({ guarantees: { states: report.states, report }, isGrowing: true })
       return report
     })

@@ -67,6 +67,8 @@ export interface Exploration {
   /** The last case stays until the next has loaded, so that its menus keep the focus. */
   readonly case?: Case | undefined
   readonly guarantees: Search<GuaranteeReport>
+  /** The report so far, once the search has found a violation that does not end it. */
+  readonly earlyReport?: GuaranteeReport | undefined
   /** The cases that were tried after the first, and whether more are to come. */
   readonly further: readonly { readonly case: Case; readonly report: GuaranteeReport }[]
   readonly isGrowing: boolean
