@@ -16,7 +16,7 @@ const codeBlocks = (page: string, language: string): string[] =>
     .lexer(read(root, page))
     .flatMap((token) => (token.type === 'code' && token.lang === language ? [`${token.text}\n`] : []))
 
-const [tokenRing = '', script = '', actors = '', clients = ''] = codeBlocks('docs/library.md', 'js')
+const [tokenRing = '', script = '', actors = '', clients = '', liveness = ''] = codeBlocks('docs/library.md', 'js')
 const [election = ''] = codeBlocks('docs/library.md', 'ts')
 const [readme = ''] = codeBlocks('README.md', 'js')
 const outputs = codeBlocks('docs/library.md', 'text')
@@ -85,6 +85,11 @@ test('the examples in JavaScript type-check, and print what the guide says', () 
 test('the example in TypeScript compiles, and prints what the guide says', () => {
   expect(tsc('election.ts')).toEqual({ status: 0, output: '' })
   expect(node('election.js').output).toBe(outputs[1])
+})
+
+test('the example of a livelock prints what the guide says', () => {
+  writeFileSync(join(project, 'liveness.mjs'), liveness)
+  expect(node('liveness.mjs').output).toBe(outputs.at(-1))
 })
 
 test('the types reject a misspelled message, method and field', () => {

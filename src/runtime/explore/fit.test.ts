@@ -5,7 +5,7 @@ import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { combineReports } from './findings.ts'
 import { fitToRun } from './fit.ts'
 import { checkGuarantees } from './guarantees.ts'
-import { loadProblem, type ProblemRequest } from './loader.ts'
+import { loadProblem, withChosenBounds, type ProblemRequest } from './loader.ts'
 import { StateGraph } from './outcomes.ts'
 import type { Problem } from './problem.ts'
 import { findRunViolations } from './run-end.ts'
@@ -94,6 +94,25 @@ describe('the faults on screen last', () => {
       'n2 is elected',
       'outside: The election never ends',
     ])
+  })
+})
+
+describe('only a lossy link loses messages', () => {
+  const script: Intervention[] = [{ atMs: 0.5, do: 'lossy', from: 'n1', to: 'n2', pct: 50 }]
+  const findLoss = (problem: Problem) =>
+    checkGuarantees(problem).counterexample?.steps.find(({ kind }) => kind === 'drop')
+
+  test('the counterexample loses one there, and the answer says so', async () => {
+    const problem = await continueRun('ricart-agrawala-4', script, 1)
+    const { from, node } = findLoss(problem) ?? {}
+    expect(new Set([from, node])).toEqual(new Set(['n1', 'n2']))
+    expect(checkGuarantees(problem).conditions).toContain('Only the link n1–n2 can lose messages.')
+  })
+
+  test('a bound that the user chooses applies to every link', async () => {
+    const { scenario, fromMs, bounds, maxRequests, faultyLinks } = await continueRun('ricart-agrawala-4', script, 1)
+    const problem = await load(withChosenBounds({ scenario, fromMs, bounds, maxRequests, faultyLinks }, { drops: 1 }))
+    expect(findLoss(problem)).toMatchObject({ from: 'n2', node: 'n4' })
   })
 })
 

@@ -106,7 +106,7 @@ describe('a tick is earned', () => {
     expect(listIds(checked)).toEqual(['every-request-granted'])
   })
 
-  test('a wait in a cycle of states leaves only “no deadlock”', async () => {
+  test('a wait while the token circulates is a livelock, but the ring itself has none', async () => {
     const problem = await load(await loadSandboxCase('token-ring'))
     const waitsForever: Invariant<null> = {
       id: 'extra',
@@ -115,12 +115,48 @@ describe('a tick is earned', () => {
       step: (state) => ({ state }),
       findWaiting: () => ({ why: '', nodes: [] }),
     }
-    const { checked, unchecked } = checkGuarantees({
+    const { counterexample } = checkGuarantees({
       ...problem,
       protocol: { ...problem.protocol, invariants: [waitsForever] },
     })
-    expect([listIds(checked), unchecked]).toMatchObject([['no-deadlock'], [{ id: 'extra', whyUnchecked: 'endless' }]])
+    const cycle = counterexample?.steps.slice(counterexample.cycleStart)
+    expect(cycle?.map(({ kind }) => kind)).toEqual(Array(5).fill('message'))
     expect(listIds(checkGuarantees(problem).checked)).toContain('every-request-granted')
+  })
+
+  test.each([
+    ['raft-3', ['n1', 'n2']],
+    ['raft-5', ['n1', 'n2', 'n3']],
+    ['multi-paxos-3', ['n2', 'n3']],
+    ['paxos-3', ['n2', 'n3']],
+  ])('%s has no guarantee about an election or a choice at risk after %j have crashed', async (id, crashed) => {
+    const script = crashed.map((node) => ({ atMs: 1, do: 'crash', node }) as const)
+    const scenario = { ...(await loadScenario(id)), script }
+    const { isFinished, checked } = checkGuarantees(await load({ scenario, fromMs: 1, bounds: { timeouts: 2 } }))
+    expect([isFinished, checked]).toEqual([true, []])
+  })
+
+  test('Election Safety is at risk only if two servers can be candidates in one term', async () => {
+    const scenario = { ...(await loadScenario('raft-3')), workload: [] }
+    const isChecked = async (timeouts: number) =>
+      listIds(checkGuarantees(await load({ scenario, bounds: { timeouts } })).checked).includes('one-leader-per-term')
+    expect([await isChecked(1), await isChecked(2)]).toEqual([false, true])
+  })
+
+  test.each([
+    ['me + Date.now()', 'clock'],
+    ['me + Math.random()', 'random'],
+    ['(start("idle", 10 + Math.random()), me)', undefined],
+  ])('a program that replies with %s depends on the input %s', async (reply, input) => {
+    const text = `timer('idle', () => {})\nserve('generate', (request) => reply(request, ${reply}))`
+    const scenario = {
+      ...(await loadScenario('paxos-3')),
+      ...toProgramFields(text),
+      knobs: {},
+      workload: [{ op: 'generate' }],
+    }
+    const report = checkGuarantees(await load({ scenario }))
+    expect([report.dependsOn, report.outcome]).toEqual([input, input ? 'incomplete' : 'holds'])
   })
 
   test('two states that differ only in the order of their fields are not merged', async () => {

@@ -31,6 +31,15 @@ test('quorums that the user has chosen keep their number of replicas', async () 
   expect(await loadCase('quorums', { knobs })).toMatchObject({ nodes: 5, knobs })
 })
 
+test('a link that is set up to lose messages is the only one that loses any', async () => {
+  const sandbox = await loadScenario('ricart-agrawala-3')
+  const network = { links: [{ from: 'n1', to: 'n3', lossPct: 10 }] }
+  expect(await loadUserCase(createRunPlan({ ...sandbox, network }, await loadProtocolFor(sandbox)))).toMatchObject({
+    bounds: { drops: 1 },
+    faultyLinks: { drops: [{ from: 'n1', to: 'n3' }] },
+  })
+})
+
 test('a smaller case has the user’s network: without FIFO links, Lamport’s algorithm admits two nodes', async () => {
   const { network } = await loadScenario('lamport-mutex-4')
   const scenario = await loadCase('lamport-mutex-4', { network: { ...network, fifo: false } })

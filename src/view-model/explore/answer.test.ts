@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { combineReports } from '#runtime/explore/findings.ts'
-import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
+import { toRunViolations, type Counterexample, type GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import { describeGuarantees, describeOtherProperties, getPointOfNoReturn, getRunPosition } from './answer.ts'
 
 const agreement = { id: 'agreement', title: 'Agreement: one value' }
@@ -40,6 +42,17 @@ test.each<[Partial<GuaranteeReport>, Partial<GuaranteeReport>, string]>([
 ])('the answer claims no more than the first case %j and a further case %j have shown', (changes, further, text) => {
   const first = createReport(changes)
   expect(describeGuarantees(combineReports([first, createReport(further)]), first)).toBe(text)
+})
+
+test.each([
+  ['run', 'Your run violates a guarantee'],
+  ['test', 'A test of the challenge violates a guarantee'],
+] as const)('a violation in a %s leads the answer, and leaves no tick', (source, text) => {
+  const runs = toRunViolations({} as Scenario, [{ check: 'validity', holds: false } as Verdict], source)
+  for (const first of [createReport({ checked: [agreement, validity] }), createReport(violation)]) {
+    const findings = combineReports([first], runs)
+    expect([describeGuarantees(findings, first), findings.holding]).toEqual([text, []])
+  }
 })
 
 test('every property without a tick is named with its reason, and a challenge points to its tests', () => {
