@@ -1,3 +1,5 @@
+import electionSolution from '../08-leader-election/solution.js?raw'
+import raftSolution from '../11-crash-recovery/solution.js?raw'
 import { buildMutantSource } from '../mutant.ts'
 import antiEntropy from './anti-entropy.js?raw'
 import type { BenchmarkMutant } from './mutant.ts'
@@ -48,10 +50,11 @@ import {
   statusElectionMutants,
 } from './small-program-mutants.ts'
 import status from './status.js?raw'
+import { checkQuorum, checkQuorumMutants, termLimitMutants } from './step-down-mutants.ts'
 
 /** Correct and wrong programs that measure the bug search. The app does not import them. */
 
-type MutantSet = 'a' | 'b' | 'c' | 'd' | 'e' | 'f'
+type MutantSet = 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g'
 
 interface BenchmarkProgram {
   readonly id: string
@@ -60,7 +63,7 @@ interface BenchmarkProgram {
   readonly isCorrect: boolean
   readonly description: string
   readonly text: string
-  /** Each set was first measured unseen. The search was then tuned on `a` to `d`, and on some of `e` and `f`. */
+  /** Each set was first measured unseen. The search was then tuned on `a` to `d`, on some of `e` and `f`, and on `g`. */
   readonly set?: MutantSet
 }
 
@@ -95,6 +98,8 @@ function buildPrograms(
     ...mutants.map((mutant, i) => buildWrongProgram(style, text, mutant, i % 2 === 0 ? 'a' : 'b')),
   ]
 }
+
+const raftWithCheckQuorum = buildMutantSource(raftSolution, { name: 'check-quorum', changes: checkQuorum })
 
 export const benchmarkPrograms: readonly BenchmarkProgram[] = [
   ...buildPrograms('id-blocks', [3], idBlocks, 'Numeric IDs from reserved blocks.'),
@@ -142,4 +147,7 @@ export const benchmarkPrograms: readonly BenchmarkProgram[] = [
   ...raftTickMutantSetF.map((mutant) => buildWrongProgram('raft-tick-saves', raftTick, mutant, 'f')),
   ...raftPrefixMutantSetF.map((mutant) => buildWrongProgram('raft-prefix', raftPrefix, mutant, 'f')),
   ...raftPipelineMutantSetF.map((mutant) => buildWrongProgram('raft-pipeline', raftPipeline, mutant, 'f')),
+  ...buildPrograms('check-quorum', [11], raftWithCheckQuorum, 'The solution of challenge 11 with CheckQuorum.'),
+  ...checkQuorumMutants.map((mutant) => buildWrongProgram('check-quorum', raftWithCheckQuorum, mutant, 'g')),
+  ...termLimitMutants.map((mutant) => buildWrongProgram('term-limit', electionSolution, mutant, 'g')),
 ]

@@ -91,6 +91,16 @@ export function writeToMinority(run: BugSearchRun, leader: NodeId, followers: re
   run.settle()
 }
 
+/** Commits a write on the leader and `followers`, and separates all servers before the followers learn of the commit. */
+export function commitAndIsolate(run: BugSearchRun, leader: NodeId, followers: readonly NodeId[]): void {
+  const { settledWrites } = run.seen
+  run.connect([leader, ...followers])
+  sendRequestAndAwait(run, leader, KEY, false, () => {
+    run.settle(() => run.seen.settledWrites !== settledWrites)
+    run.isolateAll()
+  })
+}
+
 /** Separates all servers and restarts some twice, because a program may also damage its disk while it recovers. */
 export function restartTwice(run: BugSearchRun, servers: readonly NodeId[]): void {
   run.isolateAll()

@@ -2,6 +2,7 @@ import { forceHeartbeat } from '../forced-election.ts'
 import { sendRequestAndAwait, throwIfViolated } from '../probe-helpers.ts'
 import {
   changeLeader,
+  commitAndIsolate,
   connectOnly,
   KEY,
   read,
@@ -173,12 +174,7 @@ export const rejectWithoutRepair: DirectedCase = (run, method) => {
  */
 export const readBeforeFirstCommit: DirectedCase = (run, method) => {
   const [old, follower, next, a, b] = startCluster(run, method) as FiveServers
-  const { settledWrites } = run.seen
-  run.connect([old, next, a])
-  sendRequestAndAwait(run, old, KEY, false, () => {
-    run.settle(() => run.seen.settledWrites !== settledWrites)
-    run.isolateAll()
-  })
+  commitAndIsolate(run, old, [next, a])
   if (!changeLeader(run, method, next, [follower, b])) return
 
   connectOnly(run, [next, follower])

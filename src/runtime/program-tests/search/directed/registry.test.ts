@@ -5,10 +5,12 @@ import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 import { gradeChallengeScenario, type GradedRun } from '../../grade.ts'
 import { continueBugSearch, playUntilViolation, startBugSearch } from '../bug-search.ts'
 import { BugSearchRun } from '../search-run.ts'
 import { listDirectedCases } from './registry.ts'
+import * as stepDowns from './step-downs.ts'
 
 async function load(id: string, challengeNumber?: number) {
   const program = benchmarkPrograms.find((each) => each.id === id)
@@ -17,10 +19,14 @@ async function load(id: string, challengeNumber?: number) {
 }
 
 /** Plays each directed case once, and stops after the first run that does not pass. */
-function playDirectedCases(...[challenge, protocol]: Awaited<ReturnType<typeof load>>): readonly GradedRun[] {
+function playDirectedCases(
+  challenge: CodingChallenge,
+  protocol: Protocol,
+  cases = listDirectedCases(challenge),
+): readonly GradedRun[] {
   const { electionMethod = { ticks: 1 } } = continueBugSearch(challenge, protocol, startBugSearch(0), 0)
   const runs: GradedRun[] = []
-  for (const directedCase of new Set(listDirectedCases(challenge))) {
+  for (const directedCase of new Set(cases)) {
     const run = new BugSearchRun(challenge, protocol, 1)
     runs.push(playUntilViolation(run, () => directedCase(run, electionMethod)))
     if (!runs.at(-1)?.holds) break
@@ -46,6 +52,24 @@ test.each([
   const [challenge, protocol] = await load(id)
   const last = playDirectedCases(challenge, protocol).at(-1) as GradedRun
   expect(last.holds).toBe(false)
+  expect(gradeChallengeScenario(challenge, protocol, last.scenario).verdicts).toEqual(last.verdicts)
+})
+
+test.each([
+  ['check-quorum/step-down-clears-vote', false],
+  ['check-quorum/expired-lease-clears-vote', false],
+  ['check-quorum/step-down-accepts-any-leader', false],
+  ['check-quorum/step-down-keeps-votes', false],
+  ['check-quorum/step-down-truncates-log', false],
+  ['check-quorum/step-down-rejects-open-writes', false],
+  ['term-limit/resignation-clears-vote', false],
+  ['check-quorum/correct-11', true],
+])('after a step-down within a term, the guarantees of %s hold: %s', async (id, holds) => {
+  const [challenge, protocol] = await load(id)
+  const cases = listDirectedCases(challenge).filter((each) => Object.values(stepDowns).includes(each))
+
+  const last = playDirectedCases(challenge, protocol, cases).at(-1) as GradedRun
+  expect(last.holds).toBe(holds)
   expect(gradeChallengeScenario(challenge, protocol, last.scenario).verdicts).toEqual(last.verdicts)
 })
 

@@ -28,6 +28,13 @@ import {
 import { repeatAtNewLeader, repeatAtOnce, repeatTruncatedWrite } from './repeated-requests.ts'
 import { restartAfterAppend, restartAfterLeaderChange, restartAfterStore, restartAfterVote } from './restarts.ts'
 import { delayRivalCandidate, delayVotesToNextTerm, delayVoteToNextAttempt, splitVote } from './rival-candidates.ts'
+import {
+  delayRivalUntilStepDown,
+  nominateRivalAfterStepDown,
+  reachEarlierLeaderAfterStepDown,
+  stepDownBeforeFirstCommit,
+  stepDownWithUncommittedWrite,
+} from './step-downs.ts'
 
 /** Each case is played this often, because a timer of the program can expire at the wrong moment and spoil it. */
 const REPETITIONS = 3
@@ -75,6 +82,14 @@ export function listDirectedCases(challenge: CodingChallenge): readonly Directed
     [hasLog, splitVote],
     [hasLog && repeatedRequests, repeatAtOnce, repeatAtNewLeader, repeatTruncatedWrite],
     [isRegister && canOverlap, writeAtOnce('one server'), writeAtOnce('two servers')],
+    [hasElections, nominateRivalAfterStepDown],
+    [hasElections && delays, delayRivalUntilStepDown],
+    [
+      hasLog && challenge.servers === 5,
+      reachEarlierLeaderAfterStepDown,
+      stepDownWithUncommittedWrite,
+      stepDownBeforeFirstCommit,
+    ],
   ]
   const cases = groups.flatMap(([applies, ...group]) => (applies ? group : []))
   return Array.from({ length: REPETITIONS }, () => cases).flat()
