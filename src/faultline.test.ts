@@ -289,6 +289,12 @@ describe('a mistake gets an error that names its place and the remedy', () => {
     ],
     ['an object for a function', { definition: { assumes: { fifo: true } } }, /`assumes` must be a function/],
     ['a misspelled assumption', { definition: { assumes: () => ({ FIFO: true }) } }, /Did you mean 'fifo'/],
+    ['progress without a probe', { definition: { progress: { needs: 'all' } } }, /as in `progress: \{ needs/],
+    [
+      'a probe that no client can send',
+      { definition: { progress: { needs: 'all', probe: { op: 'write' } } } },
+      /no client operation 'write'/,
+    ],
     ['a misspelled option', { definition: { invariant: [] } }, /Did you mean 'invariants'/],
     ['a function as an invariant', { definition: { invariants: [() => true] } }, /Declare the invariants as in/],
     [

@@ -186,6 +186,11 @@ const soakSuites = [
       runUnitTests(['src/content/tests/exploration.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
+    name: 'progress once the faults stop: 1,000 random runs of each sandbox in each size',
+    start: (firstSeed) =>
+      runUnitTests(['src/content/tests/progress.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
+  },
+  {
     name: 'exploration: the outcomes contain the end of 50 runs with random faults in each sandbox',
     start: (firstSeed) =>
       runUnitTests(['src/runtime/explore/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),

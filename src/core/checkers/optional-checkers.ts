@@ -73,7 +73,7 @@ const withManualStart = ({ nodes, script }: CheckerInput['plan']): CheckerInput[
 export function getEnabledOptionalCheckers(suite: CheckerReducers): readonly Checker[] {
   const { also = [], patienceMs = DEFAULT_LIVENESS_GRACE_MS } = suite.checkOptions ?? {}
   const requested = (suite.protocol.optionalChecks ?? []).filter(({ check }) => also.includes(check))
-  return requested.map(({ check, requests = DEFAULT_OPERATIONS, needs = 'majority' }) => {
+  return requested.map(({ check, requests = DEFAULT_OPERATIONS, progress }) => {
     // The stable intervals depend on the script, and each user edit creates a new plan.
     const checkerFor = memoizeWeak((plan: CheckerInput['plan'], network?: CheckerInput['network']) =>
       optionalCheckers[check]({
@@ -82,7 +82,9 @@ export function getEnabledOptionalCheckers(suite: CheckerReducers): readonly Che
         stable: getLivenessIntervals(network?.manual ? withManualStart(plan) : plan, msToMicros(patienceMs), {
           canReconfigure: suite.protocol.admitsServers !== undefined,
         }),
-        availability: { ops: [requests.change, requests.read], needs, inARow: 3 },
+        availability: progress
+          ? { ops: [progress.probe.op], value: progress.probe.value, needs: progress.needs, inARow: 3 }
+          : { ops: [requests.change, requests.read], needs: 'majority', inARow: 3 },
       }),
     )
     const { id, title } = checkerFor({ script: [], nodes: [] })

@@ -173,8 +173,7 @@ function getProgressCheck({ progress, optionalChecks = [] }: Definition): Pick<P
   const check = 'enough-answered'
   if (!progress || optionalChecks.some((spec) => spec.check === check)) return {}
 
-  const { needs, probe } = progress
-  return { optionalChecks: [...optionalChecks, { check, needs, requests: { change: probe.op, read: probe.op } }] }
+  return { optionalChecks: [...optionalChecks, { check, progress }] }
 }
 
 function getDisplay(spec: Spec, definition: Definition, isOwnNode: (node: NodeState) => boolean): ProtocolDisplay {

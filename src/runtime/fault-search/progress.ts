@@ -40,9 +40,6 @@ export type ProgressReport = {
 export type StallReport = Extract<ProgressReport, { readonly outcome: 'stalls' }>
 
 const DEFAULT_MAX_RUNS = 500
-/** A sample that looks for the cause has this many times the runs that it took to find the stall. */
-const CONTROL_FACTOR = 20
-const MIN_CONTROL_RUNS = 100
 
 /**
  * Takes the scenario's cluster, settings and client requests, but not its faults. Returns undefined if the protocol
@@ -129,17 +126,16 @@ type Found = NonNullable<ProgressSample['found']>
 
 function reportStall(trial: ProgressTrial, found: Found, runs: number, maxRuns: number): StallReport {
   const { run, stall } = shrinkStall(trial, found, maxRuns)
-  const controlRuns = Math.min(maxRuns, Math.max(MIN_CONTROL_RUNS, CONTROL_FACTOR * runs))
-  const cause = findStallCause(trial, run, controlRuns)
+  const cause = findStallCause(trial, run, runs, maxRuns)
 
   const lastReturn = stall.probes.at(-1)?.returnedAt
   const failsAtMs = lastReturn === undefined ? stall.scenario.endMs : microsToMs(lastReturn)
-  const scenario = withAvailabilityCheck(stall.scenario, trial)
+  const scenario = toCounterexample(stall.scenario, trial)
   return {
     outcome: 'stalls',
     runs,
     needs: trial.spec.needs,
-    why: explainStall(stall, trial),
+    why: explainStall(stall, trial, failsAtMs),
     scenario,
     failsAtMs,
     cause,
@@ -162,19 +158,23 @@ function shrinkStall(trial: ProgressTrial, found: Found, maxRuns: number): Found
   return shrink(false) ?? shrink(true) ?? found
 }
 
-/** Makes the simulator report the failed requests as a violation. */
-const withAvailabilityCheck = (scenario: Scenario, { recoveryMs }: ProgressTrial): Scenario => ({
-  ...scenario,
+/** Adds a title, and the check with which the simulator reports the failed requests as a violation. */
+const toCounterexample = (scenario: Scenario, { plan, recoveryMs }: ProgressTrial): Scenario => ({
+  ...omit(scenario, 'subtitle'),
+  id: 'found',
+  title: `${plan.protocol.title}: requests stall`,
+  question: 'Why do the requests keep failing?',
   checks: { also: ['enough-answered'], patienceMs: recoveryMs },
 })
 
-function explainStall({ probes, down, stableFromMs }: Stall, { client }: ProgressTrial): string {
+function explainStall({ probes, down, stableFromMs }: Stall, { client }: ProgressTrial, failsAtMs: number): string {
+  const format = (ms: number) => formatMicrosAsMs(msToMicros(ms))
   const [first] = probes
   const failure = first
-    ? `No request of ${client} succeeds after ${formatMicrosAsMs(first.calledAt)}`
+    ? `No request of ${client} succeeds between ${formatMicrosAsMs(first.calledAt)} and ${format(failsAtMs)}`
     : `${client} is still waiting for the response to an earlier request`
 
   const servers = down.length === 0 ? 'all servers' : `all servers except ${joinWithAnd(down)}`
-  const since = stableFromMs ? `since ${formatMicrosAsMs(msToMicros(stableFromMs))}` : 'from the start'
+  const since = stableFromMs ? `since ${format(stableFromMs)}` : 'from the start'
   return `${failure}, although ${servers} have been running and connected ${since}.`
 }

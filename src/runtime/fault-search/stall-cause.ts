@@ -11,7 +11,7 @@ import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { omit, pick } from '#lib/omit.ts'
 import { ddmin } from './ddmin.ts'
 import { sampleProgress } from './progress-sample.ts'
-import { ProgressTrial } from './progress-trial.ts'
+import { getLongestRoundTripMs, ProgressTrial } from './progress-trial.ts'
 
 /**
  * Finds what a stall depends on. Any change shifts the timing of a run, and can end its stall by chance. So a change
@@ -19,8 +19,11 @@ import { ProgressTrial } from './progress-trial.ts'
  */
 
 export type StallCause =
-  /** No stall was found after `changes`, which turn rules on and restore defaults, or with the default link delays. */
-  | { readonly kind: 'setup'; readonly changes: readonly SettingChange[]; readonly needsFasterLinks: boolean }
+  /**
+   * No stall was found after `changes`, which turn rules on and restore defaults. If that also took the default links,
+   * `slowRoundTripMs` is the longest round trip of the scenario's own links.
+   */
+  | { readonly kind: 'setup'; readonly changes: readonly SettingChange[]; readonly slowRoundTripMs?: number }
   /** Requests fail without any fault, but not in a cluster with this many servers and the default settings. */
   | { readonly kind: 'cluster'; readonly servers: number }
   /** Requests also stall with all rules on, the default settings and the default link delays. */
@@ -33,30 +36,37 @@ const SEEDS_PER_STALL = 4
 const MAX_ATTEMPTS = 3
 const DEFAULT_CLUSTER_SIZE = 3
 
-/** `run` is the stalling run without its probes. Each sample has up to `maxRuns` runs. */
-export function findStallCause(trial: ProgressTrial, run: Scenario, maxRuns: number): StallCause {
+/** A sample without a stall points to a setting only if it has this many times the runs that it took to find the stall. */
+const CONTROL_FACTOR = 20
+const MIN_CONTROL_RUNS = 100
+
+/** `run` is the stalling run without its probes, and was found in `runsToFind` runs. No sample exceeds `maxRuns`. */
+export function findStallCause(trial: ProgressTrial, run: Scenario, runsToFind: number, maxRuns: number): StallCause {
+  const controlRuns = Math.min(maxRuns, Math.max(MIN_CONTROL_RUNS, CONTROL_FACTOR * runsToFind))
   const rules = listRulesToTurnOn(trial)
   const settings = [...rules, ...listDefaultsToRestore(trial)]
   const all: readonly Remedy[] = [...settings, 'faster links']
 
-  const control = sampleWith(trial, all, maxRuns)
+  const control = sampleWith(trial, all, controlRuns)
   if (control?.found) return findWorkingCluster(trial, all) ?? { kind: 'algorithm' }
   if (!control?.runs) return { kind: 'unknown' }
 
+  const candidates = control.runs >= CONTROL_FACTOR * runsToFind ? [rules, settings, all] : [rules]
   const stalls = [run]
   const endsStalls = (remedies: readonly Remedy[]) =>
     remedies.length > 0 && stalls.every((stall) => completesWith(trial, remedies, stall))
 
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const enough = [rules, settings, all].find(endsStalls)
+    const enough = candidates.find(endsStalls)
     if (!enough) break
 
     const needed = ddmin(enough, endsStalls)
-    const sample = sampleWith(trial, needed, maxRuns)
+    const sample = sampleWith(trial, needed, controlRuns)
     if (!sample?.runs) break
     if (!sample.found) {
       const changes = needed.filter((remedy) => remedy !== 'faster links')
-      return { kind: 'setup', changes, needsFasterLinks: changes.length < needed.length }
+      const links = needed.includes('faster links') && { slowRoundTripMs: getLongestRoundTripMs(trial.plan) }
+      return { kind: 'setup', changes, ...links }
     }
 
     stalls.push({ ...run, ...pick(sample.found.run, ['seed', 'script', 'workload']) })

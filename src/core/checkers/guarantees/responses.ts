@@ -89,6 +89,8 @@ export const createUniqueIdsChecker = (op: string): Checker => ({
 export interface AvailabilityRequirement {
   /** The operations that must succeed. Others may be rejected for valid reasons. */
   readonly ops: readonly string[]
+  /** If set, only the requests with this value must succeed. */
+  readonly value?: Value | undefined
   readonly needs: NeededServers
   /** The number of consecutive failed requests that counts as a violation. A single failure may be random loss. */
   readonly inARow: number
@@ -161,9 +163,10 @@ function requiresResponse(
   { op, calledAt, returnedAt }: OperationRecord,
   interval: StableFaultInterval,
   stable: LivenessIntervals,
-  { ops, needs }: AvailabilityRequirement,
+  { ops, value, needs }: AvailabilityRequirement,
 ): boolean {
   if (!ops.includes(op.op)) return false
+  if (value !== undefined && valueToJsonKey(op.value) !== valueToJsonKey(value)) return false
   if (returnedAt === undefined || !faultIntervalContains(interval, calledAt - stable.gracePeriod, returnedAt))
     return false
   const group = findMajorityGroup(interval, stable) ?? []

@@ -1,4 +1,4 @@
-import type { NeededServers } from './progress.ts'
+import type { ProgressSpec } from './progress.ts'
 
 export type OptionalCheckId =
   | 'answers-say-what-was-asked'
@@ -26,6 +26,6 @@ export interface OptionalCheckSpec {
   readonly check: OptionalCheckId
   /** The operations to observe. Default: `write` and `read`. */
   readonly requests?: CheckedOpNames
-  /** The servers that `enough-answered` needs. Default: `majority`. */
-  readonly needs?: NeededServers
+  /** Limits `enough-answered` to the probe, because other requests may be rejected for valid reasons. */
+  readonly progress?: ProgressSpec
 }

@@ -149,7 +149,7 @@ function checkMembers(definition: Readonly<Record<string, unknown>>): void {
 function checkProgressSpec(progress: unknown, operations: Definition['operations']): void {
   if (!isRecord(progress) || !isRecord(progress['probe']))
     throw new TypeError(
-      "Declare it as in `progress: { needs: 'majority', probe: { op: 'write', key: 'x', value: 1 } }`.",
+      "Declare the progress as in `progress: { needs: 'majority', probe: { op: 'write', key: 'x', value: 1 } }`.",
     )
 
   const { needs, probe } = progress
