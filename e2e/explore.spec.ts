@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { heading, laptop, newIsolatedPage, openApp, phone, press, waitUntilReady } from './pages/app-shell.ts'
-import { inspector, showAllRules } from './pages/inspector.ts'
+import { expandSection, inspector, showAllRules } from './pages/inspector.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { narration } from './pages/narration.ts'
 import { pause, playButton } from './pages/playback.ts'
@@ -15,10 +15,14 @@ const panel = (page: Page): Locator => page.getByRole('region', { name: 'Explore
 const graph = (page: Page): Locator => page.getByRole('region', { name: 'State graph' })
 const click = (page: Page, name: string | RegExp) => panel(page).getByRole('button', { name }).click()
 
-async function explore(page: Page, slug: string): Promise<void> {
-  await openApp(page, `algorithms/${slug}/`)
+async function openExplore(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Tools', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Explore what can happen' }).click()
+}
+
+async function explore(page: Page, slug: string): Promise<void> {
+  await openApp(page, `algorithms/${slug}/`)
+  await openExplore(page)
 }
 
 test.use(laptop)
@@ -27,6 +31,7 @@ test('answers for Paxos, goes to a state, and plays a counterexample that can be
   await explore(page, 'paxos')
   await expect(panel(page)).toContainText(HOLDS)
   await expect(panel(page)).toContainText(/Trying larger cases|further cases were tried/)
+  await expect(panel(page)).toContainText('No stall in 500 random runs')
   await expect(panel(page)).toContainText('Holds: Agreement: only one value is ever chosen')
   await graph(page).getByRole('button', { name: 'Go to the point of no return' }).click()
   await expect(graph(page)).toContainText('Step 9 was the point of no return.')
@@ -96,6 +101,20 @@ test('a rule that the user has switched off carries over', async ({ page }) => {
   await inspector(page).getByRole('button', { name: 'Explore' }).click()
   await expect(panel(page)).toContainText('An execution violates a guarantee')
   await expect(panel(page)).toContainText('The shortest counterexample has 4 steps.')
+
+  await test.step('a timeout that is too short causes a stall, which can be played', async () => {
+    await page.keyboard.press('Escape')
+    await expandSection(page, 'Setup', 'Settings')
+    const timeout = inspector(page).getByRole('spinbutton', { name: 'Client timeout' })
+    await timeout.fill('1')
+    await timeout.press('Enter')
+    await openExplore(page)
+    await expect(panel(page)).toContainText('No stall was found with “Client timeout” set to 1000 ms instead of 1 ms.')
+    await expect(panel(page).getByRole('heading', { name: /^What can go wrong: .*blocked/ })).toBeVisible()
+
+    await click(page, /^Play: Progress/)
+    await expect(heading(page)).toContainText('Paxos: requests stall')
+  })
 })
 
 test('tries random runs where chance decides', async ({ page }) => {

@@ -10,6 +10,7 @@ const services = {
   gif: () => import('./gif.ts'),
   gradebook: () => import('./gradebook.ts'),
   history: () => import('./history.ts'),
+  progress: () => import('./progress.ts'),
   result: () => import('./result.ts'),
   worksheet: () => import('./worksheet.ts'),
 }

@@ -11,7 +11,7 @@ import type { Problem, Request } from '#runtime/explore/problem.ts'
 import type { ContinuedRun } from '#runtime/explore/run-end.ts'
 import { compareKnobValues } from '#view-model/narration/compare/setup-differences.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
-import { formatWhatCanGoWrong, getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
+import { BLOCKED, formatWhatCanGoWrong, getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { formatRequest } from '#view-model/scene/text/requests.ts'
 
@@ -95,8 +95,6 @@ export function describeGuarantees({ violations, holding, unchecked }: Findings,
   const checked = plural(holding.length, 'checked guarantee', `${holding.length} checked guarantees`)
   return `Partial answer: no execution violates the ${checked}`
 }
-
-const BLOCKED = { check: '', title: '', isOverdue: true } as const
 
 /** Returns a headline such as `What can go wrong: lost write`, or undefined if the searches have found nothing. */
 export function describeResults({ violations }: Findings, isBlocked: boolean, protocol: Protocol): string | undefined {

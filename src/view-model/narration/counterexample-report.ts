@@ -63,10 +63,9 @@ export function buildCounterexampleReport(
     at = plan.endsAt,
   } = verdicts.find((verdict) => verdict.check === check) ?? {}
   const { underTest } = request
-  const pace = Math.ceil(microsToMs(at) / MAX_PLAYBACK_SECONDS)
   return {
     headline: getHeadline(plan.scenario, guarantee),
-    steps: getSteps(plan),
+    steps: listScenarioSteps(plan),
     why: humanizeIdsAndTimes(why, plan),
     violation: { at, text: `“${guarantee}” is violated at ${formatTime(at, plan)}.` },
     remarks: [
@@ -77,11 +76,10 @@ export function buildCounterexampleReport(
       'This is the shortest counterexample that the search found. A shorter one may exist.',
     ],
     scenario: {
-      ...plan.scenario,
+      ...withPlaybackPace(plan, at),
       id: 'found',
       title: getTitle(protocol, underTest?.current),
       question: `How can “${guarantee}” be violated?`,
-      ...(pace > plan.pace && { pace }),
       expect: [{ check, holds: false }],
       ...(underTest && { variants: [buildFixVariant(plan, underTest.previous, check)] }),
     },
@@ -118,7 +116,14 @@ function getHeadline(scenario: Scenario, guarantee: string): string {
 }
 
 /** Returns all requests and interventions, sorted by time. */
-function getSteps(plan: RunPlan): readonly ReportStep[] {
+/** Returns the plan's scenario, at a faster pace if playback would take long to reach `at`. */
+export function withPlaybackPace(plan: RunPlan, at: Micros): Scenario {
+  const pace = Math.ceil(microsToMs(at) / MAX_PLAYBACK_SECONDS)
+  return pace > plan.pace ? { ...plan.scenario, pace } : plan.scenario
+}
+
+/** Lists the requests and the script of a run in the order of their times. */
+export function listScenarioSteps(plan: RunPlan): readonly ReportStep[] {
   const requests = plan.workload.map((spec) => {
     const { atMs = 0 } = spec
     const text = describeIntervention({ ...spec, atMs, do: 'op' }, plan)

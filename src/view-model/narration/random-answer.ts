@@ -11,7 +11,7 @@ import { getFaultSearchScenario, type FaultSearchRequest } from '#runtime/fault-
 import { getOpSpecsToGenerate } from '#runtime/fault-search/workload-generator.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { describeRevertedSetting, listSetupDifferences } from './counterexample-report.ts'
-import { formatWhatCanGoWrong, getPropertyName, getResultKind } from './what-can-go-wrong.ts'
+import { BLOCKED, formatWhatCanGoWrong, getPropertyName, getResultKind } from './what-can-go-wrong.ts'
 
 /** Explore's answer where only random runs are possible. */
 
@@ -31,12 +31,14 @@ export interface ResultRow {
   readonly request: FaultSearchRequest
 }
 
+/** `hasStall` is true if the check of progress has found a stall, which has its own row. */
 export function getRandomAnswer(
   results: readonly FoundResult[],
   request: FaultSearchRequest,
   protocol: Protocol,
+  hasStall = false,
 ): RandomAnswer {
-  if (results.length === 0) return { headline: undefined, rows: [] }
+  if (results.length === 0 && !hasStall) return { headline: undefined, rows: [] }
 
   const userPlan = createRunPlan(getFaultSearchScenario(request, protocol), protocol)
   const isElsewhere = ({ origin, scenario }: FoundResult) =>
@@ -58,9 +60,10 @@ export function getRandomAnswer(
       request: result.setting === 'cause' ? request : { scenario: userPlan.scenario },
     }))
 
-  const verdicts = (own.length > 0 ? own : results).map(({ verdict }) => verdict)
-  const headline = formatWhatCanGoWrong(verdicts, protocol)
-  return { headline: own.length > 0 ? headline : `${headline}, in a different setup`, rows }
+  const isOwn = own.length > 0 || hasStall
+  const verdicts = (isOwn ? own : results).map(({ verdict }) => verdict)
+  const headline = formatWhatCanGoWrong(hasStall ? [...verdicts, BLOCKED] : verdicts, protocol)
+  return { headline: isOwn ? headline : `${headline}, in a different setup`, rows }
 }
 
 /** These results are too general to tell two rows apart. */

@@ -18,6 +18,9 @@ const AGREEMENT_CHECKS: readonly string[] = ['agreement', 'uniform-agreement']
 type Violation = Pick<Verdict, 'check' | 'title' | 'isOverdue'>
 type Invariants = Pick<Protocol, 'invariants'>
 
+/** Stands for a wait that no check reports, such as a stall. */
+export const BLOCKED: Violation = { check: '', title: '', isOverdue: true }
+
 /** Returns the result that a violation of a check amounts to. */
 export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, { invariants }: Invariants): ResultKind {
   if (LOST_WRITE_CHECKS.includes(check)) return 'lost-write'

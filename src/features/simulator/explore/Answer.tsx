@@ -19,9 +19,11 @@ import {
   describeViolation,
   formatStates,
 } from '#view-model/explore/answer.ts'
+import { STALL_SUMMARY } from '#view-model/explore/progress.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
+import { ProgressAnswer, StallHeadline, useHasStall } from './ProgressAnswer.tsx'
 import { RandomAnswer } from './RandomAnswer.tsx'
 import { CounterexampleRow } from './WitnessRow.tsx'
 import { changeQuestion, useExploration, type Case, type Moment, type Question } from './store.ts'
@@ -68,6 +70,7 @@ export function Answer() {
             <MomentNotice question={question} />
           )}
           {!error && <Conditions {...{ explored, report }} />}
+          <ProgressAnswer scenario={question.sandbox} isCancelled={status === 'cancelled'} />
           {findings && <Properties {...{ explored, findings }} />}
           {findings && <Details findings={findings} />}
           {isCutShort && !question.moment && <RandomFallback plan={explored.plan} />}
@@ -80,19 +83,22 @@ export function Answer() {
 function Headline({ findings }: { findings: Findings | undefined }) {
   const { case: explored, guarantees, outcomes, status } = useExploration()
   const { report, error } = guarantees
+  const hasStall = useHasStall()
   if (!report || !findings || !explored) {
+    if (hasStall) return <StallHeadline />
     const pending = status === 'searching' ? 'Trying every execution…' : 'No answer: the search was cancelled'
     return <h3 className="explore-headline">{error ? 'No answer: the search could not run' : pending}</h3>
   }
 
   const blocking = describeBlocking(explored.problem, report, outcomes.report, explored.run)
-  const results = describeResults(findings, blocking !== undefined, explored.plan.protocol)
-  const verdict = describeGuarantees(findings, report)
+  const results = describeResults(findings, blocking !== undefined || hasStall, explored.plan.protocol)
+  const verdict = hasStall && !findings.isViolated ? STALL_SUMMARY : describeGuarantees(findings, report)
   const isAllowed =
     !blocking &&
+    !hasStall &&
     findings.violations.every(({ isGuaranteed, counterexample }) => !isGuaranteed && !counterexample.isHeldBack)
   const holds = !results && findings.holding.length > 0 && findings.unchecked.length === 0
-  const outcome = findings.isViolated ? 'violated' : holds ? 'holds' : undefined
+  const outcome = findings.isViolated || hasStall ? 'violated' : holds ? 'holds' : undefined
   return (
     <>
       <h3 className="explore-headline" data-outcome={outcome}>

@@ -8,19 +8,22 @@ import { FaultSearchButton } from '#features/simulator/fault-search/FaultSearchB
 import { CounterexampleCard } from '#features/simulator/fault-search/FaultSearchSection.tsx'
 import { loadLibraryScenarios } from '#features/simulator/fault-search/library.ts'
 import { useFaultSearch } from '#features/simulator/fault-search/useFaultSearch.ts'
+import { ProgressAnswer, useHasStall } from './ProgressAnswer.tsx'
 import { WitnessRow } from './WitnessRow.tsx'
 
 interface RandomAnswerProps {
   readonly request: FaultSearchRequest
   /** The headline until something is found. */
   readonly question?: string
+  /** Set if no exhaustive answer above this one checks progress already. */
+  readonly checksProgress?: boolean
   /** Says why Explore tries random runs. */
   readonly children?: ReactNode
 }
 
 /** Lists what goes wrong in random runs. The search starts at once, so give it a `key` that changes with the request. */
 export function RandomAnswer(props: RandomAnswerProps) {
-  const { question = 'What can go wrong?', children } = props
+  const { question = 'What can go wrong?', checksProgress = false, children } = props
   const [request] = useState(props.request)
   const { protocol } = useWorkspace()
   const search = useFaultSearch<never>(async (api, seed, report, known) => {
@@ -32,9 +35,10 @@ export function RandomAnswer(props: RandomAnswerProps) {
 
   const { state } = search
   const results = state?.results
+  const hasStall = useHasStall() && checksProgress
   const { headline, rows } = useMemo(
-    () => getRandomAnswer(results ?? [], request, protocol),
-    [results, request, protocol],
+    () => getRandomAnswer(results ?? [], request, protocol, hasStall),
+    [results, request, protocol, hasStall],
   )
   const conditions = useMemo(() => describeRandomRuns(request, protocol), [request, protocol])
   return (
@@ -50,6 +54,7 @@ export function RandomAnswer(props: RandomAnswerProps) {
           </WitnessRow>
         ))}
       </ul>
+      {checksProgress && <ProgressAnswer scenario={request.scenario} isCancelled={state?.status === 'stopped'} />}
       <div className="mt-2">
         <FaultSearchButton search={search} label="Try random runs">
           {state && <p>{describeFaultSearchProgress(state, false)}</p>}

@@ -41,6 +41,7 @@ export function RandomRuns({ whyUnsupported }: { whyUnsupported?: string }) {
           key={JSON.stringify([scenario, underTest, plan.scenario])}
           question={`What can go wrong${cause}?`}
           request={{ scenario, underTest, shown: plan.scenario }}
+          checksProgress
         >
           {whyUnsupported
             ? `An exhaustive search cannot decide this, because ${whyUnsupported}. Faultline tries random runs instead.`

@@ -61,9 +61,8 @@ interface CounterexampleCardProps {
 }
 
 export function CounterexampleCard({ found, request, takesFocus }: CounterexampleCardProps) {
-  const current = useWorkspace()
-  const { protocol, player } = current
-  const opener = useWorkspaceOpener()
+  const { protocol, player } = useWorkspace()
+  const open = useCounterexampleOpener()
   const { headline, steps, why, violation, remarks, scenario } = useMemo(
     () => buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
     [found, request, protocol, player],
@@ -74,22 +73,7 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
     box.current?.focus({ preventScroll: true })
     box.current?.scrollIntoView({ block: 'nearest' })
   }, [takesFocus])
-  const open = (failing: Scenario, withFix: boolean) =>
-    void opener.workspace(async () => {
-      const workspace = await createUserWorkspace(failing, protocol)
-      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
-      const parentPage = (await getSandboxPage(current)) ?? current.parentPage
-      const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
-      const showViolation = () => useUiStore.getState().setNotice({ text: `${violation.text} ${why}`, actions })
-      if (withFix) addFixRun(workspace)
-      else pauseOnceAt(workspace.player, violation.at, showViolation)
-      workspace.player.play()
-      useUiStore.setState(({ exploring }) => ({
-        tab: exploring?.previousTab === 'algorithm' ? 'algorithm' : 'evidence',
-        isInspectorOpen: false,
-      }))
-      return { ...workspace, ...(parentPage && { parentPage }) }
-    })
+  const failure = { at: violation.at, text: `${violation.text} ${why}` }
   return (
     <section
       ref={box}
@@ -112,11 +96,11 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
         <Prose text={why} />
       </p>
       <div className="my-2 flex flex-wrap gap-2">
-        <Button variant="filled" onClick={() => open(scenario, false)}>
+        <Button variant="filled" onClick={() => open(scenario, failure)}>
           Play the counterexample
         </Button>
         {request.underTest && (
-          <Button variant="outline" onClick={() => open(scenario, true)}>
+          <Button variant="outline" onClick={() => open(scenario, failure, true)}>
             {request.underTest.current.rule === undefined
               ? 'Compare with the original setting'
               : 'Compare with the rule on'}
@@ -130,6 +114,28 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
       ))}
     </section>
   )
+}
+
+/** Returns a function that opens a scenario and plays it up to its failure, or beside its fix with `withFix`. */
+export function useCounterexampleOpener() {
+  const current = useWorkspace()
+  const opener = useWorkspaceOpener()
+  return (failing: Scenario, failure: { readonly at: Micros; readonly text: string }, withFix = false) =>
+    void opener.workspace(async () => {
+      const workspace = await createUserWorkspace(failing, current.protocol)
+      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
+      const parentPage = (await getSandboxPage(current)) ?? current.parentPage
+      const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
+      const showViolation = () => useUiStore.getState().setNotice({ text: failure.text, actions })
+      if (withFix) addFixRun(workspace)
+      else pauseOnceAt(workspace.player, failure.at, showViolation)
+      workspace.player.play()
+      useUiStore.setState(({ exploring }) => ({
+        tab: exploring?.previousTab === 'algorithm' ? 'algorithm' : 'evidence',
+        isInspectorOpen: false,
+      }))
+      return { ...workspace, ...(parentPage && { parentPage }) }
+    })
 }
 
 /** Pauses playback the first time it reaches `pauseAt`, and calls `onReached`. Does nothing in an edited run. */
