@@ -17,7 +17,7 @@ import {
   describeOtherProperties,
   describeResults,
 } from '#view-model/explore/answer.ts'
-import { getSteps } from '#view-model/narration/counterexample-report.ts'
+import { listScenarioSteps } from '#view-model/narration/counterexample-report.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
@@ -251,7 +251,7 @@ function formatHeadline(answer: Answer, goesOn: boolean): string {
 function formatRun({ scenario, source, verdict }: Counterexample, { protocol }: RunPlan): readonly string[] {
   if (source !== 'random') return [verdict.why]
 
-  const entries = getSteps(createRunPlan(scenario, protocol)).map(({ time, summary }) => [time, summary])
+  const entries = listScenarioSteps(createRunPlan(scenario, protocol)).map(({ time, summary }) => [time, summary])
   const title = `The run has the seed ${scenario.seed}, and ${entries.length === 0 ? 'no faults.' : 'these events:'}`
   return [title, ...formatTableSection(title, entries).slice(2), verdict.why]
 }
