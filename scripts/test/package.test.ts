@@ -92,6 +92,14 @@ test('the example of a livelock prints what the guide says', () => {
   expect(node('liveness.mjs').output).toBe(outputs.at(-1))
 })
 
+test('the command is incomplete, as the function is, if it cannot check one of the invariants', () => {
+  const readsTime = "{ id: 'late', title: 'Late', start: () => 0, step: (_state, { at }) => ({ state: at }) },"
+  writeFileSync(join(project, 'timed.mjs'), tokenRing.replace('invariants: [', `invariants: [${readsTime}`))
+
+  const result = faultline('explore', '--protocol', 'timed.mjs', '--timeouts', '2')
+  expect(result).toMatchObject({ status: 3, output: expect.stringContaining('“Late” is not checked') })
+})
+
 test('the types reject a misspelled message, method and field', () => {
   const misspelled = election
     .replace("sendToOthers({ type: 'ask' })", "sendToOthers({ type: 'aks' })")

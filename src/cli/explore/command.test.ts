@@ -85,6 +85,36 @@ test('a rule that is off gets the faults that it protects against, unless the us
   expect(await explore(...args, '--timeouts', '1')).toMatchObject({ outcome: 'holds', bounds: { restarts: 0 } })
 })
 
+test('prints its first answer before it tries larger cases', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue()
+  await runExploreCommand(['best-effort-broadcast'])
+  expect(log.mock.calls).toEqual([
+    [expect.stringContaining('Larger cases follow below.')],
+    [expect.stringMatching(/further cases? (was|were) tried/)],
+  ])
+})
+
+test('a violation in the scenario’s own run leads the answer, although the bounds exclude it', async () => {
+  const script = [
+    { atMs: 1, do: 'cut', from: 'n1', to: 'n3' },
+    { atMs: 100, do: 'wipe', node: 'n2' },
+    { atMs: 105, do: 'restart', node: 'n2' },
+    { atMs: 105, do: 'crash', node: 'n1' },
+  ]
+  const workload = [...oneProposal.workload, { atMs: 120, op: 'propose', value: 'blue', to: 'n3' }]
+  const result = await explore(writeScenario({ ...oneProposal, workload, script }), '--check', 'one-value')
+  expect(result).toMatchObject({ status: 1, check: 'one-value', source: 'run' })
+})
+
+test('a stall is a violation, and names the timeout that causes it', async () => {
+  const result = await explore(writeScenario({ ...oneProposal, knobs: { clientTimeoutMs: 1 } }), '--timeouts', '0')
+  expect(result).toMatchObject({
+    status: 1,
+    source: 'random',
+    progress: { cause: { changes: [{ knob: 'clientTimeoutMs' }] } },
+  })
+})
+
 test('is incomplete at the limit', async () => {
   expect(await explore('paxos', '--max-states', '100')).toMatchObject({ status: 3, outcome: 'incomplete', states: 100 })
   expect((await run(runExploreCommand, 'paxos', '--max-states', '100')).stdout).not.toMatch(/hold/)

@@ -1,11 +1,10 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { checkRuns } from '#runtime/explore/answer.ts'
+import { checkRuns, toStallViolation } from '#runtime/explore/answer.ts'
 import { listChecks } from '#runtime/explore/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
 import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
+import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
 import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import {
   listVariants,
@@ -19,6 +18,7 @@ import { StateGraph } from '#runtime/explore/outcomes.ts'
 import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/problem.ts'
 import { findContinuedRun } from '#runtime/explore/run-end.ts'
 import { DEFAULT_MAX_STATES } from '#runtime/explore/state-store.ts'
+import { checkProgress, type ProgressReport } from '#runtime/fault-search/progress.ts'
 import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
@@ -26,6 +26,7 @@ import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
+import { formatProgress } from './progress-report.ts'
 import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
 import { createAnswer, formatFurtherCases, formatReport, toJsonReport, type Searched } from './report.ts'
 
@@ -53,6 +54,8 @@ its first answer, and then goes on with larger cases for up to half a minute.
   --max-states N  Give up at N states (default: ${DEFAULT_MAX_STATES}, which takes up to 1 GB of memory).
   --svg FILE      Draw the counterexample as a space-time diagram.
   --json          Print one JSON object instead of text. Its counterexample is a scenario that sim replays.
+
+For an algorithm such as Raft, it also checks in random runs that requests succeed once the faults stop, unless you pass --check.
 
 If time or chance decides what an algorithm does, the command tries random runs instead, which cannot show that a guarantee holds.
 It also tries them for a sandbox with --without, if you set no bounds and the small case has no counterexample.
@@ -152,15 +155,16 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const firstAnswer = createAnswer(cases, evidence)
   if (!values.json) printEscapedLines(formatReport(firstAnswer, { listsOutcomes, goesOn: hasFurtherCases }))
 
+  const progress = reportProgress(input, values)
+
   for await (const further of hasFurtherCases ? checkFurtherCases(request, report, { variants }) : [])
     cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
 
-  const answer = createAnswer(cases, evidence)
+  const answer = createAnswer(cases, { ...evidence, progress })
   if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, listsOutcomes), null, 2))
   else if (hasFurtherCases) printEscapedLines(formatFurtherCases(firstAnswer, answer))
 
-  const { counterexample: shown } = answer
-  await drawCounterexample(shown && { scenario: shown.scenario, violation: shown.verdict }, problem.protocol, values)
+  await drawCounterexample(answer.counterexample ?? answer.stall, problem.protocol, values)
   return exitStatuses[answer.outcome]
 }
 
@@ -220,22 +224,32 @@ async function loadScenarioCase(input: LoadedScenario, chosen: Partial<Bounds>):
 const listExhaustiveOptions = (values: Options): readonly string[] =>
   [...limitOptions, 'outcomes', 'from', 'heal'].filter((name) => name in values)
 
+/** Checks progress if the protocol guarantees it, and prints the result unless the output is JSON. */
+function reportProgress({ scenario, protocol }: LoadedScenario, { check, json }: Options): ProgressReport | undefined {
+  const progress = check ? undefined : checkProgress(scenario, protocol)
+  if (progress && !json) printEscapedLines(['', ...formatProgress(progress, protocol)])
+  return progress
+}
+
 async function printRandomReport(
   search: Omit<RandomReport, 'unused'>,
-  { protocol }: LoadedScenario,
+  input: LoadedScenario,
   values: Options,
 ): Promise<ExitStatus> {
   const report = { ...search, unused: listExhaustiveOptions(values) }
-  if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report), null, 2))
-  else printEscapedLines(formatRandomReport(report))
+  if (!values.json) printEscapedLines(formatRandomReport(report))
+
+  const progress = reportProgress(input, values)
+  if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report, progress), null, 2))
 
   const { found } = search
-  await drawCounterexample(found && { scenario: found.scenario, violation: found.result.verdict }, protocol, values)
-  return exitStatuses[search.found ? 'violated' : 'incomplete']
+  const shown = found ? { scenario: found.scenario, verdict: found.result.verdict } : toStallViolation(progress)
+  await drawCounterexample(shown, input.protocol, values)
+  return exitStatuses[shown ? 'violated' : 'incomplete']
 }
 
 async function drawCounterexample(
-  found: { readonly scenario: Scenario; readonly violation: Verdict } | undefined,
+  found: Pick<Counterexample, 'scenario' | 'verdict'> | undefined,
   protocol: Protocol,
   { svg: file }: Options,
 ): Promise<void> {
@@ -243,5 +257,5 @@ async function drawCounterexample(
   if (!found) return printError(`${file} was not written, because the search found no counterexample to a guarantee.`)
 
   const { writeDiagramFile } = await import('../shared/diagram-file.ts')
-  writeDiagramFile(found.scenario, protocol, file, { violation: found.violation })
+  writeDiagramFile(found.scenario, protocol, file, { violation: found.verdict })
 }

@@ -1,6 +1,7 @@
 import type { Protocol } from '#core/engine/protocol.ts'
+import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
-import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS, STALL_TITLE } from '#view-model/explore/progress.ts'
+import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#view-model/explore/progress.ts'
 import { formatTableSection } from '../shared/output.ts'
 
 export function formatProgress(report: ProgressReport, protocol: Protocol): readonly string[] {

@@ -1,5 +1,8 @@
+import { toStallViolation } from '#runtime/explore/answer.ts'
 import { isFailure } from '#runtime/fault-search/found-results.ts'
+import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'
+import { toJsonProgress } from './progress-report.ts'
 
 /** A random search in place of the exhaustive one. */
 export interface RandomReport extends RandomSearch {
@@ -23,16 +26,19 @@ const toJsonResult = ({ result, title, remark, why, scenario }: ReportedResult) 
   counterexample: scenario,
 })
 
-export function toRandomJsonReport(search: RandomReport) {
+export function toRandomJsonReport(search: RandomReport, progress: ProgressReport | undefined) {
   const { found, results, headline, conditions, runs, summary, states } = search
+  const stall = toStallViolation(progress)
   return {
-    outcome: found ? 'violated' : 'incomplete',
+    outcome: (found ?? stall) ? 'violated' : 'incomplete',
     search: 'random',
     states,
     bounds: { runs },
-    why: found?.why ?? (headline ? `${headline}. ${summary}` : summary),
+    why: found?.why ?? stall?.verdict.why ?? (headline ? `${headline}. ${summary}` : summary),
     assumptions: [...listRandomAssumptions(search), ...conditions, ...(found?.remarks ?? [])],
+    ...(stall && { check: stall.verdict.check, counterexample: stall.scenario }),
     ...(found && { check: found.result.check, counterexample: found.scenario }),
+    ...(progress && { progress: toJsonProgress(progress) }),
     violations: results.filter(({ result }) => isFailure(result)).map(toJsonResult),
     notGuaranteed: results.filter(({ result }) => !isFailure(result)).map(toJsonResult),
   }

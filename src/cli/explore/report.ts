@@ -3,13 +3,14 @@ import { createRunPlan, getInitialServerIds, type RunPlan } from '#core/engine/p
 import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
 import { ANY_SERVER, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { conclude, type RunEvidence } from '#runtime/explore/answer.ts'
+import { conclude, toStallViolation, type RunEvidence } from '#runtime/explore/answer.ts'
 import { combineReports, type Violation } from '#runtime/explore/findings.ts'
 import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import type { Outcome, OutcomeReport } from '#runtime/explore/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '#runtime/explore/problem.ts'
 import type { RunEnd } from '#runtime/explore/run-end.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
+import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import {
   CYCLE_HEADING,
   describeBlocking,
@@ -21,6 +22,7 @@ import { listScenarioSteps } from '#view-model/narration/counterexample-report.t
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
+import { toJsonProgress } from './progress-report.ts'
 
 const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: string]>> = {
   timeouts: ['timeout', 'timeouts'],
@@ -73,27 +75,31 @@ interface Evidence {
   readonly outcomes: OutcomeReport | undefined
   readonly continued: RunEnd | undefined
   readonly runs: RunEvidence
+  readonly progress?: ProgressReport | undefined
 }
 
-export function createAnswer(cases: Cases, { outcomes, continued, runs }: Evidence) {
+export function createAnswer(cases: Cases, { outcomes, continued, runs, progress }: Evidence) {
   const [first, ...further] = cases
   const findings = combineReports(
     cases.map(({ report }) => report),
     runs.violations,
   )
   const violation = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
+  const stall = toStallViolation(progress)
   const blocking = describeBlocking(first.problem, first.report, outcomes, continued)
   return {
-    ...conclude(first.problem, first.report, findings),
+    ...conclude(first.problem, first.report, findings, progress),
     first,
     further,
     /** The case with the counterexample, or else the first. */
     shown: cases[violation?.caseIndex ?? 0] as Searched,
     counterexample: violation?.counterexample,
     run: violation?.run,
+    progress,
+    stall,
     runAssumptions: runs.assumptions,
     notGuaranteed: findings.violations.filter(({ isGuaranteed }) => !isGuaranteed),
-    results: describeResults(findings, blocking !== undefined, first.problem.protocol),
+    results: describeResults(findings, (blocking ?? stall) !== undefined, first.problem.protocol),
     blocking,
     findings,
     outcomes,
@@ -103,7 +109,7 @@ export function createAnswer(cases: Cases, { outcomes, continued, runs }: Eviden
 type Answer = ReturnType<typeof createAnswer>
 
 export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
-  const { outcome, shown, further, findings, counterexample, outcomes } = answer
+  const { outcome, shown, further, findings, stall, counterexample = stall, progress, outcomes } = answer
   const { problem, report } = shown
   const isConclusive = outcome === 'holds'
   return {
@@ -119,6 +125,7 @@ export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
     unchecked: (isConclusive ? findings.unchecked : report.unchecked).map(({ id }) => id),
     assumptions: [...report.assumptions, ...answer.runAssumptions],
     ...(counterexample && toJsonCounterexample(counterexample)),
+    ...(progress && { progress: toJsonProgress(progress) }),
     notGuaranteed: answer.notGuaranteed.map((violation) => toJsonCounterexample(violation.counterexample)),
     furtherCases: further.map((searched) => ({
       outcome: searched.report.outcome,

@@ -1,6 +1,9 @@
 import { isFault } from '#core/engine/faults/interventions.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
+import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
+import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import type { Findings } from './findings.ts'
-import type { Counterexample, GuaranteeReport } from './guarantee-report.ts'
+import { toRunViolations, type Counterexample, type GuaranteeReport } from './guarantee-report.ts'
 import type { Problem } from './problem.ts'
 import { tryRandomRuns } from './random-runs.ts'
 import { findRunViolations } from './run-end.ts'
@@ -33,13 +36,34 @@ export function checkRuns(problem: Problem, report: GuaranteeReport, findOwn = f
   return { violations: [...own, ...violations], assumptions: [assumption] }
 }
 
+/** Returns the counterexample of a stall, if the check of progress has found one. */
+export function toStallViolation(progress: ProgressReport | undefined): Counterexample | undefined {
+  if (progress?.outcome !== 'stalls') return undefined
+
+  const { scenario, why, failsAtMs } = progress
+  const verdict = {
+    check: 'enough-answered',
+    title: STALL_TITLE,
+    holds: false,
+    at: msToMicros(failsAtMs),
+    why,
+    evidence: {},
+  }
+  return toRunViolations(scenario, [verdict], 'random')[0]
+}
+
 export type Conclusion =
   | { readonly outcome: 'holds' | 'violated'; readonly whyIncomplete?: never }
   | { readonly outcome: 'incomplete'; readonly whyIncomplete: string }
 
 /** `first` is the report of `problem`, the case that the user asked about. */
-export function conclude(problem: Problem, first: GuaranteeReport, { isViolated, holding }: Findings): Conclusion {
-  if (isViolated) return { outcome: 'violated' }
+export function conclude(
+  problem: Problem,
+  first: GuaranteeReport,
+  { isViolated, holding }: Findings,
+  progress?: ProgressReport,
+): Conclusion {
+  if (isViolated || progress?.outcome === 'stalls') return { outcome: 'violated' }
 
   const whyIncomplete = isOwnProtocol(problem)
     ? describeUnchecked(first, problem)

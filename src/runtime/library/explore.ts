@@ -4,12 +4,13 @@ import { budgetNames, MAX_BOUND, MAX_STATES, NO_BUDGETS, type Bounds } from '#co
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
-import { checkRuns, conclude } from '#runtime/explore/answer.ts'
+import { checkRuns, conclude, toStallViolation } from '#runtime/explore/answer.ts'
 import { createDefaultExploration, DEFAULT_TIMEOUTS } from '#runtime/explore/default-spec.ts'
 import { combineReports } from '#runtime/explore/findings.ts'
 import type { Counterexample as FoundCounterexample } from '#runtime/explore/guarantee-report.ts'
 import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
+import { checkProgress, type ProgressReport } from '#runtime/fault-search/progress.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { createScenario } from './scenario.ts'
 
@@ -54,6 +55,8 @@ export interface ExploreResult {
   readonly counterexample?: Counterexample
   /** Set if the outcome is `incomplete`: a sentence. */
   readonly whyIncomplete?: string
+  /** Set if the protocol declares `progress`. It is a sample of random runs, so `none-found` proves nothing. */
+  readonly progress?: Pick<ProgressReport, 'outcome' | 'runs'>
   /** The number of distinct states that the search has visited. */
   readonly states: number
   readonly bounds: Bounds
@@ -93,16 +96,20 @@ export function explore(protocol: Protocol, scenario?: Partial<Scenario>, option
 
   const report = checkGuarantees(problem, { maxStates })
   const runs = checkRuns(problem, report)
+  const progress = checkProgress(parsed, protocol)
+
   const findings = combineReports([report], runs.violations)
   const listViolations = (isGuaranteed: boolean) =>
     findings.violations.flatMap((other) =>
       other.isGuaranteed === isGuaranteed ? toCounterexample(other.counterexample) : [],
     )
-  const [counterexample] = listViolations(true)
+  const stall = toStallViolation(progress)
+  const [counterexample = stall && toCounterexample(stall)] = listViolations(true)
 
   return {
-    ...conclude(problem, report, findings),
+    ...conclude(problem, report, findings, progress),
     ...(counterexample && { counterexample }),
+    ...(progress && { progress: { outcome: progress.outcome, runs: progress.runs } }),
     states: report.states,
     bounds,
     checked: report.checked.map(({ id }) => id),

@@ -5,12 +5,21 @@ import { simulate } from './simulate.ts'
 import {
   createPhilosophers,
   createPolling,
+  createRegister,
   createRetries,
   createTokenRing,
   namingOnlyFirst,
 } from './testing/liveness-models.ts'
 
 const LIMIT = { maxStates: 20_000 }
+
+test('a protocol that declares progress is violated if a restart leaves it unable to serve', () => {
+  expect(explore(createRegister({ recovers: true }))).toMatchObject({ progress: { outcome: 'none-found' } })
+  expect(explore(createRegister({ recovers: false }))).toMatchObject({
+    outcome: 'violated',
+    counterexample: { source: 'random', verdict: { check: 'enough-answered' } },
+  })
+})
 
 describe('the search for fair cycles', () => {
   // The answers are those of Spin 6.5.2 with weak fairness, for Promela models with a process for each link and timer.

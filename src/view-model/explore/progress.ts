@@ -13,7 +13,6 @@ import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/int
 
 /** The sentences on whether requests succeed once the faults have stopped. */
 
-export const STALL_TITLE = 'Progress: requests succeed once the faults stop'
 export const STALL_SUMMARY = 'In a random run, requests keep failing while enough servers are running and connected'
 
 const neededServers: Readonly<Record<NeededServers, string>> = {

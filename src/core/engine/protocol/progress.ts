@@ -6,6 +6,8 @@ import { appliesWithSettings } from './settings.ts'
 /** The servers that must be connected: `all`, any `majority`, or a majority with the `primary` (the first server). */
 export type NeededServers = 'all' | 'majority' | 'primary'
 
+export const STALL_TITLE = 'Progress: requests succeed once the faults stop'
+
 /** The guarantee that requests succeed once the faults have stopped and the network is timely. */
 export interface ProgressSpec {
   readonly needs: NeededServers

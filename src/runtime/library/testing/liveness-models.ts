@@ -177,3 +177,30 @@ export function createRetries({ numbers }: { numbers: number }) {
   })
   return defineProtocol(spec, machine, { id: 'retries', invariants: [waitsEnd] })
 }
+
+/** Each server acknowledges every write. One that does not recover ignores all requests after a restart. */
+export function createRegister({ recovers }: { recovers: boolean }) {
+  class Register extends Server {
+    readonly isStuck = !recovers && this.boot.disk !== undefined
+    disk = this.boot.disk
+
+    recordBoot() {
+      this.disk = 'booted'
+    }
+
+    serve({ from, message: { id } }: EventOf<typeof spec, 'request'>) {
+      if (!this.isStuck) this.send(from, { type: 'response', id, outcome: 'ok' })
+    }
+  }
+
+  const machine = setup(spec, Register).createMachine({
+    id: 'register',
+    initial: 'serving',
+    states: { serving: { on: { start: { actions: 'recordBoot' }, request: { actions: 'serve' } } } },
+  })
+  return defineProtocol(spec, machine, {
+    id: 'register',
+    operations: [{ op: 'write', by: 'client', takes: ['value'] }],
+    progress: { needs: 'all', probe: { op: 'write', value: 1 } },
+  })
+}
