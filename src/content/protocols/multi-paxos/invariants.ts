@@ -1,6 +1,7 @@
 import {
   chunkedListAt,
   chunkedListLast,
+  chunkedListSharedLength,
   chunkedListSlice,
   counterMetric,
   electionSafetyInvariant,
@@ -18,10 +19,19 @@ import {
   type NodeState,
   type StateOf,
 } from '#kit'
-import { NO_OP, formatValue, getFromTxnMap, setInTxnMap, setSparseListItem, sumAmounts } from './log.ts'
-import type { TxnKey, TxnMap } from './log.ts'
+import {
+  NO_OP,
+  formatValue,
+  getEntry,
+  getFromTxnMap,
+  listSlots,
+  setInTxnMap,
+  setSparseListItem,
+  sumAmounts,
+} from './log.ts'
+import type { Entry, TxnKey, TxnMap } from './log.ts'
 import { isLeader, type Server } from './server.ts'
-import { ONLY_2PC, ONLY_SINGLE_LOG } from './spec.ts'
+import { ONLY_2PC, ONLY_SINGLE_LOG, type Message } from './spec.ts'
 import type { GroupMemberState } from './two-phase-commit.ts'
 
 type State = StateOf<Server>
@@ -129,15 +139,48 @@ function startAcceptanceHistory(nodes: readonly NodeState<State>[]): AcceptanceH
   return history
 }
 
-const ACCEPTANCE_NOTES = ['accepts', 'proposes', 'adopts', 'fillsGap']
+/** Returns the slots that a step has written, each with its new and its old entry. */
+function listWrittenSlots({ context: before }: NodeState<State>, { context: after }: NodeState<State>) {
+  const slots = listSlots(chunkedListSharedLength(before.log, after.log) + 1, after.log.length)
 
-function trackAcceptances(history: AcceptanceHistory, { context }: NodeState<State>, effects: readonly EngineEffect[]) {
-  let result = history
-  for (const { type, params } of effects) {
-    if (type !== 'note' || !ACCEPTANCE_NOTES.includes(params.note)) continue
-    result = addAcceptance(result, context, params.values as unknown as Acceptance)
-  }
-  return result
+  return slots.flatMap((slot) => {
+    const old = getEntry(before.log, slot)
+    const entry = getEntry(after.log, slot)
+    return entry && entry !== old ? { slot, entry, old } : []
+  })
+}
+
+const isInOwnBallot = (server: NodeState<State>, { ballot }: Entry): boolean =>
+  isLeader(server) && ballot === server.context.promised
+
+/** The checks read the servers' logs and messages, and no notes, because a user's change of the code has none. */
+const trackAcceptances: Metric<AcceptanceHistory, State>['step'] = (
+  history,
+  event,
+  before,
+  after,
+  _config,
+  effects,
+) => {
+  if (!effects) return history
+
+  // A server that learns a chosen value from another server does not accept it.
+  const accepted = listWrittenSlots(before, after).flatMap(({ slot, entry, old }) => {
+    const isNew = entry.ballot !== old?.ballot || entry.value.id !== old.value.id
+    const isAccepted = entry.status === 'accepted' || isInOwnBallot(after, entry)
+    return isNew && isAccepted ? { slot, ballot: entry.ballot, value: entry.value } : []
+  })
+
+  // An acceptor that knows a slot to be chosen responds without storing the value.
+  const message = event.message as Message | undefined
+  const isConfirmation = ({ type, params }: EngineEffect) => type === 'send' && params.message.type === 'accepted'
+  if (message?.type === 'accept' && !after.byzantine && effects.some(isConfirmation)) accepted.push(message)
+
+  return accepted.reduce(
+    (result, { slot, ballot, value }) =>
+      addAcceptance(result, after.context, { slot, ballot, id: value.id, value: formatValue(value) }),
+    history,
+  )
 }
 
 /** A value is chosen once a majority has accepted it in one ballot, whether or not any server knows that (§2.2). */
@@ -145,8 +188,8 @@ export const oneValuePerSlot: Invariant<AcceptanceHistory, State> = {
   id: 'one-value-per-slot',
   title: 'Agreement: at most one value is chosen per slot',
   start: startAcceptanceHistory,
-  step(history, _event, _before, after, _config, effects = []) {
-    const state = trackAcceptances(history, after, effects)
+  step(...step) {
+    const state = trackAcceptances(...step)
     return state.conflict ? { state, violation: state.conflict } : { state }
   },
 }
@@ -155,13 +198,17 @@ const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, State> = {
   id: 'executed-prefixes-agree',
   title: 'All replicas execute the same values in the same order',
   start: () => ({}),
-  step(sequences, _event, before, { id: self, context, byzantine }, _config, effects = []) {
-    if (byzantine || context.executedCount === before.context.executedCount) return { state: sequences }
+  step(sequences, _event, before, after, _config, effects) {
+    const { id: self, context, byzantine } = after
+    if (!effects || byzantine || context.executedCount === before.context.executedCount) return { state: sequences }
 
-    const executions = getNotesEmittedInStep({ effects }, 'executes', 'executesEarly')
+    const executions = listWrittenSlots(before, after).filter(
+      ({ entry, old }) => entry.status === 'executed' && old?.status !== 'executed',
+    )
     let state = sequences
-    for (const [i, values] of executions.entries()) {
-      const { slot, id, value } = values as unknown as SlotFact
+    for (const [i, { slot, entry }] of executions.entries()) {
+      const { id } = entry.value
+      const value = formatValue(entry.value)
       const position = before.context.executedCount + i + 1
       const first = getListItem(state, context.group, position)
 
@@ -190,12 +237,14 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, State> = {
   id: 'chosen-commands-execute',
   title: 'Liveness: every chosen command is executed',
   start: () => ({ chosen: 0, by: '', executed: 0 }),
-  step(progress, _event, before, after, _config, effects = []) {
+  step(progress, _event, before, after) {
     const { log, firstUnchosen, nextSlot, proposals, executedCount } = after.context
     const isUnchanged = log === before.context.log && after.leaf === before.leaf
     if (after.byzantine || isUnchanged) return { state: progress }
 
-    const newlyChosen = getNotesEmittedInStep({ effects }, 'chosen').map(({ slot }) => Number(slot))
+    const newlyChosen = listWrittenSlots(before, after).flatMap(({ slot, entry }) =>
+      entry.status !== 'accepted' && isInOwnBallot(after, entry) ? slot : [],
+    )
     const chosen = Math.max(progress.chosen, ...newlyChosen)
     const by = chosen > progress.chosen ? after.id : progress.by
     const state = { chosen, by, executed: Math.max(progress.executed, firstUnchosen - 1) }
@@ -237,7 +286,7 @@ const chosenSlotMetric = (
   title,
   unit: 'slots',
   start: startAcceptanceHistory,
-  step: (history, _event, _before, after, _config, effects = []) => trackAcceptances(history, after, effects),
+  step: trackAcceptances,
   value: (history) => history[count],
 })
 
@@ -245,9 +294,10 @@ const phase1Rounds = counterMetric<State>({
   id: 'phase1Rounds',
   title: 'Rounds of phase 1',
   unit: 'rounds',
-  step(count, _event, before, after, _config, effects = []) {
-    if (before.context.promises === after.context.promises) return count
-    return count + getNotesEmittedInStep({ effects }, 'prepares', 'preparesAgain').length
+  step(count, _event, before, after) {
+    // Each round begins with the proposer's own promise.
+    const [own] = after.context.promises
+    return own && own !== before.context.promises[0] ? count + 1 : count
   },
 })
 
