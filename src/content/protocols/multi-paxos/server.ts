@@ -85,6 +85,14 @@ function divideIntoGroups({ members, config }: NodeBootInfo<Config>): readonly (
   return Array.from({ length: count }, (_, i) => members.slice(getStart(i), getStart(i + 1)))
 }
 
+/** Returns the values for a note about an accepted value. */
+const describeAcceptance = (slot: number, ballot: number, value: SlotValue) => ({
+  slot,
+  ballot,
+  value: formatValue(value),
+  id: value.id,
+})
+
 export const isLeader = ({ leaf }: NodeState): boolean => leaf.path.startsWith('leader.')
 
 /** The proposer, acceptor and learner of every slot of one log. A subclass executes the chosen values. */
@@ -258,8 +266,7 @@ export class Server extends ProtocolNode<typeof spec> {
       else this.note('leavesGaps', { slots: formatSlots(gaps) }, 'surprising')
     }
 
-    const toPropose = this.rule('fill-gaps') ? open : adopted
-    this.recovered = toPropose.map((slot) => ({
+    this.recovered = (this.rule('fill-gaps') ? open : adopted).map((slot) => ({
       slot,
       value: highest.get(slot)?.value ?? NO_OP,
       isGap: !highest.has(slot),
@@ -307,7 +314,8 @@ export class Server extends ProtocolNode<typeof spec> {
     const isWindowFull = slot >= this.firstUnchosen + this.alpha
     if (!value || isWindowFull) return false
 
-    const values = this.acceptValue(slot, ballot, value)
+    this.acceptValue(slot, ballot, value)
+    const values = describeAcceptance(slot, ballot, value)
     if (recovered) {
       this.recovered = this.recovered.slice(1)
       this.note(recovered.isGap ? 'fillsGap' : 'adopts', values)
@@ -330,15 +338,14 @@ export class Server extends ProtocolNode<typeof spec> {
   /** Phase 2b. Unlike in Raft, the earlier slots may be empty. */
   accept({ from, message: { ballot, slot, value } }: On<'accept'>) {
     this.followBallot(ballot)
-    const values = this.acceptValue(slot, ballot, value)
+    this.acceptValue(slot, ballot, value)
     this.send(from, { type: 'accepted', ballot, slot })
-    this.note('accepts', values, this.slotTier)
+    this.note('accepts', describeAcceptance(slot, ballot, value), this.slotTier)
   }
 
-  /** Accepts a value, and returns the values for a note about it. A value that is known to be chosen stays. */
+  /** Accepts a value. A value that is known to be chosen stays. */
   private acceptValue(slot: number, ballot: number, value: SlotValue) {
     if (!isKnownChosen(this.log, slot)) this.setEntry(slot, { ballot, value, status: 'accepted' })
-    return { slot, ballot, value: formatValue(value), id: value.id }
   }
 
   isNewAcceptance({ from, message }: On<'accepted'>) {

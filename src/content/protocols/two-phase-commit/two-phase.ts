@@ -340,10 +340,8 @@ export class Participant extends ProtocolNode<typeof spec> {
     if (!commit) return
     this.send(this.coordinator, { type: 'done', txn })
     const outcome = findRecord(this.disk.outcomes, txn)
-    if (outcome?.committed) return
-    if (outcome) return this.note('tooLate', { txn, from }, 'surprising')
-    this.logOutcome(txn, 0, false)
-    this.note('forgotten', { txn, from }, 'surprising')
+    if (!outcome) this.logOutcome(txn, 0, false)
+    if (!outcome?.committed) this.note(outcome ? 'tooLate' : 'forgotten', { txn, from }, 'surprising')
   }
 
   // Termination protocol and recovery
