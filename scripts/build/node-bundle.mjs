@@ -3,6 +3,7 @@ import { chmodSync, copyFileSync, existsSync, readdirSync, renameSync, rmSync } 
 import { join, parse } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { algorithmCardsPlugin } from './plugins/algorithm-cards.js'
+import { editableSourcePlugin } from './plugins/editable-source.js'
 import { inlineQuickJsPlugin } from './plugins/inline-quickjs.js'
 import { protocolIdsPlugin } from './plugins/protocol-ids.js'
 import { yamlPlugin } from './plugins/yaml.js'
@@ -28,7 +29,14 @@ export async function buildForNode(input, outDir, plugins = [], output = {}) {
       'import.meta.env.FAULTLINE_BUILD': JSON.stringify(getBuildId()),
       'import.meta.env.FAULTLINE_VERSION': JSON.stringify(version),
     },
-    plugins: [inlineQuickJsPlugin(), protocolIdsPlugin(), algorithmCardsPlugin(), yamlPlugin(), ...plugins],
+    plugins: [
+      inlineQuickJsPlugin(),
+      protocolIdsPlugin(),
+      editableSourcePlugin(),
+      algorithmCardsPlugin(),
+      yamlPlugin(),
+      ...plugins,
+    ],
     ssr: { noExternal: true },
     build: {
       ssr: true,

@@ -9,3 +9,9 @@ declare module '*?url' {
   const url: string
   export default url
 }
+
+/** See `scripts/build/plugins/editable-source.js`. */
+declare module '*?editable' {
+  const source: { readonly text: string; readonly library: string }
+  export default source
+}

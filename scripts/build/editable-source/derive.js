@@ -1,0 +1,143 @@
+/** Derives the text that a user edits from a protocol's TypeScript. See docs/change-the-algorithm.md. */
+import { readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { format } from 'oxfmt'
+import { transform } from 'sucrase'
+import { resolveImport } from '../../config/imports.js'
+import { root } from '../../process.mjs'
+import { removeNarration } from './narration.js'
+import { parseModule } from './syntax.js'
+
+/** @typedef {import('./syntax.js').Node} Node */
+/** @typedef {{ name: string, text: string, node: Node, uses: string[] }} Declaration A top-level declaration. */
+
+/** `src/core/code-change/guest.js` provides these, or the text does not need them. */
+const PROVIDED = new Set(['ProtocolNode', 'VotingNode', 'setup', 'spec'])
+
+const STYLE = { printWidth: 120, singleQuote: true }
+
+/**
+ * Returns the machines of a file with the classes and helpers that they use, as `text`. The helpers that are not about the
+ * algorithm are in `library`.
+ * @param {string} entry @param {string[]} omitted methods and events to leave out
+ */
+export async function deriveEditableSource(entry, omitted) {
+  const { code, fileByName, files } = bundle(entry)
+  const plain = code.replaceAll('extends VotingNode', 'extends ProtocolNode').replaceAll('setup(spec, ', 'setup(')
+  const simplified = removeNarration(await formatCode(plain, true), omitted)
+  const declarations = listDeclarations(parseModule(simplified))
+
+  // A top-level variable is a cache, which only makes the original faster.
+  const caches = declarations.filter(({ node }) => node.kind === 'let').map(({ name }) => name)
+  const isLibrary = (/** @type {Declaration} */ { name, uses }) =>
+    dirname(fileByName.get(name) ?? '') !== dirname(entry) || uses.some((used) => caches.includes(used))
+
+  const reached = findReachable(declarations, declarations.filter(isMachine), isLibrary)
+  const shown = reached.filter((declaration) => !isLibrary(declaration))
+  const helpers = reached.filter(isLibrary)
+
+  const classes = shown.filter(({ node }) => node.type === 'ClassDeclaration')
+  const header = `// You can also call these helpers: ${helpers.map(({ name }) => name).join(', ')}.`
+  const text = joinDeclarations([...new Set([...classes, ...shown])])
+
+  return {
+    text: await formatCode(`${wrapComment(header)}\n\n${text}`, false),
+    library: joinDeclarations(findReachable(declarations, helpers)),
+    files,
+  }
+}
+
+/** @param {Declaration} declaration */
+const isMachine = ({ node }) => node.declarations?.[0].init?.callee?.property?.name === 'createMachine'
+
+/** @param {Declaration[]} declarations */
+const joinDeclarations = (declarations) => declarations.map(({ text }) => text).join('\n\n')
+
+/** @param {string} line */
+const wrapComment = (line) => line.replaceAll(/(?=.{115})(.{1,114}) /g, '$1\n// ')
+
+/** @param {string} code @param {boolean} semi */
+async function formatCode(code, semi) {
+  const result = await format('source.js', code, { ...STYLE, semi })
+  if (result.errors.length > 0) throw new Error(`The derived text is invalid: ${result.errors[0]?.message}`)
+  return result.code
+}
+
+/**
+ * Returns `roots` and what they use, in the order of `declarations`.
+ * @param {Declaration[]} declarations @param {Declaration[]} roots @param {(declaration: Declaration) => boolean} isLeaf
+ */
+function findReachable(declarations, roots, isLeaf = () => false) {
+  const reached = new Set(roots)
+  for (const declaration of reached) {
+    if (isLeaf(declaration)) continue
+    for (const used of declarations.filter(({ name }) => declaration.uses.includes(name))) reached.add(used)
+  }
+  return declarations.filter((declaration) => reached.has(declaration))
+}
+
+/** @param {import('./syntax.js').Module} module @returns {Declaration[]} */
+function listDeclarations({ code, program, scopes, findCommentStart }) {
+  const references = scopes.flatMap((scope) => scope.references)
+  const topLevel = references.filter(({ resolved }) => resolved?.scope.type === 'module')
+  const identifiers = topLevel.map(({ identifier }) => /** @type {Node} */ (identifier))
+
+  return program.body.flatMap((/** @type {Node} */ statement) => {
+    const node = statement.declaration ?? statement
+    const name = (node.id ?? node.declarations?.[0].id)?.name
+    if (name === undefined) return []
+
+    const uses = identifiers.filter(({ start }) => start >= node.start && start < node.end).map((used) => used.name)
+    const text = code.slice(findCommentStart(statement), statement.start) + code.slice(node.start, node.end)
+    return { name, text, node, uses }
+  })
+}
+
+/** @param {string} file */
+function readModule(file) {
+  // The comment of a `declare` field would stay behind.
+  const source = readFileSync(file, 'utf8').replaceAll(/^ *\/\*\*.*\*\/\n *declare .*\n/gm, '')
+  const module = parseModule(transform(source, { transforms: ['typescript'], disableESTransforms: true }).code)
+
+  /** @type {Map<string, string>} */
+  const imports = new Map()
+  for (const { source: from, specifiers = [] } of module.program.body) {
+    const path = from && resolveImport(from.value, file, root)
+    if (path) for (const { local } of specifiers) imports.set(local.name, path)
+  }
+
+  return { declarations: listDeclarations(module), imports }
+}
+
+/** Joins the machines of a file and all that they use, with that file last. @param {string} entry */
+function bundle(entry) {
+  const modules = new Map([[entry, readModule(entry)]])
+  /** @type {Map<string, string>} */
+  const fileByName = new Map()
+
+  /** @param {string} name @param {string} file */
+  function include(name, file) {
+    if (PROVIDED.has(name) || fileByName.get(name) === file) return
+
+    const module = modules.get(file) ?? readModule(file)
+    modules.set(file, module)
+
+    const origin = module.imports.get(name)
+    if (origin) return include(name, origin)
+
+    const declaration = module.declarations.find((other) => other.name === name)
+    if (!declaration) throw new Error(`${file}: a node cannot use ${name}, because it comes from a package.`)
+    if (fileByName.has(name)) throw new Error(`${file} and ${fileByName.get(name)} both declare ${name}. Rename one.`)
+
+    fileByName.set(name, file)
+    for (const used of declaration.uses) include(used, file)
+  }
+
+  for (const { name } of modules.get(entry)?.declarations.filter(isMachine) ?? []) include(name, entry)
+
+  const texts = [...modules].toReversed().flatMap(([file, { declarations }]) => {
+    const included = declarations.filter(({ name }) => fileByName.get(name) === file)
+    return joinDeclarations(included)
+  })
+  return { code: texts.join('\n\n'), fileByName, files: [...modules.keys()] }
+}
