@@ -122,7 +122,9 @@ const headingsByField: Readonly<Record<string, readonly string[]>> = {
   card: ['Scenario card'],
   outage: ['Outage'],
   // The description of each of these fields also covers its contents.
-  ...Object.fromEntries(['program', 'sources', 'tail', 'regions', 'options', 'when', 'if'].map((name) => [name, []])),
+  ...Object.fromEntries(
+    ['program', 'codeChange', 'sources', 'tail', 'regions', 'options', 'when', 'if'].map((name) => [name, []]),
+  ),
 }
 const interventionHeadings = [
   'Node interventions',

@@ -50,17 +50,24 @@ export async function loadProtocolById(id: string): Promise<Protocol> {
 
 /** Returns what a report calls a protocol. A user's protocol keeps its id, even if a built-in one has the same. */
 export const getProtocolLabel = (protocol: Protocol): string =>
-  builtInProtocols.has(protocol) ? getProtocolName(protocol.id) : protocol.id
+  builtInProtocols.has(protocol) ? getProtocolName(protocol.id) : protocol.id + (protocol.isChanged ? ', changed' : '')
 
 /**
- * Loads a scenario's protocol: a built-in one, a recording's, or one compiled from the scenario's program. The
- * interpreter is loaded lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse, and
- * a `ScenarioError` for other invalid input.
+ * Loads a scenario's protocol: a built-in one, a changed one, a recording's, or one compiled from the scenario's program. The
+ * interpreter is loaded lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse,
+ * a `CodeChangeError` for a mistake in a change, and a `ScenarioError` for other invalid input.
  */
 export async function loadProtocolFor(
-  scenario: Pick<Scenario, 'protocol' | 'program' | 'recording'>,
+  scenario: Pick<Scenario, 'protocol' | 'program' | 'codeChange' | 'recording'>,
 ): Promise<Protocol> {
-  const { protocol, program, recording } = scenario
+  const { protocol, program, codeChange, recording } = scenario
+  if (codeChange !== undefined) {
+    // The page has no editor yet, and would describe the original. Only the command line is built with `SSR`.
+    if (!import.meta.env.SSR)
+      throw new ScenarioError('codeChange', 'a changed algorithm', 'none in the page. Run it with faultline sim')
+    return (await import('./changeable-registry.ts')).loadChangedProtocol(await loadProtocolById(protocol), codeChange)
+  }
+
   if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)
     return (await import('#core/recording/recording-file.ts')).loadRecordedProtocol(scenario)
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID

@@ -98,6 +98,9 @@ export function createRunPlan(
   if (scenario.protocol.toLowerCase() !== protocol.id.toLowerCase()) {
     throw invalidValueError('protocol', scenario.protocol, [protocol.id])
   }
+  if (Boolean(scenario.codeChange) !== Boolean(protocol.isChanged)) {
+    throw invalidValueError('codeChange', scenario.codeChange, `the code of ${protocol.title}`)
+  }
 
   const nodes = planNodes(scenario, protocol)
   const scope = createReferenceScope(nodes, scenario.script, protocol)

@@ -1,5 +1,5 @@
 import type { FigureKind } from './protocol/figures/kinds.ts'
-import type { ProgramSource } from './program/source.ts'
+import type { CodeMeter, ProgramSource } from './program/source.ts'
 import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
 import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
@@ -37,6 +37,10 @@ export interface ProtocolBehavior {
   readonly version: number
   /** The user program that defines the protocol. Undefined for built-in protocols. */
   readonly source?: ProgramSource
+  /** Set if a user has changed the servers' code. Nothing that is known about the original may then be assumed or shown. */
+  readonly isChanged?: true
+  /** Counts and limits the work of changed code. */
+  readonly meter?: CodeMeter
   /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
   readonly tape?: Tape
 

@@ -78,6 +78,7 @@ const copyProgress = (from: Readonly<CheckpointedSimState>): Readonly<Checkpoint
   seq: from.seq,
   messagesSent: from.messagesSent,
   bytesSent: from.bytesSent,
+  fuel: from.fuel,
   sentByType: new Map(from.sentByType),
   lastStepAt: from.lastStepAt,
   checksumA: from.checksumA,
@@ -201,17 +202,22 @@ export class Simulation<Plan extends SimulationPlan = RunPlan> {
     const { tape } = this
     if (tape) return this.takeRecordedStep(tape, Math.min(until, this.plan.endsAt))
 
-    const fuelUsage = this.plan.protocol.source?.fuelUsage
+    const { source, meter } = this.plan.protocol
+    const fuelUsage = (source ?? meter)?.fuelUsage
     if (!fuelUsage) return this.takeStep(until)
 
-    // The protocol is a user's program, so the scheduler must know how much it computes.
+    // The servers run a user's code, so the scheduler must know how much it computes.
     const { scheduler } = this.plan.budget
     scheduler.beforeProgramStep()
+    meter?.assertRunWithinLimits(this.sim)
+
     const fuelBefore = fuelUsage.computed
     const hasStepped = this.takeStep(until)
-    scheduler.chargeFuel(fuelUsage.computed - fuelBefore)
+    const fuel = fuelUsage.computed - fuelBefore
+    scheduler.chargeFuel(fuel)
+    if (meter) this.sim.fuel += fuel
 
-    if (hasStepped) this.plan.protocol.source?.afterStep?.()
+    if (hasStepped) source?.afterStep?.()
     return hasStepped
   }
 

@@ -243,7 +243,8 @@ export class Timeline {
     if (isDue && head.isInstantDone) this.takeDueCheckpoint()
     if (this.isFull) return false
 
-    const fuelUsage = this.plan.protocol.source?.fuelUsage
+    const { source, meter } = this.plan.protocol
+    const fuelUsage = (source ?? meter)?.fuelUsage
     const fuelBefore = fuelUsage?.total ?? 0
     if (!head.step(until)) return false
     this.fuelSinceCheckpoint += (fuelUsage?.total ?? 0) - fuelBefore

@@ -36,8 +36,18 @@ export type ProtocolDefinition<S extends Spec, State> = Typed<ProtocolBehavior, 
 /** One group of a protocol's members, all optional. Those in `Own` replace them, and know the protocol's own types. */
 type Typed<Group, Own> = Partial<Omit<Group, keyof Own | DerivedKey>> & Own
 
-/** The members that come from the spec and the machines, or that only programs and recordings have. */
-type DerivedKey = 'roles' | 'timers' | 'knobs' | 'rules' | 'noteTemplates' | 'hidesData' | 'source' | 'tape'
+/** The members that come from the spec and the machines, or that only programs, changed code and recordings have. */
+type DerivedKey =
+  | 'roles'
+  | 'timers'
+  | 'knobs'
+  | 'rules'
+  | 'noteTemplates'
+  | 'hidesData'
+  | 'source'
+  | 'isChanged'
+  | 'meter'
+  | 'tape'
 
 // oxlint-disable no-explicit-any -- each client, reducer and strategy has its own type of state
 

@@ -29,6 +29,7 @@ const lockedFieldNames: Record<LockedScenarioField, string> = {
   seed: 'random seed',
   workload: 'requests',
   program: 'program code',
+  codeChange: 'algorithm’s code',
 }
 
 export interface GoalAssignment {

@@ -50,8 +50,10 @@ export function findAnswer(
     const edit = edits[index]
     if (!edit) return undefined
 
+    // The rules give the original algorithm's reasons.
+    const ownRules = plan.protocol.isChanged ? undefined : rules
     const lastMs = Math.max(...edits.slice(0, lastIndex + 1).map(({ intervention }) => intervention.atMs))
-    const comparison = createComparison(stopAfter(endless, lastMs), edit, rules, isScenario ? plan.endsAt : 0)
+    const comparison = createComparison(stopAfter(endless, lastMs), edit, ownRules, isScenario ? plan.endsAt : 0)
     const context = createContext(comparison)
     const results = withQuestion(findHeadlines(edit, context), context).map((result) => toShownResult(result, context))
 

@@ -1,5 +1,20 @@
 import type { ProgramFuelUsage } from '../run/cooperative-scheduler.ts'
 
+/** What a run has used so far. */
+export interface CodeUsage {
+  readonly fuel: number
+  readonly eventQueue: { readonly items: readonly unknown[] }
+  readonly heldMessages: readonly unknown[]
+  readonly nodes: readonly { readonly deferred: readonly unknown[] }[]
+}
+
+/** The work of a changed algorithm. */
+export interface CodeMeter {
+  readonly fuelUsage: Readonly<ProgramFuelUsage>
+  /** Called before each step of a run. */
+  assertRunWithinLimits(this: void, usage: CodeUsage): void
+}
+
 /** The source text of a user's program, with the line numbers of its handlers and sends. */
 export interface ProgramSource {
   readonly text: string

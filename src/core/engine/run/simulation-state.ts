@@ -37,6 +37,8 @@ export class CheckpointedSimState {
   /** The number and total size of all sent messages, including undelivered ones. */
   messagesSent = 0
   bytesSent = 0
+  /** The work that changed code has done. */
+  fuel = 0
   sentByType = new Map<string, number>()
   lastStepAt: Micros = 0
 

@@ -16,6 +16,8 @@ export const untrustedInputLimits = {
   paragraphChars: 4000,
   valueChars: 4000,
   programChars: 20_000,
+  /** The whole code of a built-in algorithm, with a user's change. */
+  algorithmChars: 100_000,
   essayChars: 50_000,
   essayFigures: 12,
   linkChars: 100_000,

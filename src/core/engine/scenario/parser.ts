@@ -66,6 +66,9 @@ function validateVariants({ variants = [] }: Scenario): void {
     if (seen.has(key)) throw invalidValueError(`variants[${i}].id`, id, 'a unique variant id')
     seen.add(key)
 
+    if (Object.hasOwn(patch, 'codeChange'))
+      throw invalidValueError(`variants[${i}].patch.codeChange`, patch['codeChange'], 'the same code in every variant')
+
     if (Object.hasOwn(patch, 'program')) {
       const expected = 'the same program in every variant (use setting(…) to change its behavior)'
       throw invalidValueError(`variants[${i}].patch.program`, patch['program'], expected)

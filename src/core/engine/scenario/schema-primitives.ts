@@ -35,7 +35,7 @@ const keySchema = v.pipe(textSchema, v.check(isSafeKey, 'a key that is not a bui
 export const numberSchema = v.pipe(v.number('a number'), v.finite('a finite number'))
 export const positiveNumberSchema = v.pipe(numberSchema, v.gtValue(0, 'a number greater than 0'))
 
-function numberRangeSchema(min: number, max: number) {
+export function numberRangeSchema(min: number, max: number) {
   const expectation = `a number from ${min} to ${max}`
   return v.pipe(v.number(expectation), v.minValue(min, expectation), v.maxValue(max, expectation))
 }
@@ -132,7 +132,7 @@ function isValue(value: unknown, depth = 0): boolean {
   return value === null || typeof value === 'string' || typeof value === 'boolean'
 }
 
-const valueSchema = v.pipe(
+export const valueSchema = v.pipe(
   v.custom<OpValue>((value) => isValue(value), 'a string, a number, true, false, null or a list of these'),
   v.check(
     (value) => JSON.stringify(value).length <= untrustedInputLimits.valueChars,

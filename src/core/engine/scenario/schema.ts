@@ -347,6 +347,15 @@ const lesson = inGroup('lesson')
 /** Marks a field that changes only how a run is drawn or played. */
 const display = inGroup('display')
 
+const MAX_CHANGED_PARTS = 1000
+
+const changedPartSchema = objectSchema({
+  name: textSchema,
+  hash: v.optional(textSchema),
+  after: v.optional(textSchema),
+  text: longTextSchema,
+})
+
 /** Files and links have their keys in this order, so do not sort the fields by group. */
 const scenarioFields = {
   v: lesson(v.literal(1, '1 (the format version)')),
@@ -382,6 +391,8 @@ const scenarioFields = {
       }),
     ),
   ),
+  /** The parts of a built-in protocol's code that a user has changed. See `core/code-change/change.ts`. */
+  codeChange: run(v.optional(boundedListSchema(changedPartSchema, MAX_CHANGED_PARTS))),
   /** The output of real processes. `protocol` must then be `recorded`. `core/recording` validates it. */
   recording: run(v.optional(uncheckedRecordSchema)),
   /** The file of the custom challenge that this run belongs to. `findChallengeForScenario` validates it. */
@@ -461,3 +472,5 @@ export type ScenarioExpectation = DeepReadonly<v.InferOutput<typeof expectationS
 export type LearnerGoalCondition = DeepReadonly<v.InferOutput<typeof goalConditionSchema>>
 export type LearnerGoalSpec = DeepReadonly<v.InferOutput<typeof goalSpecSchema>>
 export type ScenarioVariant = DeepReadonly<v.InferOutput<typeof variantSchema>>
+
+export type CodeChange = NonNullable<Scenario['codeChange']>

@@ -1,0 +1,72 @@
+import * as v from 'valibot'
+import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#core/code-change/schemas.ts'
+import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
+import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
+import type { ReplicaState } from './server.ts'
+import source from './server.ts?editable'
+
+const ballot = counter
+const slot = position
+
+const absent = v.optional(v.never('missing'))
+const empty = v.strictTuple([], 'empty, because there is only one log')
+
+const noOp = object({ kind: oneOf('no-op'), id: name, session: absent, txn: absent })
+const command = object({
+  kind: oneOf('write', 'read'),
+  id: name,
+  client: v.nullable(name),
+  session: name,
+  serial: counter,
+  key: name,
+  value: clientValue,
+  txn: absent,
+})
+const value = v.union([noOp, command], 'a command or NO_OP')
+
+const entries = list(object({ slot, ballot, value, isChosen: flag }))
+const chosen = object({ upTo: slot, also: list(slot) })
+
+const durable = {
+  promised: ballot,
+  log: chunkedList(v.nullable(object({ ballot, value, status: oneOf('accepted', 'chosen', 'executed') }))),
+  firstUnchosen: slot,
+  executedCount: position,
+  store: object({ registers: record(clientValue), sessions: record(object({ serial: counter, result: clientValue })) }),
+  shard: object({ balances: record(number), prepared: empty, outcomes: v.strictObject({}, 'empty') }),
+}
+
+const replica: FieldSchemas<ReplicaState> = {
+  ...durable,
+  kind: oneOf('replica'),
+  self: name,
+  groups: empty,
+  group: v.literal(1, '1'),
+  members: servers,
+  // Only the constructor reads the disk, and the fields that it sets are checked.
+  disk: v.unknown(),
+  highestSeen: ballot,
+  catchUpAt: number,
+  promises: perServer(object({ from: name, entries })),
+  recovered: list(object({ slot, value, isGap: flag })),
+  queue: list(value),
+  proposals: list(object({ slot, acceptedBy: servers })),
+  nextSlot: slot,
+  hasFreshPromises: flag,
+}
+
+export const changeable: Changeable = {
+  source,
+  settings: { algorithm: 'multi-paxos' },
+  fields: { replica },
+  messages: {
+    prepare: { ballot, from: slot },
+    promise: { ballot, from: slot, entries },
+    accept: { ballot, slot, value, chosen },
+    accepted: { ballot, slot },
+    nack: { ballot, promised: ballot },
+    heartbeat: { ballot, chosen, nextSlot: slot },
+    catchUp: { slots: list(slot) },
+    chosen: { entries },
+  },
+}

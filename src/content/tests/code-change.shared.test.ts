@@ -1,0 +1,104 @@
+// @module-tag slow
+import { describe, expect, test } from 'vitest'
+import { changeableProtocolIds, loadCode } from '#content/changeable-registry.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { findAffectedMethods } from '#core/code-change/change.ts'
+import { listCodeParts } from '#core/code-change/parts.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { checkGuarantees } from '#runtime/explore/guarantees.ts'
+import { loadProblem, loadSandboxCase } from '#runtime/explore/loader.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
+import { getProtocolPath, isSelected } from '#testing/selection.ts'
+
+/** A protocol is offered for changes only if its derived text does what the original does. */
+
+const MAX_STATES = 2000
+const MAX_MIXED_RUNS = 5
+const MAX_RUN_MS = 2500
+
+/** These replacements change the text, but not what it does. */
+const modes: Readonly<Record<string, Replacement>> = {
+  'all in QuickJS': [/extends ProtocolNode/g, 'extends /* */ ProtocolNode'],
+  'with the methods that send in QuickJS': [/this\.send\(/g, 'this.send(/* */'],
+}
+
+/** Returns true if a scenario needs a setting or a rule that the derived text lacks. */
+function isUnsupported({ knobs = {}, rulesOff = [], script }: Scenario): boolean {
+  const hasOtherAlgorithm = knobs['compaction'] === 'snapshots' || /three|commit/.test(String(knobs['algorithm']))
+  return hasOtherAlgorithm || rulesOff.length > 0 || script.some((entry) => entry.do === 'set' && entry.rule)
+}
+
+/** Returns the protocol's scenarios, and its sandbox with a restart of every server. */
+async function loadRuns(id: string): Promise<readonly Scenario[]> {
+  const ids = scenarioIds.filter((scenarioId) => getScenarioProtocolId(scenarioId) === id)
+  const scenarios = await Promise.all(ids.map(loadScenario))
+  const script = ['n1', 'n2', 'n3'].flatMap((node, i) => [
+    { atMs: 50 + 300 * i, do: 'crash', node } as const,
+    { atMs: 280 + 300 * i, do: 'restart', node } as const,
+  ])
+
+  const sandbox = { ...(await loadScenario(id)), script, endMs: MAX_RUN_MS }
+  return [sandbox, ...scenarios.filter((scenario) => !isUnsupported(scenario))]
+}
+
+function summarizeRun(scenario: Scenario, protocol: Protocol) {
+  const { checksum, verdicts, measures, world } = runScenarioHeadless(scenario, protocol)
+  return {
+    checksum,
+    measures,
+    verdicts: verdicts.map(({ check, holds, why }) => ({ check, holds, why })),
+    states: world.nodes.map(({ state }) => [state.leaf.path, state.context]),
+  }
+}
+
+describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
+  test('has the code that its golden file shows', async () => {
+    await expect(await loadCode({ protocol: id })).toMatchFileSnapshot(getProtocolPath(id, 'golden/source.txt'))
+  })
+
+  describe.each(Object.entries(modes))('%s', (mode, replacement) => {
+    test('runs in QuickJS where the mode says', async () => {
+      const parts = listCodeParts(await editCode(id, replacement))
+      const isAffected = findAffectedMethods(listCodeParts(await loadCode({ protocol: id })), parts)
+      const methods = parts.filter(({ kind, name }) => kind === 'function' && name.includes('.'))
+
+      const places = new Set(methods.map(({ identifier }) => isAffected(identifier)))
+      expect(places).toEqual(new Set(mode.startsWith('all') ? [true] : [true, false]))
+    })
+
+    test('gives the checksums, verdicts and states of the original', async () => {
+      const original = await loadProtocolById(id)
+      const text = await editCode(id, replacement)
+
+      const runs = await loadRuns(id)
+      for (const scenario of mode.startsWith('all') ? runs : runs.slice(0, MAX_MIXED_RUNS)) {
+        const changed = await loadWithCode(scenario, text)
+        expect(summarizeRun(changed.scenario, changed.protocol), scenario.id).toEqual(summarizeRun(scenario, original))
+      }
+    })
+
+    test('explores the states of the original', async ({ skip }) => {
+      const request = await loadSandboxCase(id)
+      if (!request) return skip()
+
+      const explore = async (scenario: Scenario) => {
+        const problem = await loadProblem({ ...request, scenario, bounds: { timeouts: 1, restarts: 1 } })
+        if ('whyUnsupported' in problem) throw new Error(problem.whyUnsupported)
+
+        // Without a meter, fuel does not end the search.
+        const { meter: _, ...protocol } = problem.protocol
+        const { states, nodeSteps, counterexample } = checkGuarantees(
+          { ...problem, protocol },
+          { maxStates: MAX_STATES },
+        )
+        return { states, nodeSteps, counterexample }
+      }
+
+      const { scenario } = await loadWithCode(request.scenario, await editCode(id, replacement))
+      expect(await explore(scenario)).toEqual(await explore(request.scenario))
+    })
+  })
+})

@@ -1,0 +1,147 @@
+import * as v from 'valibot'
+import type { Config, NodeBootInfo, NodeKind, Protocol } from '#core/engine/protocol.ts'
+import type { CodeChange } from '#core/engine/scenario/schema.ts'
+import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
+import type { Machine } from '#core/protocol-kit/node.ts'
+import { groupBy } from '#lib/lists.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { omit } from '#lib/omit.ts'
+import { applyCodeChange, findAffectedMethods } from './change.ts'
+import { CodeChangeError } from './error.ts'
+import { measure } from './guest-values.ts'
+import { createGuestVm, Guest } from './guest.ts'
+import { bootInGuest, createChangedMachine, type ChangedCode, type DeclaredMachine } from './machine.ts'
+import { assertRunWithinLimits, Meter } from './meter.ts'
+import { assertValid } from './outputs.ts'
+import { listCodeParts } from './parts.ts'
+import { list, name, object, type Changeable } from './schemas.ts'
+
+const loadGuestVm = loadQuickJs(createGuestVm)
+
+/** Returns a protocol whose servers run the changed code. Throws a `CodeChangeError`, and so can any of its steps. */
+export async function createChangedProtocol(
+  original: Protocol,
+  changeable: Changeable,
+  change: CodeChange,
+): Promise<Protocol> {
+  const { source } = changeable
+  const text = applyCodeChange(source.text, change)
+  const parts = listCodeParts(text)
+
+  // Classes can have methods with the same name. The line of such a method is not known.
+  const partsByIdentifier = groupBy(parts, ({ identifier }) => identifier)
+  const findLine = (identifier: string) => {
+    const [part, other] = partsByIdentifier.get(identifier) ?? []
+    return other ? undefined : part?.line
+  }
+
+  const code: ChangedCode = {
+    original,
+    changeable,
+    guest: new Guest(await loadGuestVm(), { ...source, text }),
+    meter: new Meter(),
+    isAffected: findAffectedMethods(listCodeParts(source.text), parts),
+    findLine,
+    checkSettings: memoizeWeak((config: Config) => checkSettings(config, changeable)),
+  }
+
+  const declared = readMachines(code)
+  const roles = Object.entries(original.roles).map(([role, kind]) => [role, toChangedKind(kind, declared, code)])
+  return {
+    ...withoutClaims(original),
+    isChanged: true,
+    roles: Object.fromEntries(roles),
+    meter: { fuelUsage: code.meter.usage, assertRunWithinLimits },
+  }
+}
+
+function checkSettings(config: Config, { settings = {} }: Changeable): void {
+  const ruleOff = Object.keys(config.rules).find((rule) => !config.rules[rule])
+  if (ruleOff !== undefined)
+    throw new CodeChangeError(`It has no switch for the safety rule ${ruleOff}. Turn the rule on, and change the code.`)
+
+  for (const [setting, value] of Object.entries(settings)) {
+    if (config[setting] !== value) throw new CodeChangeError(`It runs only if the setting ${setting} is "${value}".`)
+  }
+}
+
+/** Several times the size of Raft's statechart. */
+const MAX_STATECHART_SIZE = 10_000
+
+/** Returns the machines that the text declares, by id. */
+function readMachines({ guest, changeable }: ChangedCode): ReadonlyMap<string, DeclaredMachine> {
+  const ids = Object.keys(changeable.fields)
+  const machines = new Map<string, DeclaredMachine>()
+
+  guest.call({ kind: 'describe', describePlace: () => 'In a statechart' }, ([, config, methods]) => {
+    if (measure(config).size > MAX_STATECHART_SIZE) throw new TypeError('It is too large.')
+    assertValid('machine', config, stateSchema)
+    assertValid('methods', methods, list(name))
+
+    const declared = { index: machines.size, config, methods } as DeclaredMachine
+    const id = ids.find((known) => known === declared.config['id'] && !machines.has(known))
+    if (id === undefined) throw new TypeError(`Keep one machine for each of these ids: ${ids.join(', ')}.`)
+    machines.set(id, declared)
+  })
+
+  const missing = ids.find((id) => !machines.has(id))
+  if (missing !== undefined) throw new CodeChangeError(`The machine with the id '${missing}' is missing.`)
+  return machines
+}
+
+const stateName = v.pipe(name, v.regex(/^[a-z]\w{0,39}$/i, 'a short name of letters and digits'))
+
+/** `checkStatechart` checks the keys, the events and the methods, and XState checks the targets. */
+const stateSchema: v.GenericSchema = object({
+  id: v.optional(stateName),
+  initial: v.optional(stateName),
+  states: v.optional(
+    v.record(
+      stateName,
+      v.lazy(() => stateSchema),
+      'an object',
+    ),
+  ),
+})
+
+function toChangedKind(kind: NodeKind, declared: ReadonlyMap<string, DeclaredMachine>, code: ChangedCode): NodeKind {
+  const changed = new Map(
+    kind.machines.flatMap((native) => {
+      const machine = declared.get(native.id)
+      return machine ? [[native.id, createChangedMachine(native as Machine, machine, code)]] : []
+    }),
+  )
+  if (changed.size === 0) return kind
+
+  return {
+    ...kind,
+    machines: kind.machines.map((native) => changed.get(native.id) ?? native),
+    start(boot: NodeBootInfo) {
+      code.checkSettings(boot.config)
+
+      // The original only selects the machine.
+      const { id } = kind.start({ ...boot, disk: undefined } as NodeBootInfo<never>).machine
+      const context = bootInGuest(id, declared.get(id) as DeclaredMachine, boot, code)
+      return { machine: changed.get(id) as Machine, context }
+    },
+  }
+}
+
+/** Removes what only the original is known to do. A view that fails on an unexpected state shows the state's name. */
+function withoutClaims(original: Protocol): Protocol {
+  return {
+    ...omit(original, 'configWarnings', 'laneLabels', 'estimateStepCost'),
+    title: `${original.title}, changed`,
+    idLabels: omit(original.idLabels ?? {}, 'guards'),
+    view: (node) => attempt(() => original.view(node)) ?? { kind: 'other', label: node.leaf.path },
+    visuals: (node) => attempt(() => original.visuals?.(node)) ?? [],
+  }
+}
+
+function attempt<Result>(compute: () => Result): Result | undefined {
+  try {
+    return compute()
+  } catch {
+    return undefined
+  }
+}
