@@ -63,8 +63,7 @@ export async function loadProtocolFor(
   const { protocol, program, codeChange, recording } = scenario
   if (codeChange !== undefined) {
     // The page has no editor yet, and would describe the original. Only the command line is built with `SSR`.
-    if (!import.meta.env.SSR)
-      throw new ScenarioError('codeChange', 'a changed algorithm', 'none in the page. Run it with faultline sim')
+    if (!import.meta.env.SSR) throw new ChangeInPageError()
     return (await import('./changeable-registry.ts')).loadChangedProtocol(await loadProtocolById(protocol), codeChange)
   }
 
@@ -92,6 +91,13 @@ export function loadProtocolTitles(): Promise<ReadonlyMap<string, string>> {
   const loadEntry = async (id: string) => [id, (await loadProtocolById(id)).title] as const
   titles ??= Promise.all(protocolIds.map(loadEntry)).then((entries) => new Map(entries))
   return titles
+}
+
+class ChangeInPageError extends ScenarioError {
+  constructor() {
+    super('codeChange', 'a change', 'none')
+    this.message = 'The page cannot run a changed algorithm yet. Run it on the command line, with faultline sim.'
+  }
 }
 
 export class UnknownIdError extends ScenarioError {

@@ -12,6 +12,6 @@ declare module '*?url' {
 
 /** See `scripts/build/plugins/editable-source.js`. */
 declare module '*?editable' {
-  const source: { readonly text: string; readonly library: string }
-  export default source
+  export const text: string
+  export const library: string
 }

@@ -8,7 +8,7 @@ import { applyEdits, listNodes, parseModule } from './syntax.js'
 /** @typedef {ReturnType<typeof describeCode>} Code @typedef {(node: Node, code: Code) => Edit[] | undefined} Rule */
 
 const NARRATING_METHODS = ['note', 'line', 'repeatedLine']
-/** What these methods return while all safety rules are on. */
+/** The results of these methods while all safety rules are on. */
 const CONSTANT_METHODS = new Map([
   ['rule', 'true'],
   ['countsAgain', 'false'],

@@ -18,10 +18,11 @@ export const editableSourcePlugin = () => ({
     async handler(id) {
       const file = normalize(id.replace(/\?.*/, ''))
       const { deriveEditableSource } = await import('../editable-source/derive.js')
-      const { files, ...source } = await deriveEditableSource(file, OMITTED[basename(dirname(file))] ?? [])
+      const { files, text, library } = await deriveEditableSource(file, OMITTED[basename(dirname(file))] ?? [])
 
       for (const watched of files) this.addWatchFile(watched)
-      return { code: `export default ${JSON.stringify(source)}`, moduleType: 'js' }
+      const code = `export const { text, library } = ${JSON.stringify({ text, library })}`
+      return { code, moduleType: 'js' }
     },
   },
 })

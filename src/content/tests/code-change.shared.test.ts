@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { changeableProtocolIds, loadCode } from '#content/changeable-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
-import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { getScenarioProtocolId, loadScenario } from '#content/scenario-registry.ts'
 import { findAffectedMethods } from '#core/code-change/change.ts'
 import { listCodeParts } from '#core/code-change/parts.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
@@ -11,7 +11,7 @@ import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import { loadProblem, loadSandboxCase } from '#runtime/explore/loader.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
-import { getProtocolPath, isSelected } from '#testing/selection.ts'
+import { getProtocolPath, isSelected, selectedScenarioIds } from '#testing/selection.ts'
 
 /** A protocol is offered for changes only if its derived text does what the original does. */
 
@@ -33,7 +33,7 @@ function isUnsupported({ knobs = {}, rulesOff = [], script }: Scenario): boolean
 
 /** Returns the protocol's scenarios, and its sandbox with a restart of every server. */
 async function loadRuns(id: string): Promise<readonly Scenario[]> {
-  const ids = scenarioIds.filter((scenarioId) => getScenarioProtocolId(scenarioId) === id)
+  const ids = selectedScenarioIds.filter((scenarioId) => getScenarioProtocolId(scenarioId) === id)
   const scenarios = await Promise.all(ids.map(loadScenario))
   const script = ['n1', 'n2', 'n3'].flatMap((node, i) => [
     { atMs: 50 + 300 * i, do: 'crash', node } as const,

@@ -4,7 +4,7 @@ import { sanitizeProgramOutput, vmHaltMessages } from '#core/interpreter/error-m
 import { addLoopCounters, findInfiniteLoop, type LoopIterationsByLine } from '#core/interpreter/infinite-loops.ts'
 import { programResourceLimits } from '#core/interpreter/limits.ts'
 import { QuickJsVm, type VmSnapshot, type VmValueHandle } from '#core/interpreter/quickjs/vm.ts'
-import { FROZEN_OBJECT, MUTATION_REMEDY } from '#core/protocol-kit/strict/mistakes.ts'
+import { FROZEN_OBJECT } from '#core/protocol-kit/strict/mistakes.ts'
 import { CodeChangeError } from './error.ts'
 import { GuestValues } from './guest-values.ts'
 import guestSource from './guest.js?raw'
@@ -15,6 +15,10 @@ const DIAGNOSTIC_FUEL = 200_000
 /** Restoring the snapshot, and reading and keeping the output, cost the host about as much as this. */
 const FUEL_PER_CALL = 5000
 const FUEL_PER_CHARACTER = 20
+
+const MUTATION_REMEDY =
+  'A constant, a message and the array or object in a field cannot be changed in place. ' +
+  'Assign a new value instead, as in `this.votes = [...this.votes, from]`, or declare a variable with `let`.'
 
 /** The code of an algorithm. `library` has the helpers that the user can call, but does not see. */
 export interface EditableSource {
@@ -140,9 +144,10 @@ export class Guest {
     const line = Number(/changed\.js:(\d{1,6})/.exec(typeof stack === 'string' ? stack : '')?.[1])
     if (error.startsWith('RangeError: Maximum call stack')) return [`${vmHaltMessages.stack}.`, undefined]
 
-    const isMutation = error.startsWith('TypeError') && (FROZEN_OBJECT.test(error) || /no setter|delete/.test(error))
+    const isMutation =
+      error.startsWith('TypeError') && (FROZEN_OBJECT.test(error) || /no setter|not delete/.test(error))
     const message = `${sanitizeProgramOutput(error).replace(/^TypeError: /, '')}.`
-    return [isMutation ? MUTATION_REMEDY : message, this.#toLine(line)]
+    return [isMutation ? `${message} ${MUTATION_REMEDY}` : message, this.#toLine(line)]
   }
 
   #toLine(line: unknown): number | undefined {

@@ -24,7 +24,7 @@ async function expectError(id: string, replacements: readonly Replacement[], pro
   expect((error as CodeChangeError).problem).toMatch(problem)
 
   const line = (await editCode(id, ...replacements)).split('\n').findIndex((text) => text.includes(HERE)) + 1
-  if (line > 0) expect((error as CodeChangeError).line).toBe(line)
+  expect(line && (error as CodeChangeError).line).toBe(line)
 }
 
 /** Adds a line at the end of a method. */
@@ -42,7 +42,7 @@ test.each<[string, RegExp]>([
   ['const = 1', /Syntax error/],
   ['missing()', /In becomeLeader, on the event 'requestVoteReply' at n\d: .*missing is not defined/],
   ['this.comitIndex = 1', /no field or method `comitIndex`.*declare it at the top of the class Server/],
-  ['this.leader = this.captain', /no field or method `captain`/],
+  ['this.leader = this.leeder', /no field or method `leeder`/],
   ['this.stateMachine.registers.x = 7', /Assign a new value instead/],
   ['this.members.push("n9")', /Assign a new value instead/],
   ['this.stateMachine.registers = {}', /Assign a new value instead/],
@@ -93,6 +93,8 @@ test.each<[string, RegExp]>([
 
 test.each<[string, Replacement, RegExp]>([
   ['an unknown target', ["target: 'proposing'", "target: 'nowhere'"], /nowhere/],
+  ['an unknown initial state', ["initial: 'idle'", "initial: 'lazy'"], /`initial` is one of/],
+  ['two guards', ["'hasAcceptQuorum'", "['hasAcceptQuorum', 'onNack']"], /always.guard/],
   ['an unknown action', ["'onNack'", "'onNak'"], /paxos.preparing.*Did you mean 'onNack'/],
   ['a function in a statechart', ["'onNack'", '() => {}'], /but not a function/],
   ['a delayed transition', ['idle: {', "idle: { after: { 5: 'learned' },"], /startTimer/],

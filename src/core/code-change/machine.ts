@@ -1,6 +1,7 @@
 import type { EngineEffect, NodeBootInfo, NodeEventBase, Protocol } from '#core/engine/protocol.ts'
 import { buildXStateMachine } from '#core/engine/statechart/xstate-machine.ts'
 import type { StatechartAction, StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
+import { sanitizeProgramOutput } from '#core/interpreter/error-messages.ts'
 import { ProtocolNode, setup, type Machine } from '#core/protocol-kit/node.ts'
 import { keepDedupStateOnRestart } from '#core/protocol-kit/request-deduplication.ts'
 import type { Spec } from '#core/protocol-kit/spec.ts'
@@ -12,8 +13,9 @@ import type { Guest, GuestCall } from './guest.ts'
 import { FUEL_PER_EFFECT, FUEL_PER_NATIVE_CALL, type Meter } from './meter.ts'
 import { checkField, toEffect } from './outputs.ts'
 import type { Changeable } from './schemas.ts'
+import type { DeclaredMachine } from './statechart.ts'
 
-/** What the machines of one changed algorithm share. */
+/** The code of one changed algorithm, which its machines share. */
 export interface ChangedCode {
   readonly original: Protocol
   readonly changeable: Changeable
@@ -24,13 +26,6 @@ export interface ChangedCode {
   readonly findLine: (identifier: string) => number | undefined
   /** Throws a `CodeChangeError` if the text does not describe the algorithm with these settings. */
   readonly checkSettings: (config: NodeEventBase['config']) => void
-}
-
-/** A machine as the changed text declares it. `index` is its position there. */
-export interface DeclaredMachine {
-  readonly index: number
-  readonly config: Readonly<Record<string, unknown>>
-  readonly methods: readonly string[]
 }
 
 type Event = NodeEventBase & StatechartEvent & { readonly from?: string; readonly message?: object; op?: object }
@@ -59,7 +54,7 @@ export function createChangedMachine(native: Machine, declared: DeclaredMachine,
     checkStatechart({ id: native.id, config: declared.config, Node } as unknown as Machine, code.original)
     return Object.assign(buildXStateMachine(declared.config, actions, guards), { Node })
   } catch (error) {
-    throw new CodeChangeError((error as Error).message.replaceAll('\n', ' '))
+    throw new CodeChangeError(sanitizeProgramOutput((error as Error).message))
   }
 }
 
@@ -76,16 +71,16 @@ function tryNative<Result>(native: (() => Result) | undefined, inGuest: () => Re
 /** Discards the notes and the lines of pseudocode of an unchanged action, which describe the original. */
 const toAction =
   (native: StatechartAction | undefined, inGuest: StatechartAction | undefined, code: ChangedCode): StatechartAction =>
-  (context, event, { emit, raise }) => {
+  (context, event, api) => {
     code.checkSettings((event as Event).config)
 
     const effects: EngineEffect[] = []
-    const api = { raise, emit: (emitted: readonly object[]) => effects.push(...(emitted as EngineEffect[])) }
-    const run = (action: StatechartAction) => () => action(context, withoutReporter(event as Event), api)
+    const collector = { ...api, emit: (emitted: readonly object[]) => effects.push(...(emitted as EngineEffect[])) }
+    const run = (action: StatechartAction) => () => action(context, withoutReporter(event as Event), collector)
     const next = tryNative(native && run(native), run(inGuest as StatechartAction))
 
     code.meter.charge(event, FUEL_PER_NATIVE_CALL + FUEL_PER_EFFECT * effects.length)
-    emit(effects.filter(({ type }) => type !== 'note'))
+    api.emit(effects.filter(({ type }) => type !== 'note'))
     return next
   }
 

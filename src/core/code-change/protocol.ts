@@ -1,4 +1,3 @@
-import * as v from 'valibot'
 import type { Config, NodeBootInfo, NodeKind, Protocol } from '#core/engine/protocol.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
 import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
@@ -8,13 +7,12 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import { omit } from '#lib/omit.ts'
 import { applyCodeChange, findAffectedMethods } from './change.ts'
 import { CodeChangeError } from './error.ts'
-import { measure } from './guest-values.ts'
 import { createGuestVm, Guest } from './guest.ts'
-import { bootInGuest, createChangedMachine, type ChangedCode, type DeclaredMachine } from './machine.ts'
+import { bootInGuest, createChangedMachine, type ChangedCode } from './machine.ts'
 import { assertRunWithinLimits, Meter } from './meter.ts'
-import { assertValid } from './outputs.ts'
 import { listCodeParts } from './parts.ts'
-import { list, name, object, type Changeable } from './schemas.ts'
+import type { Changeable } from './schemas.ts'
+import { readMachines, type DeclaredMachine } from './statechart.ts'
 
 const loadGuestVm = loadQuickJs(createGuestVm)
 
@@ -45,7 +43,7 @@ export async function createChangedProtocol(
     checkSettings: memoizeWeak((config: Config) => checkSettings(config, changeable)),
   }
 
-  const declared = readMachines(code)
+  const declared = readMachines(code.guest, Object.keys(changeable.fields))
   const roles = Object.entries(original.roles).map(([role, kind]) => [role, toChangedKind(kind, declared, code)])
   return {
     ...withoutClaims(original),
@@ -64,45 +62,6 @@ function checkSettings(config: Config, { settings = {} }: Changeable): void {
     if (config[setting] !== value) throw new CodeChangeError(`It runs only if the setting ${setting} is "${value}".`)
   }
 }
-
-/** Several times the size of Raft's statechart. */
-const MAX_STATECHART_SIZE = 10_000
-
-/** Returns the machines that the text declares, by id. */
-function readMachines({ guest, changeable }: ChangedCode): ReadonlyMap<string, DeclaredMachine> {
-  const ids = Object.keys(changeable.fields)
-  const machines = new Map<string, DeclaredMachine>()
-
-  guest.call({ kind: 'describe', describePlace: () => 'In a statechart' }, ([, config, methods]) => {
-    if (measure(config).size > MAX_STATECHART_SIZE) throw new TypeError('It is too large.')
-    assertValid('machine', config, stateSchema)
-    assertValid('methods', methods, list(name))
-
-    const declared = { index: machines.size, config, methods } as DeclaredMachine
-    const id = ids.find((known) => known === declared.config['id'] && !machines.has(known))
-    if (id === undefined) throw new TypeError(`Keep one machine for each of these ids: ${ids.join(', ')}.`)
-    machines.set(id, declared)
-  })
-
-  const missing = ids.find((id) => !machines.has(id))
-  if (missing !== undefined) throw new CodeChangeError(`The machine with the id '${missing}' is missing.`)
-  return machines
-}
-
-const stateName = v.pipe(name, v.regex(/^[a-z]\w{0,39}$/i, 'a short name of letters and digits'))
-
-/** `checkStatechart` checks the keys, the events and the methods, and XState checks the targets. */
-const stateSchema: v.GenericSchema = object({
-  id: v.optional(stateName),
-  initial: v.optional(stateName),
-  states: v.optional(
-    v.record(
-      stateName,
-      v.lazy(() => stateSchema),
-      'an object',
-    ),
-  ),
-})
 
 function toChangedKind(kind: NodeKind, declared: ReadonlyMap<string, DeclaredMachine>, code: ChangedCode): NodeKind {
   const changed = new Map(

@@ -9,7 +9,7 @@ import { boundedListSchema, integerRangeSchema, valueSchema } from '#core/engine
 import { isReservedKey } from './guest-values.ts'
 import type { EditableSource } from './guest.ts'
 
-/** What a user can change in a protocol. `protocols/<name>/changeable.ts` exports it as `changeable`. */
+/** The code and the data of a protocol that a user can change. `protocols/<name>/changeable.ts` exports it as `changeable`. */
 export interface Changeable {
   readonly source: EditableSource
   /** The source describes the protocol only with these settings. */
@@ -69,7 +69,8 @@ export const object = (fields: Schemas) =>
     ),
   )
 
-export const record = (item: v.GenericSchema) => once(v.pipe(anyObject, v.record(name, item, 'an object')))
+export const record = (item: v.GenericSchema, key: v.GenericSchema<string> = name) =>
+  once(v.pipe(anyObject, v.record(key, item, 'an object')))
 
 export const list = (item: v.GenericSchema) => once(boundedListSchema(item, MAX_ITEMS))
 

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { clientValue, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
 import { position, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
 import type { ServerState, State } from './nodes.ts'
-import source from './nodes.ts?editable'
+import * as source from './nodes.ts?editable'
 
 const epoch = counter
 const membership = { epoch, chain: servers, full: position }

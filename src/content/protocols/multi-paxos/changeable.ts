@@ -3,7 +3,7 @@ import { chunkedList, clientValue, counter, flag, list, name, number, object } f
 import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
 import type { ReplicaState } from './server.ts'
-import source from './server.ts?editable'
+import * as source from './server.ts?editable'
 
 const ballot = counter
 const slot = position

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { clientValue, list, name, number, object, perServer, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
 import type { State } from './protocol.ts'
-import source from './protocol.ts?editable'
+import * as source from './protocol.ts?editable'
 
 const proposal = object({ n: number, value: clientValue })
 const accepted = v.nullable(proposal)

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#core/code-change/schemas.ts'
 import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
-import source from './protocol.ts?editable'
+import * as source from './protocol.ts?editable'
 import type { State } from './server.ts'
 
 const server = v.nullable(name)

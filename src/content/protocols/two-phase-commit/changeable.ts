@@ -3,7 +3,7 @@ import { chunkedList, counter, flag, list, name, number, object, oneOf } from '#
 import { perServer, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
 import type { StateOf } from '#kit'
 import type { Coordinator, Participant } from './two-phase.ts'
-import source from './two-phase.ts?editable'
+import * as source from './two-phase.ts?editable'
 
 const txn = counter
 const onlyThreePhase = v.optional(v.never('missing in two-phase commit'))

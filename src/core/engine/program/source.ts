@@ -1,6 +1,6 @@
 import type { ProgramFuelUsage } from '../run/cooperative-scheduler.ts'
 
-/** What a run has used so far. */
+/** The resources that a run has used so far. */
 export interface CodeUsage {
   readonly fuel: number
   readonly eventQueue: { readonly items: readonly unknown[] }

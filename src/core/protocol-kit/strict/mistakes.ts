@@ -4,7 +4,7 @@ import { findClosestMatch } from '#lib/closest-match.ts'
 /** The messages with which JavaScript engines reject a change to a frozen object. */
 export const FROZEN_OBJECT = /read.?only|not extensible|cannot delete|unable to delete|non-configurable/i
 
-export const MUTATION_REMEDY =
+const MUTATION_REMEDY =
   'It changes an array or an object in place, which would change earlier states too. ' +
   'Assign a new value instead, as in `this.votes = [...this.votes, from]`.'
 
