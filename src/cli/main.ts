@@ -15,6 +15,10 @@ const userCommands: Commands = {
     summary: 'Try every execution of a small cluster.',
     load: async () => (await import('./explore/command.ts')).runExploreCommand,
   },
+  source: {
+    summary: 'Print the code of an algorithm, to change it for sim or explore.',
+    load: async () => (await import('./source/command.ts')).runSourceCommand,
+  },
   check: {
     summary: 'Check a recorded history for linearizability, isolation or a Maelstrom workload.',
     load: async () => (await import('./check/command.ts')).runCheckCommand,

@@ -19,6 +19,7 @@ import { DEFAULT_MAX_STATES } from '#runtime/explore/state-store.ts'
 import { getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
+import { compareCounterexample, withSourceFile } from '../shared/changed-code.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
@@ -35,6 +36,7 @@ A sandbox has its own small case. For a scenario, the search takes its cluster, 
 only with --from. Unless you set a bound or a limit, it goes on with larger cases for up to half a minute.
 
   --protocol F    Explore the protocol that the module F exports. See docs/library.md.
+  --source FILE   Explore the algorithm with the code in FILE, an edited copy of what faultline source prints.
   --from MS       Continue the scenario's run from this time, with the faults that are active then.
   --heal          With --from: first heal the network, and resume the paused nodes.
   --without RULE  Turn off this safety rule. Can be repeated.
@@ -69,6 +71,7 @@ const number = { type: 'string' } as const
 const parseExploreArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
     protocol: { type: 'string' },
+    source: { type: 'string' },
     from: number,
     heal: { type: 'boolean' },
     without: { type: 'string', multiple: true },
@@ -105,7 +108,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     values.protocol === undefined
       ? await loadScenarioArgument(name ?? '')
       : await loadOwnProtocol(values.protocol, name)
-  const input = disableSafetyRules(named, values.without ?? [])
+  const input = disableSafetyRules(await withSourceFile(named, values.source), values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
 
   const moment = parseMoment(values)
@@ -144,8 +147,10 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const outcomes = values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined
   const answer = createAnswer(cases, outcomes, moment && findContinuedRun(problem))
 
-  if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, values.outcomes === true), null, 2))
-  else printEscapedLines(formatReport(answer, values.outcomes === true))
+  const original = await compareCounterexample(answer.counterexample?.scenario)
+  if (values.json)
+    printEscapedText(JSON.stringify({ ...toJsonReport(answer, values.outcomes === true), original }, null, 2))
+  else printEscapedLines([...formatReport(answer, values.outcomes === true), ...(original ? ['', original] : [])])
 
   const { counterexample: shown } = answer
   await drawCounterexample(shown && { scenario: shown.scenario, check: shown.verdict.check }, problem.protocol, values)
@@ -186,11 +191,11 @@ function parseChecks({ check }: Options, problem: Problem): readonly string[] | 
 
 /** `raft` stands for the sandbox's small cases, and `raft-5` for those cases with five servers. */
 async function loadNamedCases(name: string, { scenario, isPreset }: LoadedScenario) {
-  const { sandbox, rulesOff } = scenario
+  const { sandbox, rulesOff, codeChange } = scenario
   const match = isPreset && sandbox !== undefined && new RegExp(`^${sandbox}(?:-(\\d+))?$`).exec(name)
   if (!match) return undefined
   const size = match[1] === undefined ? undefined : Number(match[1])
-  const changes = { size, ...(rulesOff && { rulesOff }) }
+  const changes = { size, codeChange, ...(rulesOff && { rulesOff }) }
   const variants = [undefined, ...(await listVariants(sandbox))]
   const cases = await Promise.all(variants.map((variant) => loadSandboxCase(sandbox, { ...changes, variant })))
   return cases[0] && cases.flatMap((request) => request ?? [])
@@ -214,8 +219,9 @@ async function printRandomReport(
   values: Options,
 ): Promise<ExitStatus> {
   const report = { ...search, unused: listExhaustiveOptions(values) }
-  if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report), null, 2))
-  else printEscapedLines(formatRandomReport(report))
+  const original = await compareCounterexample(search.found?.scenario)
+  if (values.json) printEscapedText(JSON.stringify({ ...toRandomJsonReport(report), original }, null, 2))
+  else printEscapedLines([...formatRandomReport(report), ...(original ? ['', original] : [])])
 
   const { found } = search
   await drawCounterexample(found && { scenario: found.scenario, check: found.result.check }, protocol, values)

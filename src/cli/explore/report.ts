@@ -200,6 +200,8 @@ function formatHeadline({ outcome, first, further, shown, findings, counterexamp
   if (outcome === 'incomplete')
     return `? Incomplete after ${count}, which proves nothing. ${first.report.whyIncomplete}`
 
+  if (first.problem.protocol.isChanged) return `No violation found within these bounds (${count}). ${larger}`
+
   const lead = findings.unchecked.length > 0 ? 'Partial answer. ' : results ? '' : '✓ '
   return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
 }

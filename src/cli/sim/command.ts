@@ -13,6 +13,7 @@ import { Run } from '#runtime/run.ts'
 import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRunResult } from '#runtime/verdicts.ts'
 import { runFaultSearchCommand, disableSafetyRules } from './fault-search.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
+import { compareWithOriginal, withSourceFile } from '../shared/changed-code.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
@@ -39,6 +40,7 @@ A scenario or sandbox has the name that is in its URL, such as write-concern or 
 the sandbox. For the scenario, write scenarios/two-generals.
 
   --protocol F   Run the protocol that the module F exports. See docs/library.md.
+  --source FILE  Run the algorithm with the code in FILE, an edited copy of what faultline source prints.
   --variant ID   Run one of the scenario’s variants, such as fixed.
   --seed N       Use this random seed.
   --seeds N      Run N times, with consecutive seeds starting at the scenario’s seed.
@@ -94,7 +96,8 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
     values.protocol === undefined
       ? await loadScenarioArgument(name ?? '', values.variant)
       : await loadOwnProtocol(values.protocol, name, values.variant)
-  const input = applyOverrides(disableSafetyRules(loaded, values.without ?? []), options)
+  const changed = await withSourceFile(loaded, values.source)
+  const input = applyOverrides(disableSafetyRules(changed, values.without ?? []), options)
 
   if (isSweepRequested(values)) return runSweepCommand(input, values, options)
   if (options.find !== undefined) return runFaultSearchCommand(input, options.find, options)
@@ -109,6 +112,7 @@ export async function runSimCommand(args: readonly string[]): Promise<ExitStatus
 const parseSimArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
     protocol: { type: 'string' },
+    source: { type: 'string' },
     variant: { type: 'string' },
     seed: { type: 'string' },
     seeds: { type: 'string' },
@@ -181,14 +185,16 @@ async function runSingle(input: LoadedScenario, options: SimOptions): Promise<Ex
     return status
   }
   const report = buildSimJsonReport(run, variant, computeCost(input, run), await findLastResult(input, run))
+  const original = await compareWithOriginal(run)
   const events = trace ? recordRun(scenario, protocol, run.plan.budget).timeline.trace : undefined
   if (json) {
-    printEscapedText(JSON.stringify({ ...report, ...(events && { trace: events }) }, null, 2))
+    printEscapedText(JSON.stringify({ ...report, original, ...(events && { trace: events }) }, null, 2))
   } else {
     printEscapedLines([
       ...(events ? [...formatTraceLines(events, run.plan), ''] : []),
       ...formatSimTextReport(run, report),
       ...formatExpectations(expectations),
+      ...(original ? ['', original] : []),
     ])
   }
   return status

@@ -12,6 +12,7 @@ import {
 } from '#view-model/narration/counterexample-report.ts'
 import { describeRandomRuns, getRandomAnswer, type ResultRow } from '#view-model/narration/random-answer.ts'
 import { parseEnumOption } from '../shared/arguments.ts'
+import { compareCounterexample } from '../shared/changed-code.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
@@ -110,6 +111,9 @@ export async function runFaultSearchCommand(
   }
 
   for (const line of formatRandomResults(search, [chosen])) printError(line)
+  const original = await compareCounterexample(chosen.scenario)
+  if (original) printError(original)
+
   printEscapedText(JSON.stringify(chosen.scenario, null, 2))
   if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { check: chosen.result.check })
   return 0

@@ -31,7 +31,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
     .map(([name, value]) => [name, formatMetric(value)])
   const variant = report.variant === null ? '' : `, variant ${report.variant}`
   return [
-    `${getScenarioLabel(scenario)} · ${scenario.title}${variant}`,
+    `${getScenarioLabel(scenario)} · ${scenario.title}${scenario.codeChange ? ', changed' : ''}${variant}`,
     `${getProtocolLabel(run.plan.protocol)}, seed ${report.seed}, ${formatExactTime(run.plan.endsAt, run.plan)}, ${formatCountWithNoun(report.events, 'event')}, checksum ${report.checksum}`,
     ...formatTableSection(
       'Skipped interventions',

@@ -2,6 +2,7 @@ import { createRunPlan, getInitialServerIds, getSystemAssumptions } from '#core/
 import { budgetNames, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { listCasesForChange } from './changed-code.ts'
 import type { Check } from './checks.ts'
 import type { GuaranteeReport } from './guarantee-report.ts'
 import { checkGuarantees } from './guarantees.ts'
@@ -86,7 +87,7 @@ function mayLoseWrite(report: GuaranteeReport, isKnown: (check: { id: string }) 
 async function listCases(main: ProblemRequest, { variants = [], chosen = {} }: FurtherOptions) {
   const bases: { readonly request: ProblemRequest; readonly raises: readonly Raise[] }[] = []
   const withAllRequests = { ...main, maxRequests: undefined }
-  for (const request of [main, withAllRequests, ...variants]) {
+  for (const request of [main, withAllRequests, ...variants, ...listCasesForChange(main, await loadIfValid(main))]) {
     const problem = await loadIfValid({ ...request, bounds: { ...request.bounds, ...chosen } })
     if (!problem) continue
 

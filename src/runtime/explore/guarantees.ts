@@ -7,7 +7,7 @@ import { Model } from './model.ts'
 import { createOpening, type Problem } from './problem.ts'
 import { DEFAULT_MAX_STATES, type SearchOptions } from './state-store.ts'
 
-/** With a rule off or a user's program, a violation is likely. If it is not among this many states, it is too deep for breadth first. */
+/** With a rule off or a user's code, a violation is likely. If it is not among this many states, it is too deep for breadth first. */
 const SHALLOW_STATES = 20_000
 
 /**
@@ -48,7 +48,8 @@ function searchGuarantees(problem: Problem, options: GuaranteeOptions): Guarante
 
   if (options.isDeep) return search('novelty', {})
 
-  const isSuspect = problem.protocol.source !== undefined || Object.values(model.first.config.rules).includes(false)
+  const { source, isChanged } = problem.protocol
+  const isSuspect = source !== undefined || isChanged || Object.values(model.first.config.rules).includes(false)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates
   const shallow = search('breadth', { maxStates: shallowStates })
   const isDone = shallow.isFinished || shallow.outcome === 'violated' || shallowStates === maxStates

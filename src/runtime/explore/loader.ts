@@ -16,6 +16,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { withSettingChange } from '#core/engine/scenario/setting-change.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import { omit } from '#lib/omit.ts'
+import { toChangedExploration } from './changed-code.ts'
 import { createDefaultExploration } from './default-spec.ts'
 import type { Problem } from './problem.ts'
 import { createProgramExploration } from './program-spec.ts'
@@ -63,8 +64,10 @@ export async function loadProblem(request: ProblemRequest): Promise<Problem | Un
   return { ...problem, bounds: { ...defaults, ...(rounds && { rounds }), ...bounds } }
 }
 
-const loadSpec = async (protocol: Protocol): Promise<ExplorationSpec | undefined> =>
-  protocol.source ? createProgramExploration(protocol) : loadExplorationSpec(protocol.id)
+async function loadSpec(protocol: Protocol): Promise<ExplorationSpec | undefined> {
+  const spec = protocol.source ? createProgramExploration(protocol) : await loadExplorationSpec(protocol.id)
+  return spec && protocol.isChanged ? toChangedExploration(spec, protocol) : spec
+}
 
 /** Returns the highest round that a server is in when the executions start. */
 function findLatestRound({ scenario, protocol, spec, fromMs = 0 }: Omit<Problem, 'bounds'>): number {
@@ -90,7 +93,7 @@ export async function loadRuleCase({
 }
 
 /** The user's changes to a sandbox. `size` replaces the size of the small case. */
-export interface SandboxChanges extends Pick<Scenario, 'knobs' | 'rulesOff'> {
+export interface SandboxChanges extends Pick<Scenario, 'knobs' | 'rulesOff' | 'codeChange'> {
   readonly size?: number | undefined
   /** One of `listVariants`. It replaces the case for the rules that are off. */
   readonly variant?: Partial<ExplorationCase> | undefined
@@ -115,7 +118,7 @@ export async function loadSandboxCase(slug: string, changes: SandboxChanges = {}
   const { exploration, sizes } = await loadAlgorithmSandbox(slug)
   if (!exploration) return undefined
 
-  const { rulesOff = [], keepsRequests } = changes
+  const { rulesOff = [], codeChange, keepsRequests } = changes
   const variant = changes.variant ?? rulesOff.map((rule) => exploration.without?.[rule]).findLast(Boolean)
   const { size, clients, workload, timers, fromMs, choosesServers } = { ...exploration, ...variant }
 
@@ -125,13 +128,14 @@ export async function loadSandboxCase(slug: string, changes: SandboxChanges = {}
   const cluster: Scenario = {
     ...sandbox,
     ...(rulesOff.length > 0 && { rulesOff }),
+    ...(codeChange && { codeChange }),
     knobs: { ...sandbox.knobs, ...(!keepsRequests && { ...exploration.knobs, ...variant?.knobs }), ...changes.knobs },
     script: [],
   }
   const withRequests = { ...cluster, ...(clients !== undefined && { clients }), ...(workload && { workload }) }
 
   // The case's requests may name a node that a smaller cluster does not have.
-  const protocol = await loadProtocolFor(sandbox)
+  const protocol = await loadProtocolFor(cluster)
   const scenario = ignoreScenarioError(() => createRunPlan(withRequests, protocol)) ? withRequests : cluster
 
   const bounds = { ...exploration.bounds, ...variant?.bounds }

@@ -309,10 +309,11 @@ export class Nodes {
     const before = local.state
     const stepper = plan.steppers.get(before.leaf.machine) as CompiledStatechart<unknown>
 
-    const { source } = plan.protocol
-    const fuelBefore = source?.fuelUsage.total ?? 0
+    const { source, meter } = plan.protocol
+    const fuelUsage = (source ?? meter)?.fuelUsage
+    const fuelBefore = fuelUsage?.total ?? 0
     const result = stepper.step(before, this.withInputs(node, local, event))
-    this.fuel += (source?.fuelUsage.total ?? 0) - fuelBefore
+    this.fuel += (fuelUsage?.total ?? 0) - fuelBefore
     source?.afterStep?.()
 
     const { leaf, context } = result

@@ -1,0 +1,44 @@
+import { readFileSync, statSync } from 'node:fs'
+import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { headlessRunBudget } from '#core/engine/run/budget.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
+import { describeOriginalRun } from '#view-model/narration/original-run.ts'
+import { UsageError } from './command.ts'
+import type { LoadedScenario } from './input.ts'
+import { printError } from './output.ts'
+
+/** Makes a scenario run the code in the file that `--source` names. */
+export async function withSourceFile(input: LoadedScenario, file: string | undefined): Promise<LoadedScenario> {
+  if (file === undefined) return input
+  if (input.hasOwnProtocol) throw new UsageError('--source cannot be combined with --protocol')
+
+  const stats = statSync(file, { throwIfNoEntry: false })
+  if (!stats?.isFile() || stats.size > untrustedInputLimits.workFileBytes)
+    throw new UsageError(
+      `--source: '${file}' is not a file of code. Pass an edited copy of what faultline source prints.`,
+    )
+
+  const { withCode } = await import('#content/changeable-registry.ts')
+  const scenario = await withCode(input.scenario, readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))
+  if (!scenario.codeChange) printError(`${file} has no change, so the original algorithm runs.`)
+  if (scenario === input.scenario) return input
+
+  const { isPreset } = input
+  return { origin: scenario, scenario, isPreset, protocol: await loadProtocolFor(scenario), isEdited: true }
+}
+
+/** Compares a failing run of a changed algorithm with the original's. Returns undefined for any other run. */
+export async function compareWithOriginal(run: HeadlessRunResult): Promise<string | undefined> {
+  const { id, isChanged } = run.plan.protocol
+  return isChanged && describeOriginalRun(run, await loadProtocolById(id))
+}
+
+/** Like `compareWithOriginal`, for a counterexample that a search has found. */
+export async function compareCounterexample(scenario: Scenario | undefined): Promise<string | undefined> {
+  if (!scenario?.codeChange) return undefined
+
+  const protocol = await loadProtocolFor(scenario)
+  return compareWithOriginal(runScenarioHeadless(scenario, protocol, scenario.seed, headlessRunBudget))
+}

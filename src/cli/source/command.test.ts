@@ -1,0 +1,102 @@
+// @module-tag slow
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, test, vi } from 'vitest'
+import { editCode, type Replacement } from '#testing/changed-code.ts'
+import { catchCliErrorMessage, createTestTempFolder } from '#testing/cli-helpers.ts'
+import { runExploreCommand } from '../explore/command.ts'
+import { runLinkCommand } from '../link/command.ts'
+import type { Command } from '../shared/command.ts'
+import { runSimCommand } from '../sim/command.ts'
+import { runSourceCommand } from './command.ts'
+
+const folder = createTestTempFolder()
+
+async function run(command: Command, ...args: readonly string[]) {
+  vi.spyOn(console, 'error').mockReturnValue()
+  const log = vi.spyOn(console, 'log').mockClear().mockReturnValue()
+  const status = await command(args)
+  return { status, stdout: log.mock.calls.join('\n') }
+}
+
+function write(name: string, text: string): string {
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+const writeCode = async (protocol: string, ...replacements: readonly Replacement[]) =>
+  write('mine.js', await editCode(protocol, ...replacements))
+
+afterEach(() => {
+  vi.restoreAllMocks()
+})
+
+test('finds a counterexample, whose file and link carry the change', async () => {
+  const text = await editCode('paxos', ['highest ? highest.value : this.preferredValue', 'this.preferredValue'])
+  const explored = await run(runExploreCommand, 'paxos', '--source', write('mine.js', text), '--json')
+  const { counterexample, original } = JSON.parse(explored.stdout)
+
+  expect(explored.status).toBe(1)
+  expect(original).toMatch(/^The original algorithm violates no guarantee/)
+  expect(counterexample.codeChange).toMatchObject([{ name: 'Paxos.sendAccept' }])
+
+  const file = write('run.json', JSON.stringify(counterexample))
+  const { stdout: link } = await run(runLinkCommand, 'encode', file)
+  expect((await run(runSourceCommand, link)).stdout).toBe(text.trimEnd())
+  expect((await run(runSimCommand, link)).stdout).toMatch(/paxos, changed.*✗ +one-value.*The original algorithm/s)
+
+  counterexample.codeChange[0].hash = 'old'
+  const outdated = runSimCommand([write('run.json', JSON.stringify(counterexample))])
+  expect(await catchCliErrorMessage(outdated)).toMatch(/another version.*Paxos.sendAccept/)
+})
+
+test('gives a changed algorithm no tick, and none of the original’s outcomes', async () => {
+  const file = await writeCode('paxos', ['n >= promised', 'promised <= n'])
+  const scenario = write(
+    'run.json',
+    '{ "protocol": "paxos", "nodes": 3, "workload": [{ "op": "propose", "value": "X" }] }',
+  )
+  const { stdout } = await run(runExploreCommand, scenario, '--source', file, '--timeouts', '0', '--outcomes')
+
+  expect(stdout).toMatch(/^No violation found within these bounds.*Paxos, changed.*S1 is “X is chosen”/s)
+  expect(stdout).not.toMatch(/✓|hold/)
+})
+
+test('finds that acceptances with different numbers must not be added up, which takes two timeouts', async () => {
+  const file = await writeCode(
+    'paxos',
+    ['  acceptedBy = []', '  acceptedBy = []\n  sentValue = null'],
+    ['    this.acceptedBy = []\n', ''],
+    [
+      'this.acceptedBy = acceptsLocally ? [this.self] : []',
+      `const earlier = this.sentValue === proposal.value ? this.acceptedBy : []
+      this.sentValue = proposal.value
+      this.acceptedBy = acceptsLocally ? [...new Set([...earlier, this.self])] : earlier`,
+    ],
+  )
+  expect((await run(runExploreCommand, 'paxos', '--source', file)).stdout).toContain('✗ Violated: Agreement')
+})
+
+test('says that a request succeeds only with the original', async () => {
+  const file = await writeCode('raft', [
+    'term === currentTerm',
+    'getTermAtLogIndex(log, commitIndex + 1) === currentTerm',
+  ])
+  const scenario = {
+    protocol: 'raft',
+    nodes: 3,
+    seed: 1498,
+    endMs: 1000,
+    knobs: { electionTimeoutMs: [70, 210], heartbeatMs: 60, clientTimeoutMs: 100, clientRetries: 10 },
+    network: { delayMs: [10, 15], clientDelayMs: [10, 15] },
+    workload: [{ op: 'write', key: 'x', value: 1 }],
+    script: [{ atMs: 115, do: 'crash', node: 'n2' }],
+  }
+
+  const { stdout } = await run(runSimCommand, write('run.json', JSON.stringify(scenario)), '--source', file)
+  expect(stdout).toContain('1 request succeeds with the original algorithm, and 0 with the change')
+})
+
+test('names the algorithms that can be changed', async () => {
+  expect(await catchCliErrorMessage(runSourceCommand(['swim']))).toMatch(/can be changed: chain-replication, /)
+})

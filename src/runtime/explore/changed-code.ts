@@ -1,0 +1,32 @@
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
+import { omit } from '#lib/omit.ts'
+import { createDefaultExploration, DEFAULT_TIMEOUTS } from './default-spec.ts'
+import type { Problem } from './problem.ts'
+
+/** Removes from the original's spec whatever a change of the code can make untrue. An outcome is the servers' states. */
+export const toChangedExploration = (spec: ExplorationSpec, protocol: Protocol): ExplorationSpec => ({
+  ...omit(
+    spec,
+    'simplify',
+    'history',
+    'findDecision',
+    'blockedOutcome',
+    'nameOpenStates',
+    'risk',
+    'stoppedClockEffect',
+  ),
+  describeEnd: (input) => createDefaultExploration(protocol).describeEnd(input),
+})
+
+/**
+ * A sandbox's cases have only the timeouts and timers that matter for the original. Returns the further cases for a changed
+ * algorithm: `request` with at least two timeouts, and with every timer. They are not raised, to leave time for the others.
+ */
+export function listCasesForChange<Request extends object>(request: Request, problem: Problem | undefined) {
+  if (!problem?.protocol.isChanged) return []
+
+  const bounds = { ...problem.bounds, timeouts: Math.max(problem.bounds.timeouts, DEFAULT_TIMEOUTS) }
+  const withTimeouts = { ...request, bounds, raises: [] }
+  return [withTimeouts, { ...withTimeouts, timers: problem.protocol.timers }]
+}
