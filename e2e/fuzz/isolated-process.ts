@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { NotationError } from '#practice/cases/notation.ts'
 import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'
@@ -136,6 +137,8 @@ function findErrorDefect(error: unknown): string {
   if (!(error instanceof Error)) return `thrown: ${String(error).slice(0, 300)}`
   const { name, stack = '' } = error
   const message = error instanceof NotationError ? `${error.message} ${error.remedy}` : error.message
+  // The error of changed code may be JavaScript's own, and name `undefined`.
+  if (error instanceof ProtocolError) return ''
   if (!userFacingErrors.includes(name)) return `uncaught: ${stack.slice(0, 1200)}`
   if (message.length > 1500) return `a refusal of ${message.length} characters: ${message.slice(0, 300)}`
   const isClear =

@@ -38,10 +38,11 @@ const entryPoints = [
   'worksheet',
   'practice',
   'lms',
+  'code',
 ]
 const pageEntryPoints = ['link', 'scenario', 'link', 'saved', 'history', 'lecture', 'kept', 'pasted', 'message']
 /** Entry points that run in a worker or the CLI, so that only their total time matters. */
-const offMainThread = new Set(['history', 'sim', 'join', 'encode', 'decode', 'check'])
+const offMainThread = new Set(['history', 'sim', 'join', 'encode', 'decode', 'check', 'code'])
 
 const bundleDir = join(root, '.cache/strangers-opener')
 const findingsDir = join(root, '.cache/strangers')
