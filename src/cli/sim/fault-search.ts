@@ -115,6 +115,6 @@ export async function runFaultSearchCommand(
   if (original) printError(original)
 
   printEscapedText(JSON.stringify(chosen.scenario, null, 2))
-  if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { check: chosen.result.check })
+  if (svg !== undefined) writeDiagramFile(chosen.scenario, input.protocol, svg, { violation: chosen.result.verdict })
   return 0
 }

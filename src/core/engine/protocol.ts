@@ -15,6 +15,7 @@ import type {
 } from './protocol/settings.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './protocol/system-model.ts'
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
+import type { ProgressSpec } from './protocol/progress.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
 import type { LaneBarSpec, LaneLabelSpec, MessageLabel, ProtocolVisual } from './protocol/visuals.ts'
@@ -102,6 +103,8 @@ export interface ProtocolChecks {
   readonly metrics: readonly Metric<any>[]
   /** The shared checks that a scenario can turn on with `checks.also`. */
   readonly optionalChecks?: readonly OptionalCheckSpec[]
+  /** Declares that requests succeed once the faults have stopped. Explore checks that in random runs. */
+  readonly progress?: ProgressSpec
   /** Like an invariant's `whyNotGuaranteed`, for the shared checks by id. `consistency` covers all consistency models. */
   disclaimers?(this: void, config: Config, setup: RunSetup): Readonly<Record<string, Disclaimer>>
 
@@ -370,6 +373,8 @@ export interface Invariant<State, S = unknown> extends SettingDependent, Pick<Ru
   step(state: State, ...step: ReducerStep<S>): { readonly state: State; readonly violation?: InvariantViolation }
   /** Set if only the nodes' states decide the invariant. A message that changes no state then cannot violate it. */
   readonly readsOnlyStates?: true
+  /** Set if the servers' current states alone decide the result of `step`. Explore then checks each combination once. */
+  readonly isStatePredicate?: true
   /** The client operation that the invariant applies to. If set, runs without that operation do not report it. */
   readonly of?: string
   /** Returns true if this step resolves the violation. `state` is the new state. Default: never. */

@@ -7,8 +7,10 @@ import type { Check } from './checks.ts'
 import { createNoveltyCounter, Frontier } from './frontier.ts'
 import { createReport, type Counterexample, type GuaranteeReport, type SearchFacts } from './guarantee-report.ts'
 import { WrongGuessError } from './ignored-messages.ts'
+import { replayLivelock } from './livelock.ts'
 import type { Model, State } from './model.ts'
 import type { Move } from './moves.ts'
+import { Risks } from './risk.ts'
 import { StateStore, type SearchOptions } from './state-store.ts'
 import { Waits } from './waits.ts'
 import { findWitness, hasAllSteps, type Ending } from './witness.ts'
@@ -22,15 +24,23 @@ export interface GuaranteeOptions extends SearchOptions {
   readonly isDeep?: boolean
   /** The number of violations of one property that may fail to replay before the search stops trying. */
   readonly maxReplays?: number
+  /** The violations that an earlier search of the same model has found. */
+  readonly found?: ReadonlyMap<Check, Counterexample>
+  /** Gets the report so far whenever the search finds a violation. It goes on if that property is not guaranteed. */
+  readonly onViolation?: ((report: GuaranteeReport) => void) | undefined
 }
 
 /**
  * `breadth` finds a shortest counterexample. `novelty` first expands the states whose roles and disks have been seen
- * least often, which finds deep ones. Both visit every state in the end.
+ * least often, which finds deep ones. `messages` first expands those with the fewest messages in flight, which finds
+ * cycles even if messages can pile up without end. All visit every state in the end.
  */
-export type Order = 'breadth' | 'novelty'
+export type Order = 'breadth' | 'novelty' | 'messages'
 
 const DEFAULT_MAX_REPLAYS = 20
+/** A model can be infinite, so the search for cycles runs at this many states, and whenever they have grown fourfold. */
+const FIRST_CYCLE_SEARCH = 4096
+const CYCLE_SEARCH_GROWTH = 4
 const NONE: readonly never[] = []
 
 /** One pass over the states of a model. It ends at the first violation of a guarantee. */
@@ -39,37 +49,69 @@ export class GuaranteeSearch implements SearchFacts {
   readonly checks: readonly Check[]
   readonly store: StateStore
   readonly mayCover: boolean
-  readonly found = new Map<Check, Counterexample>()
+  readonly found: Map<Check, Counterexample>
   readonly failedReplays = new Map<Check, number>()
-  readonly waits = new Waits()
+  readonly waits: Waits
+  readonly risks: Risks
   hasSeenNoTimers = false
-  hasSeenRisk = false
+  isExhausted = false
+  mostInFlight = 0
   private readonly order: Order
   private readonly frontier: Frontier
   private readonly hasLiveness: boolean
-  private readonly maxReplays: number
+  private readonly options: GuaranteeOptions
 
   constructor(model: Model, checks: readonly Check[], order: Order, options: GuaranteeOptions) {
     this.model = model
     this.checks = checks
     this.order = order
-    this.maxReplays = options.maxReplays ?? DEFAULT_MAX_REPLAYS
+    this.options = options
+    this.found = new Map(options.found)
     this.hasLiveness = checks.some(({ invariant }) => invariant?.findWaiting)
 
     this.mayCover = options.isReduced !== false && !model.mayWaitForever && !hasFifoLink(model)
     this.store = new StateStore(model, options, this.mayCover)
-    this.frontier = new Frontier(order === 'novelty' ? createNoveltyCounter(model) : () => 0)
+    this.frontier = new Frontier(createPriority(model, order))
+    this.waits = new Waits(model, this.store)
+    this.risks = new Risks(model)
   }
 
-  run(): GuaranteeReport {
-    const isViolatedAtStart = this.visit(this.model.start())
-    if (isViolatedAtStart) return createReport(this, false)
+  get isViolated(): boolean {
+    return [...this.found].some(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)
+  }
 
-    for (let id = this.frontier.take(); id !== undefined; id = this.frontier.take()) {
-      if (!this.expand(id)) return createReport(this, false)
+  run(): this {
+    const isViolatedAtStart = this.visit(this.model.start())
+    if (isViolatedAtStart) return this
+
+    let nextCycleSearch = FIRST_CYCLE_SEARCH
+    let id = this.frontier.take()
+    for (; id !== undefined && this.expand(id); id = this.frontier.take()) {
+      if (this.store.size < nextCycleSearch) continue
+
+      nextCycleSearch *= CYCLE_SEARCH_GROWTH
+      this.findLivelocks()
+      if (this.isViolated) return this
     }
 
-    return createReport(this, true)
+    if (!this.isViolated) this.findLivelocks()
+    this.isExhausted = id === undefined
+    return this
+  }
+
+  private findLivelocks(): void {
+    const { model, waits } = this
+
+    for (const check of this.checks) {
+      const { invariant } = check
+      const livelock = invariant?.findWaiting && !this.found.has(check) && waits.findLivelock(invariant)
+      if (!livelock) continue
+
+      // A cycle may exist only because the clocks and the random numbers never change.
+      const counterexample = !model.nodes.dependsOn && replayLivelock(model, check, livelock)
+      if (counterexample) this.found.set(check, counterexample)
+      else waits.unfinished.add(invariant)
+    }
   }
 
   /** Visits the successors of a state. Returns false if the search has to end. */
@@ -77,6 +119,7 @@ export class GuaranteeSearch implements SearchFacts {
     const { model, store, waits } = this
     const state = store.get(id)
     const moves = model.listMoves(state)
+    this.mostInFlight = Math.max(this.mostInFlight, state.length - model.messagesAt)
 
     const waiting = this.listWaiting(state)
     const isWaiting = waiting.length > 0
@@ -96,7 +139,7 @@ export class GuaranteeSearch implements SearchFacts {
 
       // A move that uses up a budget cannot be part of a cycle.
       const mayWaitInCycle = !this.mayCover && isWaiting && move.budget < 0
-      if (mayWaitInCycle) waits.addMove(id, known ?? store.size - 1)
+      if (mayWaitInCycle) waits.addMove(id, state, move, known ?? store.size - 1)
     }
 
     return true
@@ -105,7 +148,7 @@ export class GuaranteeSearch implements SearchFacts {
   /** Stores and checks a new state. Returns true if it violates a guarantee, in the simulator too. */
   private visit(state: State, parent?: number, move?: Move): boolean {
     const id = this.store.add(state, parent, move)
-    this.hasSeenRisk ||= this.model.problem.spec.risk?.isPresent(this.model.serversOf(state)) ?? true
+    this.risks.observe(state)
 
     const violated = this.listViolated(state)
     const checks =
@@ -122,12 +165,14 @@ export class GuaranteeSearch implements SearchFacts {
   /** Replays a violation in the simulator. Returns the counterexample if it is the first one for this property. */
   private confirm(check: Check, stateId: number): Counterexample | undefined {
     const failures = this.failedReplays.get(check) ?? 0
-    if (this.found.has(check) || failures === this.maxReplays) return undefined
+    if (this.found.has(check) || failures === (this.options.maxReplays ?? DEFAULT_MAX_REPLAYS)) return undefined
 
     const isShortest = this.order === 'breadth' && failures === 0
     const counterexample = this.replay(check, this.store.pathTo(stateId), isShortest)
     if (counterexample) this.found.set(check, counterexample)
     else this.failedReplays.set(check, failures + 1)
+
+    if (counterexample) this.options.onViolation?.(createReport(this))
     return counterexample
   }
 
@@ -159,7 +204,7 @@ export class GuaranteeSearch implements SearchFacts {
     const path = isShortest ? found : this.shrink(check, found)
 
     let verdict: Verdict | undefined
-    const witness = findWitness(model, path, getEnding(check, model), (scenario) => {
+    const witness = findWitness(model, path, getEnding(check, model), ({ scenario }) => {
       const { verdicts, world } = runScenarioHeadless(scenario, model.problem.protocol)
       const isViolation = ({ holds }: Verdict) => (mayBeHeldBack ? !holds : holds === false)
       verdict = verdicts.find((other) => other.check === check.id && isViolation(other))
@@ -196,6 +241,11 @@ export class GuaranteeSearch implements SearchFacts {
     }
     return undefined
   }
+}
+
+function createPriority(model: Model, order: Order): (state: State) => number {
+  if (order === 'novelty') return createNoveltyCounter(model)
+  return order === 'messages' ? (state) => state.length - model.messagesAt : () => 0
 }
 
 /** Returns true if a violation ends its execution. A write that only seems lost must not hide what follows. */

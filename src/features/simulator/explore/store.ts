@@ -5,7 +5,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Counterexample, GuaranteeReport } from '#runtime/explore/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '#runtime/explore/outcomes.ts'
 import type { Healing, Problem, Request } from '#runtime/explore/problem.ts'
-import type { ContinuedRun } from '#runtime/explore/run-end.ts'
+import type { RunEnd } from '#runtime/explore/run-end.ts'
 import type { FaultSearchCounterexample, FaultSearchRequest } from '#runtime/fault-search/search.ts'
 import type { WorkerApi } from '#ui/browser/workers.ts'
 
@@ -39,7 +39,7 @@ export interface Case {
   readonly requests?: readonly Request[]
   readonly healing?: Healing | undefined
   /** Set if the executions continue a run of the user's, with its faults and repairs. */
-  readonly run?: ContinuedRun | undefined
+  readonly run?: RunEnd | undefined
 }
 
 /** A search has a report when it has ended, and an error if it could not run. */
@@ -67,6 +67,8 @@ export interface Exploration {
   /** The last case stays until the next has loaded, so that its menus keep the focus. */
   readonly case?: Case | undefined
   readonly guarantees: Search<GuaranteeReport>
+  /** The report so far, once the search has found a violation that does not end it. */
+  readonly earlyReport?: GuaranteeReport | undefined
   /** The cases that were tried after the first, and whether more are to come. */
   readonly further: readonly { readonly case: Case; readonly report: GuaranteeReport }[]
   readonly isGrowing: boolean
