@@ -97,6 +97,12 @@ test('says that a request succeeds only with the original', async () => {
   expect(stdout).toContain('1 request succeeds with the original algorithm, and 0 with the change')
 })
 
+test('does not explore a message storm', async () => {
+  const storm = "for (let i = 0; i < 200; i++) this.sendToOthers({ type: 'prepare', n: n + i })"
+  const file = await writeCode('paxos', ["this.sendToOthers({ type: 'prepare', n })", storm])
+  expect(await catchCliErrorMessage(runExploreCommand(['paxos', '--source', file]))).toMatch(/too many to explore/)
+})
+
 test('names the algorithms that can be changed', async () => {
   expect(await catchCliErrorMessage(runSourceCommand(['swim']))).toMatch(/can be changed: chain-replication, /)
 })

@@ -2,7 +2,13 @@
 'use strict'
 ;(() => {
   /** The ids for `fetch`, as in `guest.ts`. Higher ones are further objects. */
-  const [MONO, WALL, RANDOM, STATE, BEFORE, EVENT] = [0, 1, 2, 3, 4, 5]
+  const MONO = 0
+  const WALL = 1
+  const RANDOM = 2
+  const STATE = 3
+  const BEFORE = 4
+  const EVENT = 5
+
   const MAX_DEPTH = 40
 
   let fetch

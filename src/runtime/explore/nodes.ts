@@ -7,6 +7,7 @@ import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import type { CompiledStatechart } from '#core/engine/statechart/compiler.ts'
 import { FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInput } from './fixed-inputs.ts'
 import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
+import { assertFewSends } from './message-storm.ts'
 import { Table, type Interner } from './interner.ts'
 import type { LastingFaults } from './lasting-faults.ts'
 import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
@@ -351,6 +352,8 @@ export class Nodes {
         if (to >= 0) sends.push(this.getEnvelope(node, to, params.message))
       }
     }
+
+    if (plan.protocol.isChanged) assertFewSends(sends.length, plan.nodes.length, event.type)
 
     const simplified = state === before ? state : this.simplify(state)
     const next = this.add({ ...local, state: simplified, disk, isBusy, timers: [...timers].sort() })

@@ -164,7 +164,8 @@ function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSear
     return [`With ${fix}, the same scenario does not violate the guarantee.`, ...others]
   }
   const togglesRules = scenario.script.some((entry) => entry.do === 'set' && entry.rule !== undefined)
-  return off.length > 0 || togglesRules || protocol.rules.length === 0 ? others : ['All safety rules are on.']
+  const hasSwitches = protocol.rules.length > 0 && !protocol.isChanged
+  return off.length > 0 || togglesRules || !hasSwitches ? others : ['All safety rules are on.']
 }
 
 /** Lists how a counterexample's setup differs from the user's run. */

@@ -124,7 +124,8 @@ function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
   const additions = [
     addsRequests && 'more requests',
     getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
-    model.tolerates.length > 0 && 'the kinds of fault that the algorithm tolerates',
+    model.tolerates.length > 0 &&
+      `the kinds of fault that the ${protocol.isChanged ? 'original' : 'algorithm'} tolerates`,
   ].filter((text) => text !== false)
   if (additions.length === 0) return ['They vary only the random seed.']
 
