@@ -9,3 +9,9 @@ declare module '*?url' {
   const url: string
   export default url
 }
+
+/** See `scripts/build/plugins/editable-source.js`. */
+declare module '*?editable' {
+  export const text: string
+  export const library: string
+}

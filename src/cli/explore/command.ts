@@ -22,6 +22,7 @@ import { checkProgress, type ProgressReport } from '#runtime/fault-search/progre
 import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
+import { compareCounterexample, withSourceFile } from '../shared/changed-code.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
@@ -40,6 +41,7 @@ only with --from. A violation in the scenario's own run counts too. Unless you s
 its first answer, and then goes on with larger cases for up to half a minute.
 
   --protocol F    Explore the protocol that the module F exports. See docs/library.md.
+  --source FILE   Explore the algorithm with the code in FILE, an edited copy of what faultline source prints.
   --from MS       Continue the scenario's run from this time, with the faults that are active then.
   --heal          With --from: first heal the network, and resume the paused nodes.
   --without RULE  Turn off this safety rule. Can be repeated.
@@ -76,6 +78,7 @@ const number = { type: 'string' } as const
 const parseExploreArgs = (args: readonly string[]) =>
   parseArguments(usage, args, {
     protocol: { type: 'string' },
+    source: { type: 'string' },
     from: number,
     heal: { type: 'boolean' },
     without: { type: 'string', multiple: true },
@@ -112,7 +115,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     values.protocol === undefined
       ? await loadScenarioArgument(name ?? '')
       : await loadOwnProtocol(values.protocol, name)
-  const input = disableSafetyRules(named, values.without ?? [])
+  const input = disableSafetyRules(await withSourceFile(named, values.source), values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
 
   const moment = parseMoment(values)
@@ -161,10 +164,13 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
 
   const answer = createAnswer(cases, { ...evidence, progress })
-  if (values.json) printEscapedText(JSON.stringify(toJsonReport(answer, listsOutcomes), null, 2))
+  const shown = answer.counterexample ?? answer.stall
+  const original = await compareCounterexample(shown?.scenario)
+  if (values.json) printEscapedText(JSON.stringify({ ...toJsonReport(answer, listsOutcomes), original }, null, 2))
   else if (hasFurtherCases) printEscapedLines(formatFurtherCases(firstAnswer, answer))
+  if (original && !values.json) printEscapedLines(['', original])
 
-  await drawCounterexample(answer.counterexample ?? answer.stall, problem.protocol, values)
+  await drawCounterexample(shown, problem.protocol, values)
   return exitStatuses[answer.outcome]
 }
 
@@ -202,11 +208,11 @@ function parseChecks({ check }: Options, problem: Problem): readonly string[] | 
 
 /** `raft` stands for the sandbox's small cases, and `raft-5` for those cases with five servers. */
 async function loadNamedCases(name: string, { scenario, isPreset }: LoadedScenario) {
-  const { sandbox, rulesOff } = scenario
+  const { sandbox, rulesOff, codeChange } = scenario
   const match = isPreset && sandbox !== undefined && new RegExp(`^${sandbox}(?:-(\\d+))?$`).exec(name)
   if (!match) return undefined
   const size = match[1] === undefined ? undefined : Number(match[1])
-  const changes = { size, ...(rulesOff && { rulesOff }) }
+  const changes = { size, codeChange, ...(rulesOff && { rulesOff }) }
   const variants = [undefined, ...(await listVariants(sandbox))]
   const cases = await Promise.all(variants.map((variant) => loadSandboxCase(sandbox, { ...changes, variant })))
   return cases[0] && cases.flatMap((request) => request ?? [])
@@ -239,11 +245,13 @@ async function printRandomReport(
   const report = { ...search, unused: listExhaustiveOptions(values) }
   if (!values.json) printEscapedLines(formatRandomReport(report))
 
-  const progress = reportProgress(input, values)
-  if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report, progress), null, 2))
-
   const { found } = search
+  const progress = reportProgress(input, values)
   const shown = found ? { scenario: found.scenario, verdict: found.result.verdict } : toStallViolation(progress)
+  const original = await compareCounterexample(shown?.scenario)
+  if (values.json) printEscapedText(JSON.stringify({ ...toRandomJsonReport(report, progress), original }, null, 2))
+  else if (original) printEscapedLines(['', original])
+
   await drawCounterexample(shown, input.protocol, values)
   return exitStatuses[shown ? 'violated' : 'incomplete']
 }

@@ -194,7 +194,7 @@ export function formatFurtherCases(first: Answer, final: Answer): readonly strin
       violations.map((violation) => formatViolation(violation) + (violation.isGuaranteed ? '' : ', not guaranteed')),
     ),
     ...formatList(
-      'Holds in a further case:',
+      plan.protocol.isChanged ? 'Checked in a further case:' : 'Holds in a further case:',
       holding.map(({ title }) => title),
     ),
   ]
@@ -249,6 +249,8 @@ function formatHeadline(answer: Answer, goesOn: boolean): string {
   const larger = goesOn ? 'Larger cases follow below.' : describeFurtherCases([])
   if (outcome === 'incomplete' && first.report.isFinished) return `? Incomplete. ${whyIncomplete} (${count}) ${larger}`
   if (outcome === 'incomplete') return `? Incomplete after ${count}, which proves nothing. ${whyIncomplete}`
+
+  if (first.problem.protocol.isChanged) return `No violation found within these bounds (${count}). ${larger}`
 
   const lead = findings.unchecked.length > 0 ? 'Partial answer. ' : results ? '' : '✓ '
   return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`

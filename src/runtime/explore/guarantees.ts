@@ -8,7 +8,7 @@ import { createOpening, type Problem } from './problem.ts'
 import { DEFAULT_MAX_STATES } from './state-store.ts'
 
 /**
- * A violation is likely with a rule off, in a user's program, and of a property that is not guaranteed. If it is not among
+ * A violation is likely with a rule off, in a user's code, and of a property that is not guaranteed. If it is not among
  * this many states, it is too deep for breadth first.
  */
 const SHALLOW_STATES = 20_000
@@ -68,6 +68,7 @@ function searchWithinBounds(model: Model, checks: readonly Check[], options: Gua
 
   const isSuspect =
     model.problem.protocol.source !== undefined ||
+    model.problem.protocol.isChanged ||
     Object.values(model.first.config.rules).includes(false) ||
     checks.some(({ invariant, isGuaranteed }) => invariant && !isGuaranteed)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates

@@ -7,6 +7,7 @@ import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import type { CompiledStatechart } from '#core/engine/statechart/compiler.ts'
 import { FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInput } from './fixed-inputs.ts'
 import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
+import { assertFewSends } from './message-storm.ts'
 import { Table, type Interner } from './interner.ts'
 import type { LastingFaults } from './lasting-faults.ts'
 import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
@@ -316,10 +317,10 @@ export class Nodes {
     const before = local.state
     const values = { mono: local.mono, wall: local.wall, random: FIXED_RANDOM }
 
-    const { source } = plan.protocol
-    const fuelBefore = source?.fuelUsage.total ?? 0
+    const fuelUsage = (plan.protocol.source ?? plan.protocol.meter)?.fuelUsage
+    const fuelBefore = fuelUsage?.total ?? 0
     const { result, reads } = this.run(before, event, values)
-    this.fuel += (source?.fuelUsage.total ?? 0) - fuelBefore
+    this.fuel += (fuelUsage?.total ?? 0) - fuelBefore
 
     // A client reads its clock only to name its session.
     for (const input of plan.nodes[node]?.client ? [] : reads) {
@@ -351,6 +352,8 @@ export class Nodes {
         if (to >= 0) sends.push(this.getEnvelope(node, to, params.message))
       }
     }
+
+    if (plan.protocol.isChanged) assertFewSends(sends.length, plan.nodes.length, event.type)
 
     const simplified = state === before ? state : this.simplify(state)
     const next = this.add({ ...local, state: simplified, disk, isBusy, timers: [...timers].sort() })
