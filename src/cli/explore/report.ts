@@ -70,7 +70,7 @@ export interface Searched {
 
 type Cases = readonly [Searched, ...Searched[]]
 
-/** What is known besides the searches for a violation. `continued` is set if they continue a run of the user's. */
+/** The facts besides the searches for a violation. `continued` is set if they continue a run of the user's. */
 interface Evidence {
   readonly outcomes: OutcomeReport | undefined
   readonly continued: RunEnd | undefined

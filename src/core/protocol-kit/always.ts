@@ -93,7 +93,7 @@ const watchReads = <T extends object>(target: T, onRead: (name: string, isKnown:
 const MAX_LISTED_SERVERS = 7
 const MAX_VALUE_LENGTH = 80
 
-/** Of too many servers, lists the one that made the step, and those whose fields the condition read last. */
+/** Describes the servers. If there are too many, lists the one that made the step, and those whose fields the condition read last. */
 function describeServers(servers: readonly NodeState[], node: NodeId, reads: readonly FieldRead[]): string {
   const relevant = new Set([node, ...reads.map(({ server }) => server).toReversed()])
   const listedIds = [...relevant].slice(0, MAX_LISTED_SERVERS)

@@ -10,7 +10,7 @@ import { findRunViolations } from './run-end.ts'
 
 /** The steps from a report to an outcome. The library and the command share them, so that they give the same one. */
 
-/** What simulated runs add to the report of a search. */
+/** The findings that simulated runs add to the report of a search. */
 export interface RunEvidence {
   readonly violations: readonly Counterexample[]
   readonly assumptions: readonly string[]

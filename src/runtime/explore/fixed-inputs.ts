@@ -5,7 +5,7 @@ import type { Interner } from './interner.ts'
 
 export type FixedInput = 'clock' | 'random'
 
-/** What a node reads in one step. */
+/** The values that a node reads in one step. */
 export interface InputValues {
   readonly mono: Micros
   readonly wall: Micros

@@ -7,7 +7,7 @@ import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit, pick } from '#lib/omit.ts'
 import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
-import { hasRandom } from './problem.ts'
+import { hasRandom, type FaultyLinks } from './problem.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
 import { except } from '#lib/lists.ts'
 
@@ -127,13 +127,14 @@ function withRandomFaults(request: ProblemRequest, user: RunPlan): ProblemReques
       ),
     )
 
-  let result = request
+  const bounds = { ...request.bounds }
+  const faultyLinks: FaultyLinks = {}
   for (const [name, rate] of RANDOM_FAULTS) {
-    if (!hasRandom(scenario, rate) || request.bounds?.[name]) continue
+    if (!hasRandom(scenario, rate) || bounds[name]) continue
 
+    bounds[name] = 1
     const isEverywhere = (scenario.network?.[rate] ?? 0) > 0
-    const faultyLinks = { ...result.faultyLinks, ...(!isEverywhere && { [name]: listLinks(rate) }) }
-    result = { ...result, bounds: { ...result.bounds, [name]: 1 }, faultyLinks }
+    if (!isEverywhere) faultyLinks[name] = listLinks(rate)
   }
-  return result
+  return { ...request, bounds, faultyLinks }
 }

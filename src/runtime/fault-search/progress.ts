@@ -97,7 +97,7 @@ function createTrial(scenario: Scenario, protocol: Protocol, spec: ProgressSpec)
   }
 }
 
-/** Removes what never ends by itself: random loss and duplication, unbounded delays and manual delivery. */
+/** Removes the faults that no repair ends: random loss and duplication, unbounded delays and manual delivery. */
 function getTimelyNetwork(scenario: Scenario): NetworkSpec {
   const { links, ...network } = omit(getLosslessNetwork(scenario), 'tail', 'extraDelays', 'manual')
   return { ...network, ...(links && { links: links.map((link) => omit(link, 'tail', 'extraDelays')) }) }

@@ -54,7 +54,7 @@ export const checkQuorumMutants: readonly BenchmarkMutant[] = [
     description: 'A leader clears its vote when its clock shows that it has had no majority for two seconds.',
     changes: [...byClock, onStepDown('disk.votedFor = null')],
   },
-  // S2 wins term 2, commits X and steps down. It then accepts Y in the place of X from S1, the leader of term 1.
+  // S2 wins term 2, commits X and steps down. It then accepts Y instead of X from S1, the leader of term 1.
   {
     id: 'step-down-accepts-any-leader',
     challenge: 11,

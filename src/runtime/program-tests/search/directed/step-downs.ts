@@ -151,7 +151,7 @@ export const stepDownWithUncommittedWrite: DirectedCase = (run, method) => {
     read(run, leader)
   }
 
-  // If the former leader returns in the same term, it must not append another entry in the place of the first.
+  // If the former leader returns in the same term, it must not append another entry instead of the first.
   const returnAfterOldVotes = () => {
     connectOnly(run, [former, next, a, b])
     run.replay(votes)

@@ -1,7 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { explore, type ExploreOptions } from './explore.ts'
-import { simulate } from './simulate.ts'
+import { explore, simulate, type ExploreOptions } from './faultline.ts'
 import {
   createPhilosophers,
   createPolling,
@@ -9,7 +8,7 @@ import {
   createRetries,
   createTokenRing,
   namingOnlyFirst,
-} from './testing/liveness-models.ts'
+} from '#testing/fixtures/liveness-models.ts'
 
 const LIMIT = { maxStates: 20_000 }
 

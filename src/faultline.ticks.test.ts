@@ -1,8 +1,16 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { always, defineProtocol, defineSpec, message, ProtocolNode, setup, type EventOf } from '../../faultline.ts'
-import { explore } from './explore.ts'
-import { simulate } from './simulate.ts'
+import {
+  always,
+  defineProtocol,
+  defineSpec,
+  explore,
+  message,
+  ProtocolNode,
+  setup,
+  simulate,
+  type EventOf,
+} from './faultline.ts'
 
 describe('clocks and random numbers', () => {
   interface Inputs {
