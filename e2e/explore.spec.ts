@@ -99,7 +99,7 @@ test('a rule that the user has switched off carries over', async ({ page }) => {
     .first()
     .uncheck()
   await inspector(page).getByRole('button', { name: 'Explore' }).click()
-  await expect(panel(page)).toContainText('An execution violates a guarantee')
+  await expect(panel(page)).toContainText('Your run violates a guarantee')
   await expect(panel(page)).toContainText('The shortest counterexample has 4 steps.')
 
   await test.step('a timeout that is too short causes a stall, which can be played', async () => {

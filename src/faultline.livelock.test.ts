@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { explore, simulate, type ExploreOptions } from './faultline.ts'
+import { explore, simulate, type ExploreOptions, type Invariant } from './faultline.ts'
 import {
   createPhilosophers,
   createPolling,
@@ -68,6 +68,21 @@ describe('the search for fair cycles', () => {
       outcome: 'incomplete',
       whyIncomplete: expect.stringContaining('livelock'),
     })
+  })
+
+  test('polling that a timer only multiplies has no fair cycle, and gets no tick', () => {
+    expect(explore(createPolling('polling timer'), {}, LIMIT).outcome).toBe('incomplete')
+  })
+
+  test('a wait whose reason changes may be a series of waits, so it is no livelock and gets no tick', () => {
+    const ownTurn: Invariant<string> = {
+      id: 'turn',
+      title: 'Every turn ends',
+      start: () => '',
+      step: (_holder, { node }) => ({ state: node }),
+      findWaiting: (holder) => ({ why: `The turn of ${holder} has not ended.`, nodes: ['n1'] }),
+    }
+    expect(explore(createTokenRing({ guarantee: ownTurn })).outcome).toBe('incomplete')
   })
 
   test('a guarantee that names only the first waiting server gets no tick while one starves', () => {

@@ -10,6 +10,7 @@ import {
   setup,
   simulate,
   type EventOf,
+  type Invariant,
 } from './faultline.ts'
 
 describe('clocks and random numbers', () => {
@@ -18,15 +19,20 @@ describe('clocks and random numbers', () => {
     readonly random: () => number
   }
 
-  /** When its timer fires for the first time, each server calls `decide`, and then `drawMs` for the next timeout. */
-  function createDecider(decide: (inputs: Inputs) => boolean, drawMs?: (inputs: Inputs) => number) {
+  /** At its start or its first timeout, each server calls `decide`, and then `drawMs` for the next timeout. */
+  function createDecider(decide: (inputs: Inputs) => boolean, drawMs?: (inputs: Inputs) => number, when = 'timeout') {
     const spec = defineSpec({ timers: ['wait'] })
 
     class Decider extends ProtocolNode<typeof spec> {
       isChosen = false
 
       begin() {
-        this.startTimer('wait', 10, 20)
+        if (when === 'start') this.choose()
+        else this.startTimer('wait', 10, 20)
+      }
+
+      isOpen() {
+        return when === 'timeout'
       }
 
       choose() {
@@ -40,7 +46,9 @@ describe('clocks and random numbers', () => {
       id: 'decider',
       initial: 'open',
       states: {
-        open: { on: { start: { actions: 'begin' }, waitTimeout: { target: 'done', actions: 'choose' } } },
+        open: {
+          on: { start: { actions: 'begin' }, waitTimeout: { guard: 'isOpen', target: 'done', actions: 'choose' } },
+        },
         done: {},
       },
     })
@@ -77,6 +85,12 @@ describe('clocks and random numbers', () => {
       checked: [],
       whyIncomplete: expect.stringMatching(reason),
     })
+  })
+
+  test('one face of a die counts as a decision, and so does a draw at the boot', () => {
+    const rollsFive = ({ random }: Inputs) => 1 + Math.floor(6 * random()) === 5
+    expect(explore(createDecider(rollsFive, () => 5)).outcome).toBe('violated')
+    expect(explore(createDecider(rollsFive, () => 5, 'start')).outcome).toBe('violated')
   })
 
   test('drawing the duration of a timer is no decision', () => {
@@ -154,4 +168,33 @@ describe('a duplicate', () => {
       counterexample: { source: 'run' },
     })
   })
+})
+
+test('the states of an invariant differ if the order of their keys does', () => {
+  const spec = defineSpec({ messages: { hello: message('HELLO') } })
+
+  class Greeter extends ProtocolNode<typeof spec> {
+    greet() {
+      this.send('n1', { type: 'hello' })
+    }
+  }
+
+  const machine = setup(spec, Greeter).createMachine({
+    id: 'greeter',
+    initial: 'up',
+    states: { up: { on: { start: { actions: 'greet' } } } },
+  })
+  const neverReversed: Invariant<object> = {
+    id: 'never-reversed',
+    title: 'The greetings do not arrive in reverse',
+    start: () => ({}),
+    step(seen, { from }) {
+      const state = from === undefined ? seen : { ...seen, [from]: true }
+      const isReversed = String(Object.keys(state)) === 'n3,n2,n1'
+      return isReversed ? { state, violation: { why: 'They have.', nodes: [] } } : { state }
+    },
+  }
+  expect(explore(defineProtocol(spec, machine, { id: 'greetings', invariants: [neverReversed] })).outcome).toBe(
+    'violated',
+  )
 })

@@ -4,7 +4,7 @@ import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import type { Findings } from './findings.ts'
 import { toRunViolations, type Counterexample, type GuaranteeReport } from './guarantee-report.ts'
-import type { Problem } from './problem.ts'
+import { isOwnProtocol, type Problem } from './problem.ts'
 import { tryRandomRuns } from './random-runs.ts'
 import { findRunViolations } from './run-end.ts'
 
@@ -15,8 +15,6 @@ export interface RunEvidence {
   readonly violations: readonly Counterexample[]
   readonly assumptions: readonly string[]
 }
-
-const isOwnProtocol = ({ spec, protocol }: Problem): boolean => spec.isUserCode === true && !protocol.source
 
 /**
  * Checks the scenario's own run with `findOwn`, and tries random runs if the search could not decide because of time or

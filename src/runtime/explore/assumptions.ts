@@ -94,7 +94,9 @@ function describeRandomNumbers({ problem: { protocol }, nodes }: Model): string 
   const usesRandom = nodes.reads.has('random') && mayUse(protocol, 'random')
   if (!usesRandom) return false
 
-  return protocol.source ? 'Math.random() gives the same numbers in every event.' : 'Every random number is 0.5.'
+  return protocol.source
+    ? 'Math.random() gives the same numbers in every event.'
+    : 'After the first boot, every random number is 0.5.'
 }
 
 /** Returns the sentences on how the search works, which an answer may fold away. */

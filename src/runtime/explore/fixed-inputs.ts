@@ -3,7 +3,8 @@ import type { Interner } from './interner.ts'
 
 /** The search holds the clocks and the random numbers still, so it misses the executions that depend on their values. */
 
-export type FixedInput = 'clock' | 'random'
+export const FIXED_INPUTS = ['clock', 'random'] as const
+export type FixedInput = (typeof FIXED_INPUTS)[number]
 
 /** The values that a node reads in one step. */
 export interface InputValues {
@@ -19,9 +20,10 @@ export interface StepResult extends Pick<NodeState, 'leaf' | 'context'> {
 /** Every random number that a node draws. */
 export const FIXED_RANDOM = 0.5
 
-const OTHER_RANDOM_NUMBERS = [0, 0.15, 0.35, 0.65, 0.85, 0.999_999]
-/** From a millisecond to about two weeks. */
-const LATER_US = [1001, 30_007, 700_001, 20_000_003, 1_200_000_000_007]
+/** The number of other values with which a step is repeated. A program gets fewer, because all its steps are repeated. */
+const SAMPLES = { protocol: 100, program: 12 }
+/** The later times reach from a microsecond to about two weeks, in equal ratios. */
+const LATER_BITS = 40
 
 const namesInPrograms: Readonly<Record<FixedInput, RegExp>> = { clock: /\bDate\b/, random: /\brandom\b/ }
 
@@ -29,10 +31,19 @@ const namesInPrograms: Readonly<Record<FixedInput, RegExp>> = { clock: /\bDate\b
 export const mayUse = ({ source }: Protocol, input: FixedInput): boolean =>
   source === undefined || namesInPrograms[input].test(source.text)
 
-/** Returns the values of a step, with each of several other values for one input. */
-export function varyInput(input: FixedInput, values: InputValues): readonly InputValues[] {
-  if (input === 'random') return OTHER_RANDOM_NUMBERS.map((random) => ({ ...values, random }))
-  return LATER_US.map((us) => ({ ...values, mono: values.mono + us, wall: values.wall + us }))
+/** Returns the values of a step, with each of many other values for one input. */
+export function varyInput(input: FixedInput, values: InputValues, { source }: Protocol): readonly InputValues[] {
+  const count = source ? SAMPLES.program : SAMPLES.protocol
+
+  return Array.from({ length: count }, (_, i) => {
+    // The first is 0, and the last is just below 1.
+    const fraction = (i / (count - 1)) * (1 - 1e-9)
+    if (input === 'random') return { ...values, random: fraction }
+
+    const bits = fraction * LATER_BITS
+    const laterUs = Math.floor(Number(1n << BigInt(Math.floor(bits))) * (1 + (bits % 1)))
+    return { ...values, mono: values.mono + laterUs, wall: values.wall + laterUs }
+  })
 }
 
 export const startsTimer = ({ effects }: StepResult): boolean =>

@@ -111,5 +111,8 @@ function searchForLivelock(first: GuaranteeSearch, options: GuaranteeOptions): G
 
   const { maxStates: limit = DEFAULT_MAX_STATES } = options
   const maxStates = Math.min(limit, Math.max(LIVELOCK_SHARE * limit, LIVELOCK_FACTOR * first.store.size))
-  return runSearch(model, checks, 'messages', { ...continueAfter(first, options), maxStates, isReduced: false })
+  const search = runSearch(model, checks, 'messages', { ...continueAfter(first, options), maxStates, isReduced: false })
+
+  if (!search.isExhausted && !search.isViolated) for (const invariant of invariants) search.waits.doubtTimers(invariant)
+  return search
 }

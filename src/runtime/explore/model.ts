@@ -7,7 +7,7 @@ import { Interner } from './interner.ts'
 import { Monitor, type MonitorState } from './monitor.ts'
 import { isOptional, type Envelope, type Move } from './moves.ts'
 import { Nodes, type LocalState } from './nodes.ts'
-import type { FaultyLinks, Link, Opening, Problem } from './problem.ts'
+import { isOwnProtocol, type FaultyLinks, type Link, type Opening, type Problem } from './problem.ts'
 import { ServerStates } from './server-states.ts'
 
 /**
@@ -69,7 +69,11 @@ export class Model {
 
     const { config, nodes } = this.first
     this.nodes = new Nodes(opening.plan, problem.spec, this.first, this.interner)
-    this.monitor = new Monitor(invariants, config, new ServerStates(nodes, this.interner))
+    if (problem.spec.isUserCode && problem.fromMs === undefined) this.nodes.testBoot(nodes)
+
+    // The order of a built-in invariant's fields decides at most which violation it names, and the simulator names that.
+    const interner = new Interner({ ignoresOrder: !isOwnProtocol(problem) })
+    this.monitor = new Monitor(invariants, config, new ServerStates(nodes, this.interner), interner)
     this.ignored = isReduced && !problem.spec.keepsIgnoredMessages ? new IgnoredMessages(this.nodes) : undefined
 
     const serverCount = getInitialServerIds(opening.plan.nodes).length

@@ -1,6 +1,6 @@
 import type { Config, Invariant } from '#core/engine/protocol.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { Interner, Table } from './interner.ts'
+import { Table, type Interner } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
 import type { Combination, ServerStates } from './server-states.ts'
 
@@ -32,15 +32,20 @@ export class Monitor {
   /** The invariants that have thrown, as those do that read a step's number. */
   readonly undecided = new Set<Invariant<unknown>>()
   stepCount = 0
-  /** The order of an invariant's fields decides at most which violation it names, and the simulator names that. */
-  private readonly interner = new Interner({ ignoresOrder: true })
+  private readonly interner: Interner
   private readonly config: Config
   private readonly serverStates: ServerStates
 
-  constructor(invariants: readonly Invariant<unknown>[], config: Config, serverStates: ServerStates) {
+  constructor(
+    invariants: readonly Invariant<unknown>[],
+    config: Config,
+    serverStates: ServerStates,
+    interner: Interner,
+  ) {
     this.invariants = invariants
     this.config = config
     this.serverStates = serverStates
+    this.interner = interner
   }
 
   /** The approximate memory that the states take. */

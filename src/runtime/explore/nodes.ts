@@ -5,7 +5,7 @@ import type { Config, EngineEffect, HandledNodeEvent, Message, Micros } from '#c
 import type { NodeBootInfo, NodeId, NodeKind, NodeState, Op } from '#core/engine/protocol.ts'
 import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import type { CompiledStatechart } from '#core/engine/statechart/compiler.ts'
-import { FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInput } from './fixed-inputs.ts'
+import { FIXED_INPUTS, FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInput } from './fixed-inputs.ts'
 import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
 import { assertFewSends } from './message-storm.ts'
 import { Table, type Interner } from './interner.ts'
@@ -151,6 +151,17 @@ export class Nodes {
     }))
   }
 
+  /** The simulator has booted the servers with one seed. Tests whether that step depends on an input too. */
+  testBoot(nodes: readonly NodeData[]): void {
+    for (const [node, { state, mono, wall }] of nodes.entries()) {
+      const { client, disk } = this.plan.nodes[node] as RunPlanNode
+      if (client) continue
+
+      const booted = this.boot({ state: { ...state, context: undefined }, disk }, 'up')
+      this.findDependency(booted, { type: 'start' }, { mono, wall, random: FIXED_RANDOM })
+    }
+  }
+
   getMove(node: number, kind: Exclude<MoveKind, { envelope: Envelope }>): Move {
     let detail: string | undefined
     if ('timer' in kind) detail = kind.timer
@@ -292,7 +303,10 @@ export class Nodes {
     return { next, sends: start.sends, observations }
   }
 
-  private boot({ state: { id, role, context: previousContext }, disk }: NodeData, up: NodeState['up']): NodeState {
+  private boot(
+    { state: { id, role, context: previousContext }, disk }: Pick<NodeData, 'state' | 'disk'>,
+    up: NodeState['up'],
+  ): NodeState {
     const { plan, config } = this
     const members = getInitialServerIds(plan.nodes)
     const clients = plan.nodes.flatMap((node) => (node.client ? node.id : []))
@@ -323,10 +337,9 @@ export class Nodes {
     this.fuel += (fuelUsage?.total ?? 0) - fuelBefore
 
     // A client reads its clock only to name its session.
-    for (const input of plan.nodes[node]?.client ? [] : reads) {
-      this.reads.add(input)
-      const needsTest = this.spec.isUserCode && !this.dependsOn && mayUse(plan.protocol, input)
-      if (needsTest && this.isDecidedBy(input, before, event, values, result)) this.dependsOn = input
+    if (!plan.nodes[node]?.client) {
+      for (const input of reads) this.reads.add(input)
+      if (reads.size > 0) this.findDependency(before, event, values)
     }
 
     const { leaf, context } = result
@@ -397,17 +410,25 @@ export class Nodes {
     return { result, reads }
   }
 
-  /** Returns true unless a step has used an input only for the duration of a timer. Repeats it with other values. */
-  private isDecidedBy(input: FixedInput, before: NodeState, event: NodeEvent, values: InputValues, result: StepResult) {
-    // A few other values can miss a threshold, so a read without a timer counts at once. A program's reads are not known.
-    if (!this.plan.protocol.source && !startsTimer(result)) return true
+  /** Sets `dependsOn` if a step of a user's code uses an input for more than the duration of a timer. */
+  private findDependency(before: NodeState, event: NodeEvent, values: InputValues): void {
+    const { protocol } = this.plan
+    const inputs = FIXED_INPUTS.filter((input) => mayUse(protocol, input))
+    if (!this.spec.isUserCode || this.dependsOn || inputs.length === 0) return
 
     const summarize = (step: StepResult) => {
       const { context } = this.simplify({ ...before, context: step.context })
       return summarizeStep({ ...step, context }, this.interner)
     }
+    const { result, reads } = this.run(before, event, values)
     const expected = summarize(result)
-    return varyInput(input, values).some((other) => summarize(this.run(before, event, other).result) !== expected)
+    const differs = (other: InputValues) => summarize(this.run(before, event, other).result) !== expected
+
+    // Other values can miss a threshold, so a read without a timer counts at once. A program's reads are not known.
+    const hasNoTimer = !protocol.source && !startsTimer(result)
+    this.dependsOn = inputs.find(
+      (input) => reads.has(input) && (hasNoTimer || varyInput(input, values, protocol).some(differs)),
+    )
   }
 }
 

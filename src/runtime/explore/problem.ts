@@ -78,6 +78,9 @@ export class UnsupportedMomentError extends Error {
   }
 }
 
+/** Returns true for a protocol that was written with the library, and so has the user's own invariants. */
+export const isOwnProtocol = ({ spec, protocol }: Problem): boolean => spec.isUserCode === true && !protocol.source
+
 export const getRequester = ({ client, node }: Request): NodeId => client ?? node ?? ''
 
 /** Returns a text such as `write x 1`. */

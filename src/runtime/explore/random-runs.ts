@@ -69,5 +69,9 @@ function* generateRuns({ protocol, bounds }: Problem, original: Scenario): Gener
   }
 
   const runner = new TrialRunner({ ...protocol, assumes })
-  for (const { runs } of generateRounds(runner, { original, libraryRuns: [], seed: 0 })) yield* runs
+  let count = 0
+  for (const { runs } of generateRounds(runner, { original, libraryRuns: [], seed: 0 })) {
+    // A round keeps its seed, but here chance may matter more than the faults.
+    for (const run of runs) yield count++ % 2 === 0 ? run : { ...run, seed: count }
+  }
 }

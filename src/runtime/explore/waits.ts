@@ -1,4 +1,5 @@
-import type { Invariant, NodeId } from '#core/engine/protocol.ts'
+import type { Invariant, InvariantViolation, NodeId } from '#core/engine/protocol.ts'
+import { groupBy } from '#lib/lists.ts'
 import type { Model, State } from './model.ts'
 import type { MonitorState } from './monitor.ts'
 import { MoveGraph, type Edge } from './move-graph.ts'
@@ -18,6 +19,9 @@ type FairCycle = readonly Edge[] | 'blocked' | undefined
 
 /** Stands for whatever waits if a guarantee names no node. */
 const UNNAMED = ''
+const NO_WAIT: InvariantViolation = { why: '', nodes: [] }
+
+type DueMoves = (model: Model, state: State) => readonly Move[]
 
 /**
  * Decides the liveness guarantees of a search. Every wait ends if no execution stops during one, and no fair cycle of
@@ -51,43 +55,63 @@ export class Waits {
   findLivelock(invariant: Invariant<unknown>): Livelock | undefined {
     const { monitor, nodes } = this.model
     const isWaiting = (id: number) => monitor.findWaiting(this.monitors[id] as MonitorState).includes(invariant)
-    if (!this.findFairCycle(isWaiting)) return undefined
+    if (!this.findFairCycle(isWaiting, listDueMoves)) return undefined
 
     // The nodes may take turns at waiting, so it must be the same one throughout.
-    const lists = monitor.states.values.map((state) => this.listWaiters(invariant, state))
-    const waitersIn = (id: number) => lists[this.monitors[id]?.id ?? -1] ?? []
-    for (const waiter of new Set(lists.flat())) {
-      const cycle = this.findFairCycle((id) => waitersIn(id).includes(waiter))
-      if (cycle === 'blocked') this.unfinished.add(invariant)
-      if (cycle === 'blocked' || cycle === undefined) continue
+    const { waits, waitIn, waiters } = this.listWaits(invariant)
+    for (const waiter of waiters) {
+      const cycle = this.findFairCycle((id) => waitIn(id).nodes.includes(waiter), listDueMoves)
+      if (!cycle) continue
 
-      const { source: entry } = cycle[0] as Edge
-      const isStarved = (node: NodeId) => cycle.every(({ source }) => waitersIn(source).includes(node))
+      const passed = cycle === 'blocked' ? [] : cycle.map(({ source }) => waitIn(source))
+      if (cycle === 'blocked' || (this.model.problem.spec.isUserCode && changesReason(passed))) {
+        this.unfinished.add(invariant)
+        continue
+      }
+
+      const isStarved = (node: NodeId) => node !== UNNAMED && passed.every((wait) => wait.nodes.includes(node))
       return {
-        stem: this.store.pathTo(entry),
+        stem: this.store.pathTo((cycle[0] as Edge).source),
         cycle: cycle.map(({ move }) => nodes.moves.at(move)),
-        nodes: waitersIn(entry).filter((node) => node !== UNNAMED && isStarved(node)),
+        nodes: [...waiters].filter(isStarved),
       }
     }
 
     // A guarantee that never names two nodes may name only the first of those that wait.
-    if (lists.every(({ length }) => length <= 1)) this.unfinished.add(invariant)
+    if (waits.every((wait) => wait.nodes.length <= 1)) this.unfinished.add(invariant)
     else this.hasTurns = true
     return undefined
   }
 
-  private listWaiters(invariant: Invariant<unknown>, state: MonitorState): readonly NodeId[] {
-    const { monitor } = this.model
-    if (!monitor.findWaiting(state).includes(invariant)) return []
+  /**
+   * Call this if messages can pile up without end. A cycle may then be unfair only because its timer adds a message each
+   * time, and never ends the wait. So any cycle that delivers all its messages leaves the guarantee `unfinished`.
+   */
+  doubtTimers(invariant: Invariant<unknown>): void {
+    const { waitIn, waiters } = this.listWaits(invariant)
+    const listDue: DueMoves = (model, state) => listDueMoves(model, state).filter(({ kind }) => kind !== 'tick')
 
-    const { nodes = [] } = invariant.findWaiting?.(state.states[monitor.invariants.indexOf(invariant)]) ?? {}
-    return nodes.length > 0 ? nodes : [UNNAMED]
+    const hasCycle = (waiter: NodeId) => this.findFairCycle((id) => waitIn(id).nodes.includes(waiter), listDue)
+    if ([...waiters].some(hasCycle)) this.unfinished.add(invariant)
   }
 
-  private findFairCycle(isIncluded: (id: number) => boolean): FairCycle {
+  private listWaits(invariant: Invariant<unknown>) {
+    const { monitor } = this.model
+    const index = monitor.invariants.indexOf(invariant)
+
+    const waits = monitor.states.values.map((state): InvariantViolation => {
+      const wait = monitor.findWaiting(state).includes(invariant) && invariant.findWaiting?.(state.states[index])
+      if (!wait) return NO_WAIT
+      return { why: wait.why, nodes: wait.nodes?.length ? wait.nodes : [UNNAMED] }
+    })
+    const waitIn = (id: number) => waits[this.monitors[id]?.id ?? -1] ?? NO_WAIT
+    return { waits, waitIn, waiters: new Set(waits.flatMap(({ nodes }) => nodes)) }
+  }
+
+  private findFairCycle(isIncluded: (id: number) => boolean, listDue: DueMoves): FairCycle {
     let result: FairCycle
     for (const component of this.graph.listComponents(isIncluded)) {
-      const cycle = this.tour(component)
+      const cycle = this.tour(component, listDue)
       if (typeof cycle === 'object') return cycle
       result ??= cycle
     }
@@ -98,7 +122,7 @@ export class Waits {
    * Returns a fair cycle through the first state of a component. A move that is not due there is not due forever, so the
    * cycle only has to settle those that are.
    */
-  private tour(component: readonly number[]): FairCycle {
+  private tour(component: readonly number[], listDue: DueMoves): FairCycle {
     const { graph, model, store } = this
     const [entry = 0] = component
     const states = new Set(component)
@@ -109,7 +133,7 @@ export class Waits {
     const walk = (isWanted: (edge: Edge) => boolean) => graph.findPath(cycle.at(-1)?.target ?? entry, states, isWanted)
     let isBlocked = false
 
-    for (const due of listDueMoves(model, first)) {
+    for (const due of listDue(model, first)) {
       const settles = (edge: Edge) => this.settles(edge, due)
       const path = cycle.some(settles) ? [] : walk(settles)
       if (!path && possible.includes(due)) return undefined
@@ -134,6 +158,12 @@ export class Waits {
     const effects = model.nodes.step(local, move).observations.flatMap((observation) => observation.effects ?? [])
     return effects.some(({ type, params }) => type === 'startTimer' && params.name === due.timer)
   }
+}
+
+/** Returns true if the same nodes wait for different reasons. One wait may then end in the step in which the next begins. */
+function changesReason(waits: readonly InvariantViolation[]): boolean {
+  const groups = groupBy(waits, ({ nodes }) => nodes.join())
+  return [...groups.values()].some((group) => group.some(({ why }) => why !== group[0]?.why))
 }
 
 /** Returns the moves that a fair execution cannot put off forever, even those that the bounds rule out. */

@@ -160,7 +160,7 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
               explored={larger ?? explored}
               counterexample={counterexample}
             >
-              {run && run !== counterexample && 'The search has found it, so it can differ from the run. '}
+              {run && run !== counterexample && 'The steps are from the search, and can differ from those of the run. '}
               {larger && <CaseSummary {...larger} />}
             </CounterexampleRow>
           )
