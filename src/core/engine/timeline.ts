@@ -7,6 +7,7 @@ import type { WorldSnapshot } from './world.ts'
 import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run/budget.ts'
 import { isEndlessRun } from './run/extension.ts'
 import { partitionPoint } from '#lib/lists.ts'
+import { ProtocolError } from './protocol/error.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */
 export interface RunMoment {
@@ -39,7 +40,7 @@ export class Timeline {
   private readonly checkpoints: SimulationSnapshot[]
 
   /** The live simulation, which is at the latest simulated moment and records new steps. */
-  private readonly head: Simulation
+  private head: Simulation
   /** Cursors that replay earlier moments. `worldCursor` skips the reducers, which makes it faster. */
   private readonly worldCursor: ReplayCursor
   private readonly reducerCursor: ReplayCursor
@@ -56,6 +57,8 @@ export class Timeline {
   /** The checkpoint at which a sandbox first was at its ordinary limit. Only a large run continues from there. */
   private limitCheckpoint: SimulationSnapshot | undefined
   private isFull = false
+  /** The mistake in a changed algorithm's code at which a sandbox has stopped. */
+  codeError: ProtocolError | undefined
 
   constructor(plan: RunPlan, reducers: Reducers, shared?: SharedPrefix) {
     this.plan = plan
@@ -83,7 +86,7 @@ export class Timeline {
     return { at: this.head.at, step: this.head.steps }
   }
 
-  /** The time at which a sandbox stopped at its step limit. Infinity until it has been simulated that far. */
+  /** The time at which a sandbox stopped at its step limit or its `codeError`. Infinity until it has been simulated that far. */
   get limitAt(): Micros {
     return this.isFull ? this.head.at : Infinity
   }
@@ -240,19 +243,49 @@ export class Timeline {
   private recordStep(until: Micros): boolean {
     const { head } = this
     const isDue = head.steps >= this.lastDueStep + CHECKPOINT_STEPS || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL
-    if (isDue && head.isInstantDone) this.takeDueCheckpoint()
+    if (isDue && head.isInstantDone && !this.codeError) this.takeDueCheckpoint()
     if (this.isFull) return false
 
     const { source, meter } = this.plan.protocol
     const fuelUsage = (source ?? meter)?.fuelUsage
     const fuelBefore = fuelUsage?.total ?? 0
-    if (!head.step(until)) return false
+    if (!(meter ? this.stepChangedCode(until) : head.step(until))) return false
     this.fuelSinceCheckpoint += (fuelUsage?.total ?? 0) - fuelBefore
 
     this.stepTimes.push(head.at)
     this.traceCounts.push(this.events.length)
     this.plan.budget.scheduler.afterRecordedStep()
     return true
+  }
+
+  /** Takes a step that can fail. A sandbox then stops before that step, and any other run throws. */
+  private stepChangedCode(until: Micros): boolean {
+    const { at } = this.head
+    try {
+      return this.head.step(until)
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error
+      this.discardFailedStep(at)
+      if (!isEndlessRun(this.plan)) throw error
+
+      this.codeError = error
+      this.isFull = true
+      return false
+    }
+  }
+
+  /** Replays the recorded steps up to `at`, because a step that throws leaves the simulation half updated. */
+  private discardFailedStep(at: Micros): void {
+    const { plan, reducers, events } = this
+    const checkpoint = this.checkpoints.at(-1)
+    events.length = checkpoint?.traceCount ?? 0
+
+    const head = new Simulation(plan, { reducers, trace: events }, checkpoint)
+    plan.budget.scheduler.withoutYielding(() => {
+      while (head.steps < this.stepTimes.length) head.step()
+      if (at > head.at) head.runTo(at)
+    })
+    this.head = head
   }
 
   private takeDueCheckpoint(): void {
