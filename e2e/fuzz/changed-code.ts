@@ -1,4 +1,4 @@
-import { changeableProtocolIds, loadCode, withCode } from '#content/changeable-registry.ts'
+import { loadCode, withCode } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
@@ -6,6 +6,7 @@ import { Run } from '#runtime/run.ts'
 import type { EntryPoint } from './entry-point.ts'
 import { renderRunHeadless } from './render-run.ts'
 import type { FuzzRng } from './rng.ts'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
 
 const loadLines = async (protocol: string) => [protocol, (await loadCode({ protocol })).split('\n')] as const
 const linesByProtocol = new Map(await Promise.all(changeableProtocolIds.map(loadLines)))

@@ -2,6 +2,7 @@ import { SimulationInterruptedError } from '#core/engine/run/cooperative-schedul
 import { isLoadErrorShown, reportIfDownloadError } from '#ui/browser/load-error.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { InputLimitError } from '#core/engine/scenario/errors.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 
 /** Shows a toast for uncaught errors, so that a failed action is not silent. Views report their own render errors. */
 export function toastUncaughtErrors(): () => void {
@@ -31,5 +32,5 @@ function explainError(error: Error): string | undefined {
   if (error instanceof InputLimitError)
     return 'This run is too large to simulate any further. Undo your last change, or open a smaller run.'
   if (error instanceof SimulationInterruptedError) return 'The program took too long to finish this step. Try again.'
-  return undefined
+  return error instanceof ProtocolError ? error.message : undefined
 }

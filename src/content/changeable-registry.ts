@@ -7,11 +7,9 @@ import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import { withoutNarration } from '#core/engine/scenario/fields.ts'
 import type { CodeChange, Scenario } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
+import { changeableProtocolIds } from './changeable-ids.ts'
 
 const files = import.meta.glob<Changeable>('./protocols/*/changeable.ts', { import: 'changeable' })
-
-/** Each of these protocols has its id as the name of its folder. */
-export const changeableProtocolIds: readonly string[] = Object.keys(files).map((file) => file.split('/')[2] ?? '')
 
 async function loadChangeable(protocolId: string): Promise<Changeable> {
   const load = files[`./protocols/${protocolId.toLowerCase()}/changeable.ts`]

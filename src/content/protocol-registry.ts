@@ -3,6 +3,7 @@ import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors
 import { PROGRAM_PROTOCOL_ID } from '#core/engine/program/user-program.ts'
 import { RECORDED_PROTOCOL_ID } from '#core/engine/tape.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { passCodeChangeGuard } from './code-change-guard.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
@@ -61,12 +62,9 @@ export async function loadProtocolFor(
   scenario: Pick<Scenario, 'protocol' | 'program' | 'codeChange' | 'recording'>,
 ): Promise<Protocol> {
   const { protocol, program, codeChange, recording } = scenario
-  if (codeChange !== undefined) {
-    // The page has no editor yet, and would describe the original. Only the command line is built with `SSR`.
-    if (!import.meta.env.SSR) {
-      const expected = 'the original, because the page cannot run a change yet. Use the command faultline sim'
-      throw new ScenarioError('codeChange', 'a changed algorithm', expected)
-    }
+  // The static essays have no changed code. Their bundle would grow by the references to it.
+  if (codeChange !== undefined && import.meta.env.MODE !== 'book') {
+    await passCodeChangeGuard(protocol, codeChange)
     return (await import('./changeable-registry.ts')).loadChangedProtocol(await loadProtocolById(protocol), codeChange)
   }
 

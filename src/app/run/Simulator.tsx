@@ -7,7 +7,7 @@ import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
-import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
 import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
 import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
 import { toComparisonPage } from './pages/comparison.tsx'
@@ -23,6 +23,7 @@ const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
+const ChangeBar = lazyComponent(() => import('#features/algorithms/change/ChangeBar.tsx'), 'ChangeBar')
 const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
 const StudentView = lazyComponent(() => import('#features/teach/classroom/student/StudentView.tsx'), 'StudentView')
 const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
@@ -67,10 +68,11 @@ function PageView({ page }: { page: RunPage }) {
   const figures = useFigures(page)
   const attributes = { ...useLayoutAttributes(figures), ...page.attributes }
   const isComparing = useIsComparing()
+  const label = useIsCodeChanged() ? <ChangeBar /> : <RulesLabel />
   const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
   return (
     <FiguresContext value={figures}>
-      <RunLayout {...page} className="page-lab" attributes={attributes} label={!isComparing && <RulesLabel />}>
+      <RunLayout {...page} className="page-lab" attributes={attributes} label={!isComparing && label}>
         {isLecturer && <VotingStatus />}
       </RunLayout>
     </FiguresContext>

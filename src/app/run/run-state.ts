@@ -2,9 +2,10 @@ import type { Outage } from '#core/engine/scenario/schema.ts'
 import { useSyncExternalStore } from 'react'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsRecordingShown, usePlayer } from '#ui/state/usePlayer.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** The title comes from the run, because the user can edit it. */
-export const useRunTitle = (): string => usePlayer().run().plan.scenario.title
+export const useRunTitle = (): string => getRunTitle(usePlayer().run().plan)
 
 export function useIsComparing(): boolean {
   const player = usePlayer()

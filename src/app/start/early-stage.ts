@@ -12,6 +12,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getDefaultStateTableSize, opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
 import { getShownRulesLabel } from '#view-model/narration/rules-label.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -125,7 +126,7 @@ function showWorkspace(workspace: Workspace, slot: Element, input: EarlyInput): 
 function layOutPage(page: Element, { player, origin }: Workspace): void {
   const { plan } = player.run()
   page.toggleAttribute('data-authored', isUneditedRun(plan))
-  page.querySelector('h1')?.replaceChildren(plan.scenario.title)
+  page.querySelector('h1')?.replaceChildren(getRunTitle(plan))
 
   if (opensWithStateTable(plan)) page.setAttribute('data-table', getDefaultStateTableSize(plan))
   if (hasTwoFigures(origin)) page.setAttribute('data-figure', 'diagram')

@@ -1,4 +1,5 @@
-import { changeableProtocolIds, loadCode } from '#content/changeable-registry.ts'
+import { loadCode } from '#content/changeable-registry.ts'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { parseArguments } from '../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { loadScenarioArgument } from '../shared/input.ts'

@@ -1,6 +1,7 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { changeableProtocolIds, loadCode } from '#content/changeable-registry.ts'
+import { loadCode } from '#content/changeable-registry.ts'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { getScenarioProtocolId, loadScenario } from '#content/scenario-registry.ts'
 import { findAffectedMethods } from '#core/code-change/change.ts'

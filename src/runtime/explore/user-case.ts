@@ -65,6 +65,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
     knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
     rulesOff: choices.without === undefined ? (own.rulesOff ?? []) : [choices.without],
     variant: choices.variant,
+    codeChange: own.codeChange,
     keepsRequests,
   }
   const declared = (await loadSandboxCase(slug, changes)) as ProblemRequest

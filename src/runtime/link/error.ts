@@ -1,3 +1,4 @@
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { InputLimitError, ScenarioError } from '#core/engine/scenario/errors.ts'
 
 /** An error in opening or creating a share link. No part of the link has been applied. */
@@ -20,8 +21,9 @@ export const COPY_LINK_AGAIN_HINT = 'Copy the whole link again.'
 export const SAVE_AS_FILE_HINT = 'Save the run as a file instead.'
 export const RELOAD_PAGE_HINT = 'Reload the page or update Faultline, then open the link again.'
 
-/** Converts a `ScenarioError` to a `ShareLinkError` with its path. Returns other errors unchanged. */
+/** Converts a `ScenarioError` or a mistake in changed code to a `ShareLinkError`. Returns other errors unchanged. */
 export function toShareLinkError(error: unknown): unknown {
+  if (error instanceof ProtocolError) return new ShareLinkError('The link’s code cannot run.', error.message)
   if (!(error instanceof ScenarioError)) return error
   return new ShareLinkError(
     `The link contains a run that this version of Faultline cannot open. In ${error.path || 'the scenario'}: found ${error.found}; ` +

@@ -2,7 +2,7 @@ import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts
 import { createActor } from 'xstate'
 import { microsToMs, type Micros } from '#core/engine/protocol.ts'
 import type { Intervention, InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { RunAnnotations } from '#core/engine/plan.ts'
+import type { RunAnnotations, RunPlan } from '#core/engine/plan.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
@@ -315,14 +315,9 @@ export function createPlayer(options: PlayerOptions): Player {
 
   function editSetup(scenario: Scenario): void {
     const before = getRunForEdit()
-    const { authored } = before.plan
-    const isEndless = isEndlessRun(before.plan)
+    const run = before.derive({ ...scenario, endMs: getRerunEndMs(before.plan, scenario) }, before.plan.authored)
 
-    // The timeline of a sandbox has grown during playback, and can start short again.
-    const endMs = isEndless ? Math.max(authored.endMs, scenario.script.at(-1)?.atMs ?? 0) : scenario.endMs
-    const run = before.derive({ ...scenario, endMs }, authored)
-
-    const keepsPlaying = isEndless && state.status === 'playing'
+    const keepsPlaying = isEndlessRun(before.plan) && state.status === 'playing'
     move((session) => extendShownRunPastScript(showRunWithNewSetup(session, run)), keepsPlaying)
   }
 
@@ -402,6 +397,10 @@ export function createPlayer(options: PlayerOptions): Player {
     preview: (session) => send({ type: 'move', change: () => session, isPlaying: false, isPreview: true }),
   }
 }
+
+/** Returns the end of a run that restarts with `scenario`. A sandbox's timeline has grown, and can start short again. */
+export const getRerunEndMs = (before: RunPlan, scenario: Scenario): number =>
+  isEndlessRun(before) ? Math.max(before.authored.endMs, scenario.script.at(-1)?.atMs ?? 0) : scenario.endMs
 
 function previewEvent(session: PlayerSession, status: PlayerStatus, event: PlayerMachineEvent): PlayerSession {
   if (event.type === 'move' || event.type === 'change') return event.change(session)

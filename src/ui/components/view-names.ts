@@ -3,6 +3,8 @@ export const viewNames = {
   Header: 'The page header',
   Stage: 'The graph',
   RulesLabel: 'The list of safety rules that are off',
+  ChangeBar: 'The summary of the change',
+  CodePanel: 'The code editor',
   StateTablePanel: 'The state table',
   ManualDeliveryBar: 'The status of manual delivery',
   ManualDeliveryPanel: 'The list of waiting messages',

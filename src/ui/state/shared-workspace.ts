@@ -1,6 +1,7 @@
 import { createSingleRunWorkspace, type Workspace } from './workspace.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
-export const getWorkspaceTitle = ({ player }: Workspace): string => player.run().plan.scenario.title
+export const getWorkspaceTitle = ({ player }: Workspace): string => getRunTitle(player.run().plan)
 
 /** Returns a workspace with only the displayed run, at time 0, for sharing as a demo. */
 export const createRewoundCopy = (workspace: Workspace): Workspace => createSingleRunWorkspace(0, workspace)

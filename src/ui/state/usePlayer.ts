@@ -23,6 +23,8 @@ export function usePlayer(): Player {
 /** Returns the slug of the algorithm whose sandbox is shown, or `undefined` in a scenario. */
 export const useSandboxSlug = (): string | undefined => usePlayer().run().plan.scenario.sandbox
 
+export const useIsCodeChanged = (): boolean => usePlayer().run().plan.protocol.isChanged === true
+
 export const useIsRecordingShown = (): boolean => isRecordingShown(usePlayer())
 
 /** Returns the player's state. Re-renders after a pause, seek or edit, but not as playback time advances. */

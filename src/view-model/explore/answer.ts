@@ -132,14 +132,14 @@ export function describeViolation({ isGuaranteed, counterexample }: Violation): 
   return isGuaranteed ? undefined : 'Not guaranteed, and can be violated'
 }
 
-const listNames = (checks: readonly CheckName[]): string =>
+export const listCheckNames = (checks: readonly CheckName[]): string =>
   joinWithAnd(checks.map((check) => `“${checks.length === 1 ? check.title : getPropertyName(check)}”`))
 
 /** Returns sentences on the properties that have neither a tick nor a violation. `hasTests` is true in a challenge. */
 export function describeOtherProperties({ unchecked, unviolated }: Findings, hasTests: boolean): readonly string[] {
   const describe = (checks: readonly Unviolated[], why: Unviolated['whyUnchecked'], lead: string) => {
     const group = checks.filter(({ whyUnchecked }) => whyUnchecked === why)
-    return group.length === 0 ? [] : `${lead}: ${listNames(group)}.`
+    return group.length === 0 ? [] : `${lead}: ${listCheckNames(group)}.`
   }
 
   return [

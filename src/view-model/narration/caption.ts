@@ -100,6 +100,8 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
     const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
     return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
   }
+  // A sandbox's summary describes the original.
+  if (plan.protocol.isChanged) return getPlainCaption('Step through the run to read about each event.')
   if (isRunUneditedUpTo(plan, moment.at)) return getPlainCaption(plan.authored.question)
   // If the user renamed the run, show its title.
   const { title } = plan.scenario

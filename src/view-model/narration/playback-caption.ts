@@ -196,7 +196,8 @@ function describeSelection({ event, check, line }: Selection, { run, moment }: F
   if (violation) return getViolationCaption(violation, run, moment)
 
   if (line === 'paused') return getStageCaption(run, moment)
-  return getPlainCaption(line === 'summary' ? run.plan.authored.question : BUSY_HINT)
+  const showsSummary = line === 'summary' && !run.plan.protocol.isChanged
+  return getPlainCaption(showsSummary ? run.plan.authored.question : BUSY_HINT)
 }
 
 const selections = new WeakMap<Playback['start'], Selection>()

@@ -11,7 +11,13 @@ import { getFaultSearchScenario, type FaultSearchRequest } from '#runtime/fault-
 import { getOpSpecsToGenerate } from '#runtime/fault-search/workload-generator.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { describeRevertedSetting, listSetupDifferences } from './counterexample-report.ts'
-import { BLOCKED, formatWhatCanGoWrong, getPropertyName, getResultKind } from './what-can-go-wrong.ts'
+import {
+  BLOCKED,
+  describeChangeViolations,
+  formatWhatCanGoWrong,
+  getPropertyName,
+  getResultKind,
+} from './what-can-go-wrong.ts'
 
 /** Explore's answer where only random runs are possible. */
 
@@ -62,7 +68,11 @@ export function getRandomAnswer(
 
   const isOwn = own.length > 0 || hasStall
   const verdicts = (isOwn ? own : results).map(({ verdict }) => verdict)
-  const headline = formatWhatCanGoWrong(hasStall ? [...verdicts, BLOCKED] : verdicts, protocol)
+  const stalls = hasStall ? [BLOCKED] : []
+  const guaranteed = verdicts.filter(({ isNotGuaranteed }) => !isNotGuaranteed)
+  const headline =
+    describeChangeViolations([...guaranteed, ...stalls], protocol) ??
+    formatWhatCanGoWrong([...verdicts, ...stalls], protocol)
   return { headline: isOwn ? headline : `${headline}, in a different setup`, rows }
 }
 

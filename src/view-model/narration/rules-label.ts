@@ -5,6 +5,8 @@ import { getUnnamedRules } from '#runtime/player/spoilers.ts'
 
 /** Returns a figure's label for the safety rules that are off, or '' if all are on. It only counts the `unnamed` rules. */
 export function getRulesLabel(plan: RunPlan, config: RunPlan['config'], unnamed: readonly string[] = []): string {
+  if (plan.protocol.isChanged) return 'The algorithm’s code is changed.'
+
   const off = getApplicableRules(plan, config).filter(({ id }) => !config.rules[id])
   if (off.length === 0) return ''
 

@@ -43,6 +43,14 @@ export function formatWhatCanGoWrong(violations: readonly Violation[], protocol:
   return `What can go wrong: ${formatList(results)}`
 }
 
+/** Returns the headline for the guarantees that a changed algorithm violates. Undefined for none, and for an original. */
+export function describeChangeViolations(violations: readonly Violation[], protocol: Protocol): string | undefined {
+  if (!protocol.isChanged || violations.length === 0) return undefined
+
+  const isUnsafe = violations.some((violation) => getResultKind(violation, protocol) !== 'blocked')
+  return isUnsafe ? 'The changed algorithm is unsafe' : 'The changed algorithm can stop making progress'
+}
+
 function describeViolations(violations: readonly Violation[]): string {
   const names = [...new Set(violations.map(getPropertyName))]
   return names.length === 1 ? `a violation of “${names[0]}”` : `violations of ${names.length} properties`

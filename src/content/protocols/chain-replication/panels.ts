@@ -31,10 +31,10 @@ const text = `
 on update r from a client, at the head         @ do:onUpdate set:disk
   number r, append it to Hist                  @ line:appended
   add r to Sent, send it to the successor      @ send:append show:forwarded
-on update r from the predecessor               @ on:append set:disk
+on update r from the predecessor               @ on:append set:disk code:onForwardedUpdates
   append r to Hist                             @ line:appended
   unless tail, add r to Sent, forward it       @ send:append show:forwarded
-at the tail, for each new r in Hist            @ set:disk line:unanswered
+at the tail, for each new r in Hist            @ set:disk line:unanswered code:generateReplies
   proceed only with a valid lease              @ check:tail-has-lease
   reply OK to the client                       @ send:response
   send ack(r) to the predecessor               @ send:response send:stored show:ackSent
@@ -49,33 +49,33 @@ on query(x), at the tail                       @ do:onQuery
 redirect other requests to head or tail        @ do:redirectToHeadOrTail
 
 # Failures
-master: if a server’s heartbeats stop          @ note:removes show:silence
+master: if a server’s heartbeats stop          @ note:removes show:silence code:removeFailedServers
   remove it, unless no up-to-date server would remain; announce the new chain   @ show:chain
-on a new chain from the master                 @ line:newChain show:chain
+on a new chain from the master                 @ line:newChain show:chain code:adoptConfiguration
   as the new tail, clear Sent                  @ to:tail !in:alone | to:alone !in:tail
-  resend Sent to a new successor               @ note:sendsAgain show:forwarded only:repairedBy=neighbour rule:resend-after-repair
+  resend Sent to a new successor               @ note:sendsAgain show:forwarded only:repairedBy=neighbour rule:resend-after-repair code:updateSuccessor
   keep Sent until the client retries           @ line:keptSent only:repairedBy=client rule:resend-after-repair
   with a new successor, discard Sent           @ note:sendsNothing only:!resend-after-repair
 
 ## Extending the chain
-a removed server discards its Hist             @ note:leaves
-master: add a returning server as the tail     @ note:admits show:chain
-send all of Hist to a joining successor        @ note:copies
-while joining, serve no query                  @ note:joinsStill
+a removed server discards its Hist             @ note:leaves code:leaveChain
+master: add a returning server as the tail     @ note:admits show:chain code:extendChain
+send all of Hist to a joining successor        @ note:copies code:transferState
+while joining, serve no query                  @ note:joinsStill code:onQuery
 
 ## Heartbeats and lost messages
-on start, load Hist and the chain              @ on:start routine
+on start, load Hist and the chain              @ on:start routine code:start
 periodically send the master a heartbeat       @ do:beat routine
 master: periodically check the heartbeats      @ do:removeFailedServers routine
-master: on a heartbeat, reply with the chain   @ on:beat routine
+master: on a heartbeat, reply with the chain   @ on:beat routine code:answerHeartbeat
   lease the tail’s role to the last server, once any other lease has expired   @ line:grantsLease routine
-on the master’s reply, update chain and lease  @ on:lineup routine
-periodically check for missing acks            @ on:resendTimeout routine
+on the master’s reply, update chain and lease  @ on:lineup routine code:adoptConfiguration
+periodically check for missing acks            @ on:resendTimeout routine code:resend
   resend Sent to the successor                 @ send:append show:forwarded
-on a repeated update, do not store it again    @ line:repeated
+on a repeated update, do not store it again    @ line:repeated code:onForwardedUpdates
   if it was acknowledged, repeat that          @ send:response | send:stored
   otherwise resend Sent                        @ send:append only:repairedBy=client
-ignore an update that would leave a gap, conflicts with Hist or is from another chain   @ if:isFromOtherChain | if:wouldLeaveGap | if:hasConflictingUpdate show:ignored
+ignore an update that would leave a gap, conflicts with Hist or is from another chain   @ if:isFromOtherChain | if:wouldLeaveGap | if:hasConflictingUpdate show:ignored code:wouldLeaveGap
 `
 
 type Step<Type = string> = PseudocodeHandledEvent<ServerState, On<Type>>

@@ -71,56 +71,56 @@ to become leader, such as on a timeout        @ do:startNewBallot
   pick a unique ballot b above all seen; promised := b   @ show:ballot
   send PREPARE(b, first unchosen slot)        @ show:firstSlot
 before each command, repeat PREPARE           @ ${LOG} only:!stableLeader do:repeatPhase1 show:firstSlot
-acceptor, on PREPARE(b, from)                 @ on:prepare
+acceptor, on PREPARE(b, from)                 @ on:prepare code:promise
   if b ≥ promised                             @ line:keepsPromise
     promised := b
     reply PROMISE(b, entries ≥ from)          @ show:reported
-  otherwise reply NACK                        @ send:nack
+  otherwise reply NACK                        @ send:nack code:sendNack
 proposer, on a new PROMISE for b              @ do:recordPromise | do:recoverOpenSlots
-  if a majority has promised, lead            @ line:promiseMajority
-    learn the slots reported as chosen        @ note:learns show:learned
-    give each other reported slot its highest-ballot value   @ rule:adopt-accepted line:adopted
-    give each gap a no-op                     @ ${LOG} rule:fill-gaps line:gaps
-    next := the last used slot + 1            @ show:nextSlot
+  if a majority has promised, lead            @ line:promiseMajority code:hasMajorityOfPromises
+    learn the slots reported as chosen        @ note:learns show:learned code:recoverOpenSlots
+    give each other reported slot its highest-ballot value   @ rule:adopt-accepted line:adopted code:findHighestReports
+    give each gap a no-op                     @ ${LOG} rule:fill-gaps line:gaps code:recoverOpenSlots
+    next := the last used slot + 1            @ show:nextSlot code:recoverOpenSlots
 
 # Phase 2: once per slot
 on a command, queue it for slot next          @ ${LOG} do:queueCommand
-leader, for each slot < first unchosen + α    @ ${LOG} note:proposes | note:adopts | note:fillsGap
+leader, for each slot < first unchosen + α    @ ${LOG} note:proposes | note:adopts | note:fillsGap code:proposeNextSlot
   accept its value v, and send ACCEPT(b, slot, v, chosen slots)   @ show:proposed
 leader, to log a record v in the next slot    @ ${COMMIT} note:proposes | note:adopts | note:fillsGap
   accept v, and send ACCEPT(b, slot, v, chosen slots)   @ show:proposed
-acceptor, on ACCEPT(b, slot, v, …)            @ on:accept
+acceptor, on ACCEPT(b, slot, v, …)            @ on:accept code:accept
   if b ≥ promised                             @ line:keepsPromise
     promised := b; log[slot] := (b, v)        @ show:accepted
     reply ACCEPTED(b, slot)
-  otherwise reply NACK                        @ send:nack
+  otherwise reply NACK                        @ send:nack code:sendNack
 leader, on a new ACCEPTED(b, slot)            @ do:recordAcceptance | note:chosen
-  if a majority has accepted, v is chosen     @ line:acceptMajority
-acceptor, before sending anything             @ note:prepares | do:promise set:promised | note:accepts | note:proposes | note:adopts | note:fillsGap
+  if a majority has accepted, v is chosen     @ line:acceptMajority code:countAcceptance
+acceptor, before sending anything             @ note:prepares | do:promise set:promised | note:accepts | note:proposes | note:adopts | note:fillsGap code:durableState
   write promised and the log to disk          @ rule:promise-is-durable
 
 # Learning and executing
 for each slot announced as chosen             @ do:learnAnnouncedSlots note:learns | note:catchesUp
   if its value is from ballot b, learn it     @ note:learns show:learned
   otherwise ask for it with CATCH-UP          @ note:catchesUp show:missing
-for each chosen slot                          @ ${LOG} note:executes | note:executesEarly | note:waitsForGap
+for each chosen slot                          @ ${LOG} note:executes | note:executesEarly | note:waitsForGap code:executeWith
   wait for all earlier slots                  @ note:waitsForGap rule:execute-in-order show:gap
   execute it; the leader responds             @ note:executes | note:executesEarly show:executed
   skip a repeated request                     @ note:skipsRepeated
 apply the chosen records in order             @ ${COMMIT} note:executes show:executed
 
 ## Heartbeats and recovery
-on starting, wait for a leader                @ on:start !do:startNewBallot routine
+on starting, wait for a leader                @ on:start !do:startNewBallot routine code:startElectionTimer
 an idle leader sends HEARTBEAT(b, chosen slots)   @ do:sendHeartbeats routine
-on HEARTBEAT(b, …)                            @ on:heartbeat routine
+on HEARTBEAT(b, …)                            @ on:heartbeat routine code:onHeartbeat
   if b ≥ promised, then promised := b; restart the timer   @ do:onHeartbeat routine
-  otherwise reply NACK                        @ send:nack
-on a higher ballot, become a follower         @ note:stepsDown show:higher
+  otherwise reply NACK                        @ send:nack code:sendNack
+on a higher ballot, become a follower         @ note:stepsDown show:higher code:stepDown
 resend an unanswered request                  @ do:resendAccepts send:accept | do:resendPrepare
 on CATCH-UP, reply CHOSEN(entries)            @ do:answerCatchUp
 on CHOSEN, learn the entries                  @ do:learnChosenValues
 a follower redirects a client                 @ do:redirectToLeader
-a leader needs no new ballot                  @ do:refuseNewBallot
+a leader needs no new ballot                  @ do:refuseNewBallot code:startNewBallot
 `
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>

@@ -21,7 +21,7 @@ const only = 'only:algorithm=three-phase'
 
 const threePhase = `# Phase 2: pre-commit
 coordinator, on a vote                            @ do:recordYesVote | do:sendPreCommits | do:abortOnNoVote ${only}
-  if all participants have voted yes              @ line:allVotedYes show:votes
+  if all participants have voted yes              @ line:allVotedYes show:votes code:isLastYesVote
     log and send PRE-COMMIT to all
   if the vote is no, send Abort to all, an error to the client   @ do:abortOnNoVote
 coordinator, on vote timeout, send Abort to all, an error to the client   @ do:abortOnVoteTimeout show:missingVotes ${only}
@@ -73,18 +73,18 @@ const text = `
 # Phase 1: voting
 coordinator, on the next transfer                 @ do:startVoting show:transfer
   send Prepare to each participant
-participant, on Prepare                           @ on:prepare set:disk
-  if the account is unlocked and has the funds        @ line:canVoteYes show:account
+participant, on Prepare                           @ on:prepare set:disk code:voteYes
+  if the account is unlocked and has the funds        @ line:canVoteYes show:account code:canVoteYes
     lock the account
-    write the yes vote to disk                    @ rule:vote-is-durable only:algorithm=two-phase
-    vote yes: it is now in doubt                  @ only:algorithm=two-phase
+    write the yes vote to disk                    @ rule:vote-is-durable only:algorithm=two-phase code:voteYes
+    vote yes: it is now in doubt                  @ only:algorithm=two-phase code:voteYes
     log and send yes: it is now uncertain         @ only:algorithm=three-phase
   otherwise abort and vote no                     @ do:voteNo
 
 # Phase 2: decision, with presumed abort
 coordinator, on a vote                            @ do:recordYesVote | do:decideCommit | do:abortOnNoVote only:algorithm=two-phase
-  if all participants have voted yes              @ line:allVotedYes show:votes
-    write a commit record to disk                 @ rule:verdict-is-durable
+  if all participants have voted yes              @ line:allVotedYes show:votes code:isLastYesVote
+    write a commit record to disk                 @ rule:verdict-is-durable code:commit
     send Commit to all, OK to the client
   if the vote is no, send Abort to all, an error to the client   @ do:abortOnNoVote
 coordinator, on vote timeout                      @ do:abortOnVoteTimeout show:missingVotes only:algorithm=two-phase
@@ -97,10 +97,10 @@ participant in doubt, on the decision             @ do:applyDecision only:algori
 ${threePhase}
 
 # Missing decision
-participant in doubt, on timeout                  @ on:doubtTimeout in:inDoubt show:waited only:algorithm=two-phase
+participant in doubt, on timeout                  @ on:doubtTimeout in:inDoubt show:waited only:algorithm=two-phase code:keepWaiting
   block: keep the lock and do not decide          @ show:blocked rule:yes-is-binding
-  ask the coordinator for the decision            @ only:yes-is-binding
-  ask the other participants too                  @ only:yes-is-binding only:askOthers
+  ask the coordinator for the decision            @ only:yes-is-binding code:askForDecision
+  ask the other participants too                  @ only:yes-is-binding only:askOthers code:askForDecision
   abort and unlock the account                    @ only:!yes-is-binding
 coordinator, on a decision request                @ do:answerInquiry only:algorithm=two-phase
   if votes are missing, do not reply yet          @ !send:verdict show:missingVotes
@@ -112,7 +112,7 @@ participant, on a decision request                @ do:answerPeer only:askOthers
   reply with its outcome                          @ send:verdict show:ownOutcome
 
 ## Recovery and retries
-coordinator, on restart, read the commit records  @ note:comesBack show:commitRecords
+coordinator, on restart, read the commit records  @ note:comesBack show:commitRecords code:recover
 coordinator, resend each Commit that lacks an Ack @ do:resendCommits send:verdict | do:recover send:verdict | do:recoverPreCommit send:verdict
 coordinator, on Ack, stop resending to its sender @ do:recordDone routine
 participant, on restart with a yes vote on disk, keep the lock and ask for the decision   @ do:recoverInDoubt only:algorithm=two-phase
@@ -127,7 +127,7 @@ coordinator, respond at once to an invalid or already committed transfer   @ do:
 participant, on a read                            @ do:serveRead | do:blockRead set:blockedReaders
   if the account is locked, wait                  @ set:blockedReaders show:lockHolder
   otherwise respond with the balance              @ send:response
-redirect a request that is for another server     @ send:redirect
+redirect a request that is for another server     @ send:redirect code:redirect
 `
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>

@@ -12,11 +12,13 @@ export function getApplicableKnobs(plan: RunPlan, config = plan.config): readonl
   return Object.entries(plan.protocol.knobs).filter(([name, knob]) => appliesWithSettings(knob, config) && isUsed(name))
 }
 
-/** Returns the safety rules whose switch can affect the run. */
+/** Returns the safety rules whose switch can affect the run. Changed code has no switches. */
 export function getApplicableRules(
   { protocol, nodes, config: initial }: RunPlan,
   config = initial,
 ): readonly SafetyRule[] {
+  if (protocol.isChanged) return []
+
   const isUsed = (rule: SafetyRule) => nodes.some(({ disk }) => rule.isUsedBy?.(disk) ?? true)
   return protocol.rules.filter((rule) => appliesWithSettings(rule, config) && isUsed(rule))
 }

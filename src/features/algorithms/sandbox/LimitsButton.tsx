@@ -1,6 +1,6 @@
 import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 
@@ -10,7 +10,8 @@ export function LimitsButton() {
   const sandbox = useAlgorithmSandbox()
   const showsLimits = useShowsLimits()
   const hasQuestion = usePlayerSelector(() => getUnansweredQuestions(player.run().plan, player.session()).length > 0)
-  if (!sandbox || showsLimits || hasQuestion) return null
+  const isChanged = useIsCodeChanged()
+  if (!sandbox || isChanged || showsLimits || hasQuestion) return null
 
   return (
     <Button variant="bare" className="caption-link limits-button" onClick={() => openLimits(player)}>

@@ -10,7 +10,7 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 
@@ -19,7 +19,8 @@ const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./Sand
 export function SandboxSubtitle() {
   const { subtitle } = useWorkspace().origin
   const algorithm = useAlgorithm()
-  return <span className="max-tablet:hidden">{subtitle ?? algorithm?.summary}</span>
+  const isChanged = useIsCodeChanged()
+  return !isChanged && <span className="max-tablet:hidden">{subtitle ?? algorithm?.summary}</span>
 }
 
 /** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */
@@ -61,7 +62,9 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
 }
 
 function useStepLimitNotice(restart: () => void): void {
-  const isAtLimit = usePlayerSelector((player) => isPlayheadAtStepLimit(player.session()))
+  const isAtLimit = usePlayerSelector(
+    (player) => isPlayheadAtStepLimit(player.session()) && !player.run().timeline.codeError,
+  )
   const onClick = useStableCallback(restart)
   useEffect(() => {
     if (!isAtLimit) return undefined

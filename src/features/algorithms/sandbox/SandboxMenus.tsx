@@ -96,7 +96,9 @@ export function SandboxMenuItems() {
 
   return (
     <>
-      <DropdownMenuItem title={LIMITS_TITLE} onAction={() => openLimits(player)} />
+      {!player.run().plan.protocol.isChanged && (
+        <DropdownMenuItem title={LIMITS_TITLE} onAction={() => openLimits(player)} />
+      )}
       {!isWide && <CompactControls sandbox={sandbox} />}
     </>
   )

@@ -3,7 +3,7 @@ import { getAlgorithmPath } from '#content/algorithms.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { recordStepDone } from '#features/course/path/storage.ts'
 import { usePausePointDrafts } from '#features/teach/pause-points/store.ts'
@@ -12,6 +12,7 @@ import { TaskControls } from './TaskControls.tsx'
 import { TaskRows, type TaskListProps } from './TaskRows.tsx'
 import { useAlgorithmSandbox, useIsOutageSandbox, useSandboxKey } from './useAlgorithmSandbox.ts'
 import { useAnswers } from './useAnswers.ts'
+import { useIsCodeEditorShown } from '#ui/state/code-editor.ts'
 import './try-this.css'
 
 const LimitList = lazyComponent<'LimitList', TaskListProps>(() => import('./LimitList.tsx'), 'LimitList')
@@ -25,7 +26,11 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
   const isWritingDemo = usePausePointDrafts().length > 0
 
-  if (!sandbox) return null
+  // The tasks and limits describe the original, and the code needs their space.
+  const isChanged = useIsCodeChanged()
+  const isEditing = useIsCodeEditorShown()
+
+  if (!sandbox || isChanged || (isEditing && !showsLimits)) return null
   if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
   return !isDemo && !isWritingDemo && <TaskList key={key} {...{ sandbox, isCompact }} />
 }

@@ -31,6 +31,7 @@ const getNetworkDefaults = (network: NetworkSpec = {}) => omit(network, 'links',
 const OTHER_SETTINGS = [
   ...except(portableFields, 'nodes', 'clients', 'workload', 'network', 'endMs', 'quietMs'),
   'rulesOff',
+  'codeChange',
 ] as const
 
 /** Applies to `target` the settings in which `edited` differs from `original`. Nodes and requests are not settings. */

@@ -28,7 +28,9 @@ async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspa
   if (JSON.stringify(scenario) === JSON.stringify(standard)) return openSandboxFromUrl(slug)
   const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: getOpeningTime(scenario) })
   player.play()
-  return { origin, isPreset: true, protocol, player }
+
+  const { codeChange } = scenario
+  return { origin: codeChange ? { ...origin, codeChange } : origin, isPreset: !codeChange, protocol, player }
 }
 
 /** Loads the built-in sandbox that the shown run is based on. */

@@ -5,6 +5,7 @@ import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { CopyableTextBox } from '#features/share/link/ShareLinkBox.tsx'
 import { shareLinkDeployment } from '#features/share/link/share-url.ts'
 import { buildEmbedSnippet } from './snippet.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 const themes = [
   { id: '', title: 'System default' },
@@ -13,7 +14,7 @@ const themes = [
 ] as const
 
 export function EmbedSection({ link }: { link: string }) {
-  const title = usePlayerSelector((player) => player.run().plan.scenario.title)
+  const title = usePlayerSelector((player) => getRunTitle(player.run().plan))
   const [options, setOptions] = useState<EmbedOptions>({ hasControls: true, shouldAutoplay: false, theme: '' })
   // This page has no URL that another page could embed.
   if (shareLinkDeployment.reach === 'nowhere') return null

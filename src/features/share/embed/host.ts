@@ -9,6 +9,7 @@ import { isCaptionWorthy } from '#core/engine/trace.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import { getRunVerdictSummary, type ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 interface EmbedHost {
   readonly window: { postMessage(message: unknown, targetOrigin: string): void }
@@ -78,7 +79,7 @@ function createReadyEvent({ origin, player }: Workspace): EmbedEvent {
   return {
     type: 'ready',
     scenario: origin.id,
-    title: plan.scenario.title,
+    title: getRunTitle(plan),
     ...(variant !== undefined && { variant }),
     atMs: microsToMs(at),
     endMs: microsToMs(plan.endsAt),

@@ -34,6 +34,7 @@ import { ExportedTables } from './ExportedTables.tsx'
 import { OffscreenHtml } from './OffscreenHtml.ts'
 import { drawStaticViolationLine } from '#ui/stage/draw/annotations/violation-line.ts'
 import { getRulesLabel } from '#view-model/narration/rules-label.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** Text is enlarged because exported images are viewed at small sizes or from a distance. */
 const FONT_SCALE = 1.1
@@ -96,7 +97,7 @@ export class OffscreenStage {
       : this.drawLabeled(frame, area, (rest) => this.drawRun(frame, rest)))
 
     return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" font-family="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', system-ui, sans-serif">
-<title>${escapeHtml(run.plan.scenario.title)}</title>
+<title>${escapeHtml(getRunTitle(run.plan))}</title>
 <style>${fonts}</style>
 <rect width="${width}" height="${height}" fill="${palette.bg}"/>
 ${figure}
@@ -309,7 +310,7 @@ function renderLegend(subject: MediaExportSubject, moment: RunMoment, { width, y
   const { tone, text } = getCaption(subject, moment)
   const maxWidth = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
-  const title = truncateToWidth(plan.scenario.title, TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)
+  const title = truncateToWidth(getRunTitle(plan), TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)
   const lines = wrapText(text, (line) => textWidth(line, CAPTION_PX) <= maxWidth, CAPTION_LINES)
 
   const textElement = (content: string, x: number, baseline: number, attributes: string) =>

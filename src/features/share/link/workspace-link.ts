@@ -15,6 +15,7 @@ import { Timeline } from '#core/engine/timeline.ts'
 import type { LinkView } from '#runtime/link/codec/view.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace, options?: LinkOptions): Promise<string> {
@@ -29,6 +30,7 @@ export async function createWorkspaceLink(workspace: Workspace, options?: LinkOp
     if (plan.budget.maxSteps > budget.maxSteps && timeline.simulatedSteps > getStepLimit(plan, budget))
       await computeRunChecksum(new Timeline({ ...plan, budget }, []))
   } catch (error) {
+    if (error instanceof ProtocolError) throw new ShareLinkError('This run cannot be shared.', error.message)
     if (!(error instanceof InputLimitError)) throw error
     throw new ShareLinkError(
       `This run is too large to share as a link. In ${error.path}: found ${error.found}.`,

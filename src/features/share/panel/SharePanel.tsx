@@ -22,6 +22,7 @@ import { getRunChecksumIfCheap } from '#features/share/link/workspace-link.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
 import { prepareDemo } from '#features/teach/pause-points/demo.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 const ExportForm = lazyComponent(() => import('#features/share/image/ExportForm.tsx'), 'ExportForm')
 
@@ -41,7 +42,7 @@ export function SharePanel() {
       {lecture && isLectureWorkspace(workspace) && <LectureLink lecture={lecture} />}
       <TitledSection title={status === 'playing' ? 'This run' : `This run, paused at ${formatTime(at, plan)}`}>
         {status === 'playing' && <p className="mb-2 text-14">Pause the run to share the moment on screen.</p>}
-        {result && 'link' in result && <ShareLinkBox link={result.link} title={plan.scenario.title} />}
+        {result && 'link' in result && <ShareLinkBox link={result.link} title={getRunTitle(plan)} />}
         {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
         <p className="mt-4 text-14">
           {isFileOnly

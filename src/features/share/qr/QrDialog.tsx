@@ -16,6 +16,7 @@ import { LargeQrCode } from './LargeQrCode.tsx'
 import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
 import { fitsInQrCode } from './encoder.ts'
 import { getRunChecksumIfCheap } from '#features/share/link/workspace-link.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** Keys that close the dialog: the shortcut that opens it, and the keys of a presentation clicker. */
 const closingKeys = ['e', ...Object.keys(clickerKeyDirections)]
@@ -85,7 +86,7 @@ function RunQrCode({ workspace, children }: { workspace: Workspace; children: Re
   const { timeline, plan } = shown.player.run()
   return (
     <LargeQrCode
-      title={plan.scenario.title}
+      title={getRunTitle(plan)}
       result={result}
       description={
         shortened?.description ??

@@ -21,6 +21,7 @@ import { FileOpenError } from './file-open-error.ts'
 import type { PausePointAnswer } from '#runtime/player/session.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { AlteredRecordingError } from '#core/engine/tape.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 
 /**
  * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 3, … }`. A run is stored as a share
@@ -129,8 +130,9 @@ function withFileErrors<Result>(file: string, parse: () => Result): Result {
 
 /** Converts a `ScenarioError` to a `FileOpenError`. `basePath` is the scenario's JSON path in the file. */
 export function toFileError(file: string, error: unknown, basePath = ''): unknown {
+  if (error instanceof AlteredRecordingError || error instanceof ProtocolError)
+    return new FileOpenError(`“${file}” cannot be opened. ${error.message}`)
   if (!(error instanceof ScenarioError)) return error
-  if (error instanceof AlteredRecordingError) return new FileOpenError(`“${file}” cannot be opened. ${error.message}`)
   const { path, found, expected } = error
   const fullPath = [basePath, path].filter((part) => part !== '').join('.') || 'the top level'
   return new FileOpenError(

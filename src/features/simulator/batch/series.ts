@@ -81,7 +81,8 @@ export function planBatchSeries(
     inlineTitle: kind === 'fixed' ? 'with the fix' : 'current setup',
     difference: kind === 'fixed' ? 'the fix' : undefined,
     // Normalized through `createRunPlan`, so that it equals the scenario of any run opened from this series.
-    scenario: createRunPlan(needsJitter ? withJitter(scenario) : scenario, workspace.protocol).scenario,
+    scenario: createRunPlan(needsJitter ? withJitter(scenario) : scenario, workspace.player.run().plan.protocol)
+      .scenario,
     expect: needsJitter ? [] : getAuthoredExpectations(workspace, scenario),
     outcomes: [],
   })

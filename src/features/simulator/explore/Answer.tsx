@@ -9,7 +9,7 @@ import { withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
   describeBlocking,
   describeFurtherCases,
@@ -18,12 +18,14 @@ import {
   describeResults,
   describeViolation,
   formatStates,
+  listCheckNames,
 } from '#view-model/explore/answer.ts'
 import { STALL_SUMMARY } from '#view-model/explore/progress.ts'
+import { BLOCKED, describeChangeViolations } from '#view-model/narration/what-can-go-wrong.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
-import { ProgressAnswer, StallHeadline, useHasStall } from './ProgressAnswer.tsx'
+import { ProgressAnswer, StallHeadline, useAwaitsProgress, useHasStall } from './ProgressAnswer.tsx'
 import { RandomAnswer } from './RandomAnswer.tsx'
 import { CounterexampleRow } from './WitnessRow.tsx'
 import { changeQuestion, useExploration, type Case, type Moment, type Question } from './store.ts'
@@ -51,6 +53,7 @@ export function Answer() {
   const { question, case: explored, guarantees, status } = useExploration()
   const { report, error, states } = guarantees
   const findings = useFindings()
+  const isChanged = useIsCodeChanged()
   const isSearching = status === 'searching' && !report
   const lead = report?.isFinished
     ? 'tried every order of'
@@ -58,12 +61,14 @@ export function Answer() {
       ? 'is trying every order of'
       : 'tried orders of'
   const isCutShort = report !== undefined && !report.isFinished && !findings?.isViolated
+  // A change is often unsafe only in a further case.
+  const isWidening = isChanged && status === 'searching' && !findings?.isViolated
   // The bounds and conditions of the search do not apply to a violation that only a run has shown.
   const leadsWithRun = findings?.isViolated === true && findings.violations[0]?.counterexample.source !== undefined
   return (
     <>
       <div aria-live="polite">
-        <Headline findings={findings} />
+        {isChanged ? <ChangeHeadline findings={findings} /> : <Headline findings={findings} />}
         {(error ?? isCutShort) && <p>{error ?? report?.whyIncomplete}</p>}
       </div>
       {question && explored && (
@@ -76,7 +81,7 @@ export function Answer() {
               <span className="tabular-nums">{` ${formatStates(states)}${isSearching ? ' so far' : ''}.`}</span>
             )}
           </p>
-          {isSearching && <progress aria-label="Searching" />}
+          {(isSearching || isWidening) && <progress aria-label="Searching" />}
           {error && question.moment ? (
             <Button variant="outline" className="mt-3" onClick={() => changeQuestion({ moment: undefined })}>
               Explore from the start
@@ -131,6 +136,32 @@ function Headline({ findings }: { findings: Findings | undefined }) {
   )
 }
 
+/** The answer for a changed algorithm, which never gets a tick. */
+function ChangeHeadline({ findings }: { findings: Findings | undefined }) {
+  const { guarantees, status } = useExploration()
+  const { protocol } = usePlayer().run().plan
+  const hasStall = useHasStall()
+  const awaitsProgress = useAwaitsProgress()
+
+  const violated = findings?.violations.flatMap(({ isGuaranteed, counterexample }) =>
+    isGuaranteed ? counterexample.verdict : [],
+  )
+  const failure = describeChangeViolations([...(violated ?? []), ...(hasStall ? [BLOCKED] : [])], protocol)
+  if (failure) {
+    return (
+      <h3 className="explore-headline" data-outcome="violated">
+        <Icon name="octagon" size={20} />
+        {failure}
+      </h3>
+    )
+  }
+
+  const isFinished = status === 'done' && guarantees.report?.isFinished === true
+  const isSearching = status === 'searching' || (isFinished && (awaitsProgress || !findings))
+  const result = isFinished ? 'No violation found within these bounds' : 'No answer: the search is incomplete'
+  return <h3 className="explore-headline">{isSearching ? 'Searching for a counterexample…' : result}</h3>
+}
+
 /** Names what holds and what can be violated, because “a guarantee” alone answers no exam question. */
 function Properties({ explored, findings }: { explored: Case; findings: Findings }) {
   const { guarantees, further, isGrowing } = useExploration()
@@ -139,6 +170,7 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
   const holding = findings.holding.toSorted((a, b) => Number(isDurability(b)) - Number(isDurability(a)))
   const named = holding.length > MAX_NAMED_GUARANTEES ? holding.slice(0, MAX_NAMED_GUARANTEES - 1) : holding
   const others = holding.slice(named.length)
+  const { isChanged } = explored.plan.protocol
   const ticks = [
     ...named,
     ...(others.length > 0 ? [{ title: `${others.length} more guarantees`, isFurther: false }] : []),
@@ -165,16 +197,22 @@ function Properties({ explored, findings }: { explored: Case; findings: Findings
             </CounterexampleRow>
           )
         })}
-        {ticks.map(({ title, isFurther }) => (
-          <li key={title} className="explore-holding">
-            <Icon name="check" size={16} />
-            <span>
-              <span className="sr-only">Holds: </span>
-              <Prose text={title} /> {isFurther && <small>in a further case</small>}
-            </span>
-          </li>
-        ))}
+        {!isChanged &&
+          ticks.map(({ title, isFurther }) => (
+            <li key={title} className="explore-holding">
+              <Icon name="check" size={16} />
+              <span>
+                <span className="sr-only">Holds: </span>
+                <Prose text={title} /> {isFurther && <small>in a further case</small>}
+              </span>
+            </li>
+          ))}
       </ul>
+      {isChanged && holding.length > 0 && (
+        <p className="explore-note">
+          <Prose text={`Checked: ${listCheckNames(holding)}. A larger case may still fail.`} />
+        </p>
+      )}
       <p className="explore-note">
         <Prose text={describeOtherProperties(findings, explored.problem.guaranteeIds !== undefined).join(' ')} />
       </p>

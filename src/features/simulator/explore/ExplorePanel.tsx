@@ -7,7 +7,7 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { focusWhenShown } from '#ui/browser/focus.ts'
 import { closeExplore, revealInspectorTab, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState, useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayer, usePlayerState, useSandboxSlug } from '#ui/state/usePlayer.ts'
 import { Answer } from './Answer.tsx'
 import { ManualMoves } from './ManualMoves.tsx'
 import { OutcomeList } from './OutcomeList.tsx'
@@ -33,7 +33,10 @@ export function ExplorePanel() {
   }
   // Escape first puts away a fault tool.
   useDismiss(panel, useUiStore((ui) => ui.tool === null) && isShown, close, true)
-  useEffect(() => player.pause(), [player])
+  useEffect(() => {
+    // Explore opens automatically after a change of the code, while the rerun plays.
+    if (!player.run().plan.protocol.isChanged) player.pause()
+  }, [player])
   useEffect(() => (isShown ? panel.current?.focus() : undefined), [isShown])
   const isSandbox = sandboxSlugs.includes(useSandboxSlug() ?? '')
   return (
@@ -60,6 +63,7 @@ function SandboxExploration() {
   const whyUnsupported = useExploration((state) => state.whyUnsupported)
   const isFromHere = useExploration(({ question }) => question?.moment !== undefined)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isChanged = useIsCodeChanged()
   if (whyUnsupported !== undefined) return <RandomRuns whyUnsupported={whyUnsupported} />
   return (
     <>
@@ -74,7 +78,7 @@ function SandboxExploration() {
       </div>
       <div className="explore-body">
         <Answer />
-        <OutcomeList />
+        {!isChanged && <OutcomeList />}
         {!isWide && <StateGraphFigure />}
         {!isFromHere && <RuleList />}
       </div>

@@ -8,7 +8,7 @@ import { getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 import { reserveWorker } from '#ui/browser/workers.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
 import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#view-model/explore/progress.ts'
 import { BLOCKED, formatWhatCanGoWrong } from '#view-model/narration/what-can-go-wrong.ts'
 import { useCounterexampleOpener } from '#features/simulator/fault-search/FaultSearchSection.tsx'
@@ -20,9 +20,16 @@ const useProgress = create<{ readonly report?: ProgressReport | undefined; reado
 /** Returns true if the `ProgressAnswer` on screen has found a stall. */
 export const useHasStall = (): boolean => useProgress(({ report }) => report?.outcome === 'stalls')
 
+/** Returns true until the check has ended, if the protocol guarantees progress. */
+export function useAwaitsProgress(): boolean {
+  const { protocol, config } = usePlayer().run().plan
+  const hasEnded = useProgress(({ report, error }) => (report ?? error) !== undefined)
+  return !hasEnded && getProgressSpec(protocol, config) !== undefined
+}
+
 /** The headline of a stall while the exhaustive search has no answer. */
 export function StallHeadline() {
-  const { protocol } = useWorkspace()
+  const { protocol } = usePlayer().run().plan
   return (
     <h3 className="explore-headline" data-outcome="violated">
       <Icon name="octagon" size={20} />
@@ -39,7 +46,7 @@ interface ProgressAnswerProps {
 
 /** Says whether requests succeed once the faults have stopped, if the protocol guarantees that. */
 export function ProgressAnswer({ scenario, isCancelled }: ProgressAnswerProps) {
-  const { protocol } = useWorkspace()
+  const { protocol } = usePlayer().run().plan
   const isDeclared = getProgressSpec(protocol, resolveInitialConfig(scenario, protocol)) !== undefined
   const { report, error } = useProgress()
   useProgressCheck(scenario, isDeclared && !isCancelled)
@@ -72,7 +79,8 @@ function useProgressCheck(scenario: Scenario, isEnabled: boolean): void {
 }
 
 function StallRow({ report }: { report: StallReport }) {
-  const { protocol, player } = useWorkspace()
+  const player = usePlayer()
+  const { protocol } = player.run().plan
   const open = useCounterexampleOpener()
   const { why, cause, steps, scenario, failsAt } = useMemo(() => describeStall(report, protocol), [report, protocol])
 

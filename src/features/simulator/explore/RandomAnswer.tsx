@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react'
 import type { FaultSearchRequest } from '#runtime/fault-search/search.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
 import { describeFaultSearchProgress } from '#view-model/narration/counterexample-report.ts'
 import { describeRandomRuns, getRandomAnswer } from '#view-model/narration/random-answer.ts'
 import { FaultSearchButton } from '#features/simulator/fault-search/FaultSearchButton.tsx'
@@ -25,7 +25,7 @@ interface RandomAnswerProps {
 export function RandomAnswer(props: RandomAnswerProps) {
   const { question = 'What can go wrong?', checksProgress = false, children } = props
   const [request] = useState(props.request)
-  const { protocol } = useWorkspace()
+  const { protocol } = usePlayer().run().plan
   const search = useFaultSearch<never>(async (api, seed, report, known) => {
     const library = request.underTest ? await loadLibraryScenarios(protocol.id) : []
     return api.findResults(request, { library, seed, known }, report)

@@ -1,6 +1,7 @@
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { findChangedSetting, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { getRunKey } from '#ui/state/result-worker.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { getKnobName } from '#view-model/scene/text/intervention-labels.ts'
@@ -38,7 +39,7 @@ export function RandomRuns({ whyUnsupported }: { whyUnsupported?: string }) {
       </div>
       <div className="explore-body">
         <RandomAnswer
-          key={JSON.stringify([scenario, underTest, plan.scenario])}
+          key={JSON.stringify([getRunKey(plan), config, underTest])}
           question={`What can go wrong${cause}?`}
           request={{ scenario, underTest, shown: plan.scenario }}
           checksProgress

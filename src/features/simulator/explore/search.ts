@@ -58,6 +58,7 @@ export class ExplorationSearch {
       earlyReport: undefined,
       graph: undefined,
       path: undefined,
+      ...(protocol.isChanged && { hasGraph: false }),
     })
     void this.run()
       .catch((error: unknown) => this.fail(error))
@@ -99,7 +100,6 @@ export class ExplorationSearch {
 
     const checker = this.reserveWorker()
     const { api } = checker
-    this.grapher = this.reserveWorker()
     const isOwn = moment !== undefined || (!sandbox.program && (await hasOwnRequests(sandbox)))
     const request = withChosenBounds(isOwn ? { ...asked, ...(await api.fitToRun(asked)) } : asked, bounds)
     const run = moment && (await api.findContinuedRun(request))
@@ -112,7 +112,8 @@ export class ExplorationSearch {
       this.update({ guarantees: { states: report.states, report }, isGrowing: true })
       return report
     })
-    const [report] = await Promise.all([checking, this.findOutcomes(this.grapher, request)])
+    // Only the original has names for its outcomes.
+    const [report] = await Promise.all([checking, !this.protocol.isChanged && this.findOutcomes(request)])
 
     const onReport = proxy((further: CaseReport) => this.addFurtherCase(further, user))
     const growing = this.reserveWorker()
@@ -146,7 +147,9 @@ export class ExplorationSearch {
     if (!useExploration.getState()[search].report) this.update({ [search]: { states } })
   }
 
-  private async findOutcomes({ api }: ReservedWorker<'explore'>, request: ProblemRequest): Promise<void> {
+  private async findOutcomes(request: ProblemRequest): Promise<void> {
+    this.grapher = this.reserveWorker()
+    const { api } = this.grapher
     try {
       const onProgress = proxy((states: number) => this.showProgress('outcomes', states))
       const report = await api.buildGraph(request, MAX_STATES, onProgress)

@@ -8,7 +8,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { createUserWorkspace } from '#ui/state/user-workspace.ts'
 import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
@@ -61,7 +61,8 @@ interface CounterexampleCardProps {
 }
 
 export function CounterexampleCard({ found, request, takesFocus }: CounterexampleCardProps) {
-  const { protocol, player } = useWorkspace()
+  const player = usePlayer()
+  const { protocol } = player.run().plan
   const open = useCounterexampleOpener()
   const { headline, steps, why, violation, remarks, scenario } = useMemo(
     () => buildCounterexampleReport(found, request, protocol, player.run().plan.budget),
@@ -122,7 +123,7 @@ export function useCounterexampleOpener() {
   const opener = useWorkspaceOpener()
   return (failing: Scenario, failure: { readonly at: Micros; readonly text: string }, withFix = false) =>
     void opener.workspace(async () => {
-      const workspace = await createUserWorkspace(failing, current.protocol)
+      const workspace = await createUserWorkspace(failing, current.player.run().plan.protocol)
       const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
       const parentPage = (await getSandboxPage(current)) ?? current.parentPage
       const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []

@@ -13,8 +13,10 @@ import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
+import { useHasCodeEditor } from '#ui/state/code-editor.ts'
 
-const AlgorithmTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const PseudocodeTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const CodePanel = lazyComponent(() => import('#features/algorithms/change/CodePanel.tsx'), 'CodePanel')
 const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
@@ -28,6 +30,8 @@ const ManualDeliveryPanel = lazyComponent(
   () => import('#features/simulator/manual-delivery/ManualDeliveryPanel.tsx'),
   'ManualDeliveryPanel',
 )
+
+const AlgorithmTab = () => (useHasCodeEditor() ? <CodePanel /> : <PseudocodeTab />)
 
 const allTabs = [
   ['queue', 'Queue', ManualDeliveryPanel, 'ManualDeliveryPanel'],

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { loadPseudocode } from '#content/protocol-displays.ts'
 import type { Config } from '#core/engine/protocol.ts'
 import type { Pseudocode } from '#core/engine/protocol/pseudocode.ts'
@@ -22,6 +23,7 @@ import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
 import { describeBrokenAssumption } from '#core/checkers/applicability/system-model.ts'
 import { getSpoilerHiddenNodes, getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import { openCodeEditor } from '#ui/state/code-editor.ts'
 import './pseudocode.css'
 
 /** The inspector tab that shows the protocol's pseudocode, the lines that just ran, and the safety rules' switches. */
@@ -60,6 +62,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   const isOff = (line: PseudocodeLine) => isLineDisabled(line, config) && !isCovered(line)
   const lines = outline.flatMap(({ handlers }) => handlers.flatMap((handler) => handler.lines))
   const offLines = lines.filter(isOff)
+  const isEditable = covered.length === 0 && changeableProtocolIds.includes(plan.scenario.sandbox ?? '')
   const actions: PseudocodeLineActions = {
     runTo: (line) => {
       player.pause()
@@ -72,6 +75,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       // On a touch screen, the switch is in the details.
       setOpenLine(on && !isTouch ? undefined : line)
     },
+    editCode: isEditable ? (line) => openCodeEditor(player, line.functions) : undefined,
   }
   const explore = () => openExplore(offLines.find((off) => off === openLine)?.rule)
   const renderLine = (line: PseudocodeLine, outcome: PseudocodeLineOutcome | undefined) =>
@@ -103,6 +107,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
         {isExpanded ? 'Show less' : 'Show all'}
       </Button>
+      {isEditable && !offersExplore && <Button onClick={() => openCodeEditor(player)}>Edit code</Button>}
       {offersExplore && (
         <Button {...(offLines.length > 0 && { variant: 'filled' })} onClick={explore}>
           Explore

@@ -8,6 +8,8 @@ export interface PseudocodeLineActions {
   readonly runTo: (line: PseudocodeLine) => void
   readonly toggleDetails: (line: PseudocodeLine) => void
   readonly switchRule: (line: PseudocodeLine, on: boolean) => void
+  /** Absent if the algorithm's code cannot be changed. */
+  readonly editCode: ((line: PseudocodeLine) => void) | undefined
 }
 
 interface PseudocodeRowProps {
@@ -29,6 +31,7 @@ const MARKS = { passed: '✓', failed: '✗' }
 /** One line of pseudocode, with its values in the last step and the switch of its safety rule. */
 export function PseudocodeRow(props: PseudocodeRowProps) {
   const { line, outcome, rule, isOff, isOpen, isTouch, isExpanded, actions, children } = props
+  const { editCode } = actions
   const opensOnTap = isTouch && rule !== undefined
   const { result, values } = (isOff ? undefined : outcome) ?? {}
   const Text = isOff ? 's' : 'span'
@@ -63,6 +66,11 @@ export function PseudocodeRow(props: PseudocodeRowProps) {
           </button>
         ) : (
           <p className="pseudocode-text">{text}</p>
+        )}
+        {editCode && !isTouch && (
+          <button type="button" className="pseudocode-edit" onClick={() => editCode(line)}>
+            Edit code
+          </button>
         )}
         {rule && !isTouch && (isExpanded || isOpen) && (
           <button
@@ -103,6 +111,11 @@ export function PseudocodeRow(props: PseudocodeRowProps) {
           {isTouch && !isOff && (
             <Button variant="outline" className="mt-2" onClick={() => actions.runTo(line)}>
               Run to this line
+            </Button>
+          )}
+          {isTouch && editCode && (
+            <Button variant="outline" className="ms-2 mt-2" onClick={() => editCode(line)}>
+              Edit code
             </Button>
           )}
         </div>

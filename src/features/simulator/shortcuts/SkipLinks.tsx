@@ -3,6 +3,7 @@ import { isTextField, listenForShortcuts } from '#ui/browser/keyboard-shortcuts.
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-targets.ts'
+import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 
 /** Buttons, first in the tab order, that move the focus to each panel. Also installs the panels' shortcuts. */
 export function SkipLinks() {
@@ -29,7 +30,7 @@ export function SkipLinks() {
 function useAvailablePanels(): readonly SkipLinkTarget[] {
   const hasProgram = useWorkspace().origin.program !== undefined
   const singleRun = usePlayerSelector((player) => player.getState().beside === undefined)
-  const hasRules = usePlayerSelector((player) => player.run().plan.protocol.rules.length > 0)
+  const hasRules = usePlayerSelector((player) => getApplicableRules(player.run().plan).length > 0)
   const isRecording = useIsRecordingShown()
   return useMemo(() => {
     const has = {

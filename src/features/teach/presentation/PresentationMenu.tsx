@@ -5,7 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useDropdown } from '#ui/hooks/useDropdown.ts'
 import { useTextSlide } from '#ui/state/lecture-position.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, useWorkspace } from '#ui/state/usePlayer.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { openExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
@@ -82,9 +82,11 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
     )
       ? false
       : !(needsRun && slide)
-  const limitEntries = useAlgorithmSandbox()
-    ? [{ title: LIMITS_TITLE, needsRun: true, action: () => openLimits(workspace.player) }]
-    : []
+  const isChanged = useIsCodeChanged()
+  const limitEntries =
+    useAlgorithmSandbox() && !isChanged
+      ? [{ title: LIMITS_TITLE, needsRun: true, action: () => openLimits(workspace.player) }]
+      : []
   useEffect(
     () => () => {
       document.documentElement.removeAttribute('data-dim')

@@ -12,11 +12,12 @@ import {
 } from '#view-model/scene/text/intervention-labels.ts'
 import type { RunComparisonRow } from './node-differences.ts'
 import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
+import { getRunTitle } from '../run-title.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */
 export function diffRunSetups(a: RunPlan, b: RunPlan): readonly RunComparisonRow[] {
   return [
-    { label: 'Scenario', a: a.scenario.title, b: b.scenario.title },
+    { label: 'Scenario', a: getRunTitle(a), b: getRunTitle(b) },
     { label: 'Protocol', a: a.protocol.title, b: b.protocol.title },
     ...(a.protocol === b.protocol ? [...compareKnobValues(a, b), ...pairRuleStates(a, b)] : []),
     { label: 'Seed', a: String(a.seed), b: String(b.seed) },

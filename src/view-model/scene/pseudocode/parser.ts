@@ -23,6 +23,8 @@ export interface PseudocodeLine {
   readonly show: string | undefined
   /** The id of the safety rule that switches this line off. */
   readonly rule: string | undefined
+  /** The names of the functions behind the line in the editable code, the closest first. */
+  readonly functions: readonly string[]
   /** True if the line also runs in an idle cluster, as for a heartbeat. */
   readonly isRoutine: boolean
 }
@@ -33,7 +35,7 @@ export interface PseudocodeSection {
   readonly isExtension: boolean
 }
 
-const ANNOTATION = /^(?:routine$|(?:only|line|holds|show|rule):)/
+const ANNOTATION = /^(?:routine$|(?:only|line|holds|show|rule|code):)/
 
 /** Returns all lines of a protocol's pseudocode, without the section headings. */
 export const getPseudocodeLines = memoizeWeak(({ text }: Pseudocode): readonly PseudocodeLine[] => {
@@ -69,6 +71,7 @@ export const getPseudocodeLines = memoizeWeak(({ text }: Pseudocode): readonly P
       holds,
       show,
       rule: getValues('rule:')[0],
+      functions: [...getValues('code:'), ...getValues('do:'), ...(parent?.functions ?? [])],
       isRoutine: words.includes('routine') || (runsWithParent && parent?.isRoutine === true),
     })
   }

@@ -2,6 +2,7 @@ import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirr
 import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { bracketMatching, indentOnInput, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { setDiagnostics } from '@codemirror/lint'
+import type { Extension, TransactionSpec } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { ProgramDiagnostic } from './lint.ts'
@@ -16,13 +17,17 @@ export interface CodeEditorHandle {
   /** Scrolls a line into view without moving the cursor or the focus. */
   readonly reveal: (line: number) => void
   readonly goTo: (line: number) => void
+  readonly dispatch: (transaction: TransactionSpec) => void
   readonly hasFocus: () => boolean
   readonly destroy: () => void
 }
 
-interface EditorCallbacks {
+interface EditorOptions {
   readonly onChange: (text: string) => void
-  readonly onSeekLine: (line: number) => void
+  /** Absent if the code is not traced. */
+  readonly onSeekLine?: (line: number) => void
+  /** They take precedence over the editor's own. */
+  readonly extensions?: Extension
 }
 
 /** Handles typing over a selection. By default Chrome adds an inline style there, which violates the CSP. */
@@ -82,12 +87,12 @@ const codeEditorTheme = [syntaxHighlighting(colours), theme]
 export function mountCodeMirror(
   host: HTMLElement,
   text: string,
-  { onChange, onSeekLine }: EditorCallbacks,
+  { onChange, onSeekLine, extensions = [] }: EditorOptions,
 ): CodeEditorHandle {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const cursorLine = (): number => view.state.doc.lineAt(view.state.selection.main.head).number
   const seekCursorLine = () => {
-    onSeekLine(cursorLine())
+    onSeekLine?.(cursorLine())
     return true
   }
   const view = new EditorView({
@@ -96,7 +101,8 @@ export function mountCodeMirror(
     doc: text,
     extensions: [
       lineNumbers(),
-      lineHighlightExtension(onSeekLine),
+      extensions,
+      onSeekLine ? lineHighlightExtension(onSeekLine) : [],
       history(),
       javascriptLanguage,
       indentOnInput(),
@@ -136,6 +142,7 @@ export function mountCodeMirror(
       view.dispatch({ selection: { anchor: getLineRange(line).from }, effects: scrollEffect(line) })
       view.focus()
     },
+    dispatch: (transaction) => view.dispatch(transaction),
     hasFocus: () => view.hasFocus,
     destroy: () => view.destroy(),
   }

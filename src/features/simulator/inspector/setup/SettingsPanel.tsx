@@ -30,16 +30,16 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
       ? 'Changes made at the start of the run become part of the scenario.'
       : 'A change made now is recorded as an action at the current time, unless the setting says otherwise. To change the scenario itself, go back to the start.'
   const hint = getEditRules(player)?.set ? 'For this goal, a change applies from the start of the run.' : timingHint
-  const emptyHint =
-    part === 'rules'
-      ? 'This algorithm has no safety rules that can be switched off.'
-      : knobs.length === 0 && 'This algorithm has no settings.'
+  const noRulesHint = plan.protocol.isChanged
+    ? 'Changed code has no switches. To remove a safety rule, edit the code.'
+    : 'This algorithm has no safety rules that can be switched off.'
+  const emptyHint = part === 'rules' ? noRulesHint : knobs.length === 0 && 'This algorithm has no settings.'
   return (
     <>
       <p className="mb-2 text-13 text-muted">{hasLiveSettings ? hint : emptyHint}</p>
       {part === 'settings' && <ProtocolConfigWarnings plan={plan} config={config} servers={servers} />}
       <SettingRows isShown={(_, group) => group === part} renderExtra={renderExplore} />
-      {part === 'rules' && rules.every(({ id }) => config.rules[id] !== false) && (
+      {part === 'rules' && !plan.protocol.isChanged && rules.every(({ id }) => config.rules[id] !== false) && (
         <>
           <p className="mt-4 text-14">All safety rules are on. Can the protocol still fail?</p>
           <ExploreButton />

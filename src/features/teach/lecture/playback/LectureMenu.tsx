@@ -16,6 +16,7 @@ import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
 import { switchToRun } from '#features/course/lesson/result/original-run.ts'
 import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
 import { returnToLecture, goToLecturePart, createWorkspaceSwitcher, type ShowWorkspaceCallback } from './navigation.ts'
+import { getRunTitle } from '#view-model/narration/run-title.ts'
 import '#ui/components/stage-menu.css'
 import './exercise-layout.css'
 
@@ -120,7 +121,7 @@ export function LectureMenu({
 
 const RunTitle = () => (
   <p aria-hidden="true" className="truncate text-24 font-bold">
-    {usePlayerSelector((player) => player.run().plan.scenario.title)}
+    {usePlayerSelector((player) => getRunTitle(player.run().plan))}
   </p>
 )
 

@@ -1,0 +1,91 @@
+import { useEffect, useState } from 'react'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { openCodeEditor } from '#ui/state/code-editor.ts'
+import { callResultWorker, enqueueResultJob } from '#ui/state/result-worker.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { restoreOriginal } from './apply.ts'
+import { usePredictions } from './ChangesToTry.tsx'
+import { answerLabels } from './changes-to-try.ts'
+import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
+import { getCodeId } from './storage.ts'
+import { useRunProblem } from './useRunProblem.ts'
+import './change.css'
+
+/** The strip below the figure of a changed algorithm. It compares the run and the code with the original's. */
+export function ChangeBar() {
+  const workspace = useWorkspace()
+  const player = usePlayer()
+  const { scenario } = player.run().plan
+  const { protocol, codeChange = [] } = scenario
+  const comparison = useOriginalRun(scenario)
+  const problem = useRunProblem()
+  const prediction = usePredictions()[getCodeId(protocol, codeChange)]
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+
+  const [difference, setDifference] = useState<readonly PartDifference[]>()
+  const showDifference = async () => setDifference(await loadDifference(protocol, codeChange))
+  const close = () => setDifference(undefined)
+
+  return (
+    <section aria-label="Changed code" className="change-bar" data-failed={problem && true}>
+      <p aria-live="polite">
+        {problem ? `The run stops early. ${problem.message}` : (comparison ?? 'The code is changed.')}
+      </p>
+      <div>
+        {!isPresenting && (
+          <button type="button" onClick={() => openCodeEditor(player)}>
+            Edit code
+          </button>
+        )}
+        <button type="button" onClick={() => void showDifference()}>
+          {prediction ? 'Show answer and difference' : 'Show difference'}
+        </button>
+        <button type="button" onClick={() => void restoreOriginal(workspace)}>
+          Restore original
+        </button>
+      </div>
+      {difference && (
+        <DifferenceDialog
+          title={prediction?.change.title ?? 'Difference from the original'}
+          parts={difference}
+          onClose={close}
+          buttons={
+            <Button variant="filled" onClick={close}>
+              Close
+            </Button>
+          }
+        >
+          {prediction && (
+            <>
+              <p>{`Your prediction: ${answerLabels[prediction.answer]}.`}</p>
+              <p>
+                <b>{`Answer: ${answerLabels[prediction.change.answer]}.`}</b> {prediction.change.reason}
+              </p>
+            </>
+          )}
+        </DifferenceDialog>
+      )}
+    </section>
+  )
+}
+
+/** Returns sentences on the original's run with the same script, if the changed run fails. */
+function useOriginalRun(scenario: Scenario): string | undefined {
+  const [result, setResult] = useState<{ readonly scenario: Scenario; readonly text: string | undefined }>()
+
+  useEffect(() => {
+    let isCurrent = true
+    const compare = () => (isCurrent ? callResultWorker((api) => api.describeOriginalRun(scenario)) : undefined)
+    // A run that cannot be simulated to its end has no comparison.
+    void enqueueResultJob(compare)
+      .catch(() => undefined)
+      .then((text) => isCurrent && setResult({ scenario, text }))
+    return () => void (isCurrent = false)
+  }, [scenario])
+
+  // A sandbox's timeline grows during playback, which must not make the sentences flicker.
+  return result && scenariosProduceSameRun(result.scenario, scenario) ? result.text : undefined
+}

@@ -1,0 +1,69 @@
+import { diffLines } from 'diff'
+import { useId, type ReactNode } from 'react'
+import { loadCode } from '#content/changeable-registry.ts'
+import type { OutdatedPart } from '#core/code-change/error.ts'
+import { listCodeParts } from '#core/code-change/parts.ts'
+import type { CodeChange } from '#core/engine/scenario/schema.ts'
+import { Modal } from '#ui/components/FullPageDialog.tsx'
+import './change.css'
+
+/** A part of the code in both versions. */
+export type PartDifference = OutdatedPart
+
+/** Pairs each changed part with the original's. It neither parses nor runs the change. */
+export async function loadDifference(protocol: string, change: CodeChange): Promise<readonly PartDifference[]> {
+  const parts = listCodeParts(await loadCode({ protocol }))
+  const originals = new Map(parts.map(({ name, text }) => [name, text]))
+  return change.map(({ name, text }) => ({ name, original: originals.get(name) ?? '', changed: text }))
+}
+
+interface DifferenceDialogProps {
+  readonly title: string
+  readonly parts: readonly PartDifference[]
+  readonly onClose: () => void
+  readonly buttons: ReactNode
+  /** Stands above the difference. */
+  readonly children?: ReactNode
+}
+
+/** Shows every changed part in full, with its removed and added lines. */
+export function DifferenceDialog({ title, parts, onClose, buttons, children }: DifferenceDialogProps) {
+  const titleId = useId()
+  return (
+    <Modal aria-labelledby={titleId} onClose={onClose} className="change-dialog">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and contains no control */}
+      <div tabIndex={0} className="change-dialog-body">
+        <h2 id={titleId}>{title}</h2>
+        {children}
+        {parts.map((part, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- a link can repeat a name
+          <Part key={index} {...part} />
+        ))}
+      </div>
+      <div className="change-dialog-buttons">{buttons}</div>
+    </Modal>
+  )
+}
+
+/** A part's text starts with the line break before it. */
+const toWholeLines = (text: string): string => text && `${text.replace(/^\n+/, '')}\n`
+
+function Part({ name, original, changed }: PartDifference) {
+  const lines = diffLines(toWholeLines(original), toWholeLines(changed)).flatMap(({ value, added, removed }) =>
+    value
+      .split('\n')
+      .slice(0, -1)
+      .map((text) => ({ text, added, removed })),
+  )
+
+  return (
+    <section translate="no" className="change-part">
+      <h3>{name}</h3>
+      {lines.map(({ text, added, removed }, index) => {
+        const Line = added ? 'ins' : removed ? 'del' : 'span'
+        // oxlint-disable-next-line react/no-array-index-key -- the lines never move
+        return <Line key={index}>{text}</Line>
+      })}
+    </section>
+  )
+}
