@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest'
+import { loadCode } from '#content/changeable-registry.ts'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
+import { loadPseudocode } from '#content/protocol-displays.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { listCodeParts } from '#core/code-change/parts.ts'
+import { resolveInitialConfig } from '#core/engine/plan.ts'
+import { getPseudocodeLines, isLineApplicable } from '#view-model/scene/pseudocode/parser.ts'
+import { Run } from '#runtime/run.ts'
+import { editCode, loadWithCode } from '#testing/changed-code.ts'
+import { findNamedPart } from './folding.ts'
+
+test.each(changeableProtocolIds)('every line of the pseudocode of %s has a function to edit', async (id) => {
+  const pseudocode = await loadPseudocode(id)
+  const config = resolveInitialConfig(await loadScenario(id), await loadProtocolById(id))
+  const parts = listCodeParts(await loadCode({ protocol: id }))
+
+  const lines = pseudocode ? getPseudocodeLines(pseudocode).filter((line) => isLineApplicable(line, config)) : []
+  expect(lines).not.toEqual([])
+  expect(lines.filter(({ functions }) => !findNamedPart(parts, functions)).map(({ text }) => text)).toEqual([])
+})
+
+test('a sandbox stops before the step in which its changed code fails', { tags: 'slow' }, async () => {
+  const text = await editCode('paxos', ['const n = proposal.n', 'const n = proposal.missing.n'])
+  const { scenario, protocol } = await loadWithCode(await loadScenario('paxos'), text)
+  const { timeline, plan } = Run.create(scenario, protocol)
+  timeline.advanceTo(plan.endsAt)
+
+  const line = text.split('\n').findIndex((other) => other.includes('proposal.missing')) + 1
+  expect(timeline.codeError).toMatchObject({ line })
+  expect(timeline.limitAt).toBeLessThan(plan.endsAt)
+
+  // A run that has never tried the failing step has the same past.
+  const other = Run.create(scenario, protocol).timeline
+  while (other.frontier.step < timeline.frontier.step) other.advanceStep()
+  expect(timeline.trace).toEqual(other.trace)
+  expect(timeline.checksum()).toHaveLength(4)
+})
