@@ -5,6 +5,7 @@ import { expose } from 'comlink'
 const services = {
   batch: () => import('./batch.ts'),
   challenge: () => import('./challenge.ts'),
+  change: () => import('./change.ts'),
   explore: () => import('./explore.ts'),
   faultSearch: () => import('./fault-search.ts'),
   gif: () => import('./gif.ts'),

@@ -1,14 +1,12 @@
 import { loadResultRules } from '#content/protocol-displays.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import { extendedRunBudget } from '#core/engine/run/budget.ts'
 import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { Run } from '#runtime/run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { getLaneDiff } from '#view-model/lanes/lane-diff.ts'
-import { describeOriginalRun } from '#view-model/narration/original-run.ts'
 import { findAnswer } from '#view-model/results/answer.ts'
 import { getEditDiff } from '#view-model/results/edit-diff.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
@@ -50,12 +48,6 @@ export const api = {
   async tryFaults(scenario: Scenario, authored: Scenario, faults: readonly Intervention[]) {
     const { run, rules } = await loadRun(scenario, authored)
     return faults.map((fault) => tryFault(run, fault, rules))
-  },
-
-  /** Says what the original algorithm does with the script of a changed one, if the changed run fails. */
-  async describeOriginalRun(scenario: Scenario) {
-    const [changed, original] = await Promise.all([loadProtocolFor(scenario), loadProtocolById(scenario.protocol)])
-    return describeOriginalRun(runScenarioHeadless(scenario, changed), original)
   },
 
   /** Returns the verdicts, metrics and lanes that would differ without the last edit. */

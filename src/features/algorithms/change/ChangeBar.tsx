@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import { runInWorker } from '#ui/browser/workers.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { openCodeEditor } from '#ui/state/code-editor.ts'
-import { callResultWorker, enqueueResultJob } from '#ui/state/result-worker.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { restoreOriginal } from './apply.ts'
@@ -77,13 +77,13 @@ function useOriginalRun(scenario: Scenario): string | undefined {
   const [result, setResult] = useState<{ readonly scenario: Scenario; readonly text: string | undefined }>()
 
   useEffect(() => {
-    let isCurrent = true
-    const compare = () => (isCurrent ? callResultWorker((api) => api.describeOriginalRun(scenario)) : undefined)
-    // A run that cannot be simulated to its end has no comparison.
-    void enqueueResultJob(compare)
-      .catch(() => undefined)
-      .then((text) => isCurrent && setResult({ scenario, text }))
-    return () => void (isCurrent = false)
+    const controller = new AbortController()
+    void runInWorker('change', (api) => api.describeOriginalRun(scenario), controller.signal).then(
+      (text) => setResult({ scenario, text }),
+      // A run that cannot be simulated to its end has no comparison.
+      () => undefined,
+    )
+    return () => controller.abort()
   }, [scenario])
 
   // A sandbox's timeline grows during playback, which must not make the sentences flicker.

@@ -31,6 +31,13 @@ export function findNamedPart(parts: readonly CodePart[], names: readonly string
   return names.map((name) => parts.find((part) => [part.name, part.identifier].includes(name))).find(Boolean)
 }
 
+/** Finds the user's place even in code that has a syntax error. */
+function scrollToFirstDifference(text: string, original: string) {
+  let offset = 0
+  while (offset < text.length && text[offset] === original[offset]) offset++
+  return EditorView.scrollIntoView(offset, { y: 'center' })
+}
+
 /**
  * Folds the functions of `text`, except the first of `names` and those that differ from the original's. Scrolls to the
  * former, or else to the first difference.
@@ -46,7 +53,8 @@ export function foldOtherFunctions(text: string, original: string, names: readon
     const bodyAt = code.indexOf('{\n')
     return bodyAt < 0 || !code.endsWith('}') ? [] : foldEffect.of({ from: from + bodyAt + 1, to: to - 1 })
   })
-  if (!target) return { effects }
+  if (!target)
+    return text === original ? { effects } : { effects: [...effects, scrollToFirstDifference(text, original)] }
 
   const commentAt = target.from - target.text.trimStart().indexOf(target.code)
   const scroll = EditorView.scrollIntoView(commentAt, { y: 'start', yMargin: 12 })
