@@ -4,7 +4,7 @@ import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
 import { groupBy } from '#lib/lists.ts'
 import { CodeChangeError, OutdatedChangeError } from './error.ts'
-import { listCodeParts, type CodePart } from './parts.ts'
+import { assertReadable, listCodeParts, type CodePart } from './parts.ts'
 
 /** Ignores comments and layout, so that a new comment in the original does not make a link outdated. */
 const hashPart = ({ tokens }: CodePart): string => (hashId(tokens.join(' ')) >>> 0).toString(36)
@@ -43,8 +43,10 @@ function assertShort({ name, text, line }: CodePart): void {
     throw new CodeChangeError(`${name} has more than ${paragraphChars} characters. Split it.`, line)
 }
 
-/** Returns exactly the text from which `toCodeChange` made `change`. Throws an `OutdatedChangeError`. */
+/** Returns exactly the text from which `toCodeChange` made `change`. Throws a `CodeChangeError` or an `OutdatedChangeError`. */
 export function applyCodeChange(original: string, change: CodeChange): string {
+  assertReadable(change.map(({ text }) => text).join(''))
+
   const before = indexParts(listCodeParts(original))
   const parts = [...before.values()].map(({ name, text }) => ({ name, text }))
   const findIndex = (name: string) => parts.findIndex((part) => part.name === name)

@@ -90,6 +90,9 @@ export class Guest {
     if (returned === undefined) throw fail(describeHalt(vm), vm.fuel < 0 ? this.#findLoopLine(call) : undefined)
 
     const fuel = eventFuel - vm.fuel + FUEL_PER_CALL + FUEL_PER_CHARACTER * returned.length
+    // Reading the outputs is the host's work, so it must not begin if they are too many.
+    if (FUEL_PER_CHARACTER * returned.length > eventFuel) throw fail('It assigns or sends too much data in one event.')
+
     const outputs = parseJson(returned)
     if (!Array.isArray(outputs)) throw fail(...this.#readError(returned))
 

@@ -71,6 +71,8 @@ test.each<[string, RegExp]>([
   ['let x = []; for (let i = 0; i < 35; i++) x = [x]; this.disk = { ...this.disk, x }', /32 levels/],
   // Work
   ['for (;;) {}', /took too long/],
+  // Code that looks like a comment
+  ['// \u2028', /invisible line break/],
 ])('names the line of %s', async (code, problem) => {
   await expectError('raft', [append('becomeLeader', `${code} ${HERE}`)], problem)
 })
@@ -189,4 +191,18 @@ test('never runs a change as the original, or in the page', async () => {
 
   vi.stubEnv('SSR', false)
   await expect(loadProtocolFor(scenario)).rejects.toThrow(/faultline sim/)
+})
+
+test('a changed statechart cannot give an unchanged method an event that it does not expect', async () => {
+  const message = "{ type: 'catchUp', slots: [], ballot: 1, slot: 1e15, value: NO_OP }"
+  const replacements: Replacement[] = [
+    append('startElectionTimer', `this.sendToOthers(${message})`),
+    [/catchUp: \{[^}]*\}/, "catchUp: { actions: 'accept' }"],
+  ]
+  await expect(runChanged('multi-paxos', replacements)).rejects.toThrow(CodeChangeError)
+})
+
+test('the host does not read outputs that exceed the fuel of an event', async () => {
+  const flood = 'const text = "x".repeat(300_000); JSON.stringify = () => text'
+  await expectError('paxos', [append('sendPrepare', flood)], /too much data/)
 })

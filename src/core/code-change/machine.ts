@@ -6,9 +6,11 @@ import { ProtocolNode, setup, type Machine } from '#core/protocol-kit/node.ts'
 import { keepDedupStateOnRestart } from '#core/protocol-kit/request-deduplication.ts'
 import type { Spec } from '#core/protocol-kit/spec.ts'
 import { checkStatechart } from '#core/protocol-kit/strict/statechart.ts'
+import { sum } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit } from '#lib/omit.ts'
 import { CodeChangeError } from './error.ts'
+import { measure } from './guest-values.ts'
 import type { Guest, GuestCall } from './guest.ts'
 import { FUEL_PER_EFFECT, FUEL_PER_NATIVE_CALL, type Meter } from './meter.ts'
 import { checkField, toEffect } from './outputs.ts'
@@ -79,7 +81,8 @@ const toAction =
     const run = (action: StatechartAction) => () => action(context, withoutReporter(event as Event), collector)
     const next = tryNative(native && run(native), run(inGuest as StatechartAction))
 
-    code.meter.charge(event, FUEL_PER_NATIVE_CALL + FUEL_PER_EFFECT * effects.length)
+    const sentSize = sum(effects.map(({ type, params }) => (type === 'send' ? measure(params.message).size : 0)))
+    code.meter.charge(event, FUEL_PER_NATIVE_CALL + FUEL_PER_EFFECT * effects.length + sentSize)
     api.emit(effects.filter(({ type }) => type !== 'note'))
     return next
   }

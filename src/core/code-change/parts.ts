@@ -34,9 +34,25 @@ const partsByText = new BoundedCache<readonly CodePart[]>(4 * untrustedInputLimi
 export const listCodeParts = (text: string): readonly CodePart[] =>
   partsByText.get(text) ?? partsByText.set(text, divideText(text), text.length)
 
-function divideText(text: string): readonly CodePart[] {
+/** Five times the lines of Raft. */
+const MAX_LINES = 5000
+/** Line breaks that a page does not show as such, and the characters that reorder a line on screen. */
+const DISGUISING_CHARACTER = /[\r\u2028\u2029\u202A-\u202E\u2066-\u2069]/
+
+/** Throws a `CodeChangeError` if a text is too long to show, or could look like other code than it is. */
+export function assertReadable(text: string): void {
   const { algorithmChars } = untrustedInputLimits
   if (text.length > algorithmChars) throw new CodeChangeError(`It has more than ${algorithmChars} characters.`)
+
+  const lines = text.split('\n')
+  if (lines.length > MAX_LINES) throw new CodeChangeError(`It has more than ${MAX_LINES} lines.`)
+
+  const line = lines.findIndex((code) => DISGUISING_CHARACTER.test(code)) + 1
+  if (line > 0) throw new CodeChangeError('Remove the invisible line break or direction mark from this line.', line)
+}
+
+function divideText(text: string): readonly CodePart[] {
+  assertReadable(text)
 
   const tokens: Token[] = []
   const spans = parseScript(text, tokens).body.flatMap(listStatementSpans)

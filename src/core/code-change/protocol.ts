@@ -2,6 +2,7 @@ import type { Config, NodeBootInfo, NodeKind, Protocol } from '#core/engine/prot
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
 import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
 import type { Machine } from '#core/protocol-kit/node.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 import { groupBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit } from '#lib/omit.ts'
@@ -33,17 +34,25 @@ export async function createChangedProtocol(
     return other ? undefined : part?.line
   }
 
+  const guestVm = await loadGuestVm()
+  const guest = new Guest(guestVm, { ...source, text })
+  const ids = Object.keys(changeable.fields)
+  const declared = readMachines(guest, ids)
+
+  // Native methods are not metered, and trust their events. Another statechart could call them often, or on any event.
+  const unchanged = readMachines(new Guest(guestVm, source), ids)
+  const hasOwnStatechart = ids.some((id) => !isSameJsonValue(declared.get(id)?.config, unchanged.get(id)?.config))
+
   const code: ChangedCode = {
     original,
     changeable,
-    guest: new Guest(await loadGuestVm(), { ...source, text }),
+    guest,
     meter: new Meter(),
-    isAffected: findAffectedMethods(listCodeParts(source.text), parts),
+    isAffected: hasOwnStatechart ? () => true : findAffectedMethods(listCodeParts(source.text), parts),
     findLine,
     checkSettings: memoizeWeak((config: Config) => checkSettings(config, changeable)),
   }
 
-  const declared = readMachines(code.guest, Object.keys(changeable.fields))
   const roles = Object.entries(original.roles).map(([role, kind]) => [role, toChangedKind(kind, declared, code)])
   return {
     ...withoutClaims(original),

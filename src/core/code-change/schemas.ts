@@ -30,7 +30,7 @@ const MAX_ITEMS = 2000
 
 export const flag = v.boolean('true or false')
 export const number = v.number('a number')
-export const clientValue = valueSchema
+export const clientValue = once(valueSchema)
 
 /** A term or a ballot, which is compared but never counted up to. */
 export const counter = integerRangeSchema(0, 1e13, 'a whole number from 0 to 10¹³')

@@ -1,6 +1,7 @@
 import { diffLines } from 'diff'
 import { useId, type ReactNode } from 'react'
 import { loadCode } from '#content/changeable-registry.ts'
+import { toCodeChange } from '#core/code-change/change.ts'
 import type { OutdatedPart } from '#core/code-change/error.ts'
 import { listCodeParts } from '#core/code-change/parts.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
@@ -10,11 +11,19 @@ import './change.css'
 /** A part of the code in both versions. */
 export type PartDifference = OutdatedPart
 
-/** Pairs each changed part with the original's. It neither parses nor runs the change. */
-export async function loadDifference(protocol: string, change: CodeChange): Promise<readonly PartDifference[]> {
-  const parts = listCodeParts(await loadCode({ protocol }))
-  const originals = new Map(parts.map(({ name, text }) => [name, text]))
-  return change.map(({ name, text }) => ({ name, original: originals.get(name) ?? '', changed: text }))
+/**
+ * Pairs each changed part with the original's, without running the change. A link can divide its code in a misleading way,
+ * so this compares the whole texts. Throws a `CodeChangeError`.
+ */
+export async function loadDifference(protocol: string, codeChange: CodeChange): Promise<readonly PartDifference[]> {
+  const original = await loadCode({ protocol })
+  const originals = new Map(listCodeParts(original).map(({ name, text }) => [name, text]))
+  const change = toCodeChange(original, await loadCode({ protocol, codeChange })) ?? []
+
+  return change.map(({ name, after, text }) => {
+    const isMoved = after !== undefined && originals.has(name)
+    return { name: isMoved ? `${name} (moved)` : name, original: originals.get(name) ?? '', changed: text }
+  })
 }
 
 interface DifferenceDialogProps {

@@ -58,6 +58,10 @@ export async function applyCode({ player, origin }: Workspace, text: string): Pr
   closeExplore()
   player.setSession(seekToTime(next, getOpeningTime(scenario)), true)
 
+  const hadRuleOff = Boolean(plan.scenario.rulesOff?.length) || scenario.script.length < plan.scenario.script.length
+  if (hadRuleOff)
+    useUiStore.getState().showToast({ text: 'All safety rules are on again, because the code has no switches.' })
+
   if (scenario.codeChange) openExplore()
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadCode } from '#content/changeable-registry.ts'
+import { loadCode, withCode } from '#content/changeable-registry.ts'
 import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { loadPseudocode } from '#content/protocol-displays.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
@@ -9,6 +9,7 @@ import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { getPseudocodeLines, isLineApplicable } from '#view-model/scene/pseudocode/parser.ts'
 import { Run } from '#runtime/run.ts'
 import { editCode, loadWithCode } from '#testing/changed-code.ts'
+import { loadDifference } from './Difference.tsx'
 import { findNamedPart } from './folding.ts'
 
 test.each(changeableProtocolIds)('every line of the pseudocode of %s has a function to edit', async (id) => {
@@ -19,6 +20,15 @@ test.each(changeableProtocolIds)('every line of the pseudocode of %s has a funct
   const lines = pseudocode ? getPseudocodeLines(pseudocode).filter((line) => isLineApplicable(line, config)) : []
   expect(lines).not.toEqual([])
   expect(lines.filter(({ functions }) => !findNamedPart(parts, functions)).map(({ text }) => text)).toEqual([])
+})
+
+test('the difference shows a transition that a link has turned into a comment', async () => {
+  const text = await editCode('paxos', ["accept: { actions: 'onAccept' }", "accept: {  actions: 'onAccept' }"])
+  const [accept] = (await withCode(await loadScenario('paxos'), text)).codeChange ?? []
+  const comment = { name: 'note', after: 'machine.on.prepare', text: '\n    // Acceptor' }
+
+  const parts = await loadDifference('paxos', [comment, { ...accept!, text: accept!.text.trimStart() }])
+  expect(parts).toContainEqual(expect.objectContaining({ name: 'machine.on.accept', changed: '' }))
 })
 
 test('a sandbox stops before the step in which its changed code fails', { tags: 'slow' }, async () => {
