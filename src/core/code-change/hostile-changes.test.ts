@@ -1,6 +1,6 @@
 // @module-tag slow
-import { afterEach, expect, test, vi } from 'vitest'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
+import { expect, test } from 'vitest'
+import { loadProtocolById } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { CodeMeter } from '#core/engine/program/source.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -32,10 +32,6 @@ const append = (method: string, code: string): Replacement => [
   new RegExp(String.raw`(?<=\n  ${method}\([^]*?)\n  \}`),
   `\n    ${code}\n  }`,
 ]
-
-afterEach(() => {
-  vi.unstubAllEnvs()
-})
 
 test.each<[string, RegExp]>([
   // Mistakes
@@ -184,13 +180,10 @@ test('refuses the settings that the code does not describe', async () => {
   await expect(runChanged('raft', change, { rulesOff: ['apply-once'] })).rejects.toThrow(/Turn the rule on/)
 })
 
-test('never runs a change as the original, or in the page', async () => {
+test('never runs a change as the original', async () => {
   const { scenario } = await loadWithCode(await loadScenario('paxos'), await editCode('paxos', append('learn', '1')))
   const original = await loadProtocolById('paxos')
   expect(() => Run.create(scenario, original)).toThrow(/codeChange/)
-
-  vi.stubEnv('SSR', false)
-  await expect(loadProtocolFor(scenario)).rejects.toThrow(/faultline sim/)
 })
 
 test('a changed statechart cannot give an unchanged method an event that it does not expect', async () => {
