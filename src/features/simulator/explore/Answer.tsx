@@ -65,6 +65,7 @@ export function Answer() {
   const isWidening = isChanged && status === 'searching' && !findings?.isViolated
   // The bounds and conditions of the search do not apply to a violation that only a run has shown.
   const leadsWithRun = findings?.isViolated === true && findings.violations[0]?.counterexample.source !== undefined
+  const isFromFurtherCase = findings?.isViolated === true && findings.violations[0]?.caseIndex !== 0
   return (
     <>
       <div aria-live="polite">
@@ -80,6 +81,7 @@ export function Answer() {
             {!error && (
               <span className="tabular-nums">{` ${formatStates(states)}${isSearching ? ' so far' : ''}.`}</span>
             )}
+            {isFromFurtherCase && ' The counterexample below is from a further case, which has its own bounds.'}
           </p>
           {(isSearching || isWidening) && <progress aria-label="Searching" />}
           {error && question.moment ? (
