@@ -167,11 +167,21 @@ test('the frozen shapes list every field of an intervention, except for the know
       .filter((field) => known?.includes(field) === false)
       .map((field) => `${kind.literal}.${field}`)
   })
-  expect(unlisted).toEqual(['crash.reaching', 'timeout.times', 'partition.along', 'heal.partitionOnly', 'op.txn'])
+  expect(unlisted).toEqual([
+    'crash.reaching',
+    'timeout.times',
+    'partition.along',
+    'heal.partitionOnly',
+    'duplicate.keepsPlace',
+    'op.txn',
+  ])
 })
 
-test('a link keeps `partitionOnly` of a heal', () => {
-  const script: Intervention[] = [{ atMs: 20, do: 'heal', partitionOnly: true }]
+test('a link keeps `partitionOnly` of a heal, and `keepsPlace` of a duplicate', () => {
+  const script: Intervention[] = [
+    { atMs: 20, do: 'heal', partitionOnly: true },
+    { atMs: 30, do: 'duplicate', from: 'n1', to: 'n2', keepsPlace: true },
+  ]
   const document = { ...plain, base: { scenario: { ...scenario, script } }, edits: {} }
   expect(decodeRunLink(encodeLinkFormatA(document))).toEqual(document)
 })
