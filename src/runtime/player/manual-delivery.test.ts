@@ -7,6 +7,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { withAutomaticDelivery, withoutSeedSpecificDeliveries } from '#core/engine/network/scheduler-moves.ts'
 import { omit } from '#lib/omit.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
+import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { assignHotkeys, buildDeliveryChoices } from '#view-model/scene/network/delivery-choices.ts'
 import { Run } from '#runtime/run.ts'
 import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
@@ -86,6 +87,33 @@ describe('playback under manual delivery', () => {
     expect(listMoves(player)).toEqual(['timeout', 'n2'])
     player.undo()
     expect(listMoves(player)).toEqual(before)
+  })
+
+  it('steps over a release to its delivery, in both directions', async () => {
+    const player = startElection(await openManualRaft())
+    playUntilPaused(deliver(player, 'requestVote', 'n2'))
+    const delivery = player.run().timeline.trace.find(({ kind }) => kind === 'deliver')!
+
+    player.seek(delivery.at - 1)
+    player.step(1, 'event')
+    expect(player.getState().moment.step).toBe(delivery.step)
+    player.step(-1, 'event')
+    expect(player.getState().at).toBeLessThan(delivery.at)
+  })
+
+  it('gives each move of a replay a caption for more than a second', async () => {
+    const player = startElection(await openManualRaft())
+    playUntilPaused(deliver(player, 'requestVote', 'n2'))
+    const vote = getCaption(player)
+    playUntilPaused(deliver(player, 'requestVoteReply', 'n3'))
+
+    player.seek(0)
+    player.play()
+    const captions = Array.from({ length: 100 }, () => {
+      player.tick(100)
+      return getPlayerCaption(player).text
+    })
+    expect(captions.filter((text) => text === vote).length).toBeGreaterThan(10)
   })
 
   it('extends a run that has an end', async () => {

@@ -64,11 +64,16 @@ function getSlowMotionAfterEdits(plan: RunPlan): readonly SlowMotionInterval[] {
   const { durationMs, speedFactor } = AFTER_EDIT
   const durationUs = Math.ceil(durationMs * speedFactor * plan.pace)
 
-  return getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }) => {
-    if (isRemoved || intervention.do === 'manual' || isSchedulerMove(plan, intervention)) return []
+  const added = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }) => (isRemoved ? [] : intervention))
+  return added.flatMap((intervention, i) => {
+    if (intervention.do === 'manual') return []
 
     const from = msToMicros(intervention.atMs)
-    return { from, to: from + durationUs, minDurationMs: durationMs }
+    if (!isSchedulerMove(plan, intervention)) return { from, to: from + durationUs, minDurationMs: durationMs }
+
+    // A replay of manual delivery, such as a counterexample, gives each move the time to read its caption.
+    const to = msToMicros((added[i + 1] ?? intervention).atMs)
+    return to > from ? { from, to, minDurationMs: durationMs } : []
   })
 }
 

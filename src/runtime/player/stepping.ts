@@ -1,3 +1,4 @@
+import { findEffectOfMove } from '#core/engine/network/scheduler-moves.ts'
 import { type Micros, type NodeId, msToMicros } from '#core/engine/protocol.ts'
 import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
 import { isSignificantEvent, type TraceEvent } from '#core/engine/trace.ts'
@@ -22,6 +23,12 @@ function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, { plan }:
   return isSignificantEvent(event) && !isClientState
 }
 
+/** Returns the step that shows an event. The engine releases a message in one step, and delivers it in the next. */
+function findShownStep(timeline: Timeline, event: TraceEvent): number {
+  if (event.kind === 'script') timeline.advanceTo(event.at)
+  return (findEffectOfMove(event, timeline.plan, timeline.trace) ?? event).step
+}
+
 /** Returns the moment of the next matching event, simulating further if needed, or `undefined` if there is none. */
 export function findNextEventMoment(
   timeline: Timeline,
@@ -32,7 +39,7 @@ export function findNextEventMoment(
   for (;;) {
     for (; id < timeline.trace.length; id++) {
       const event = timeline.trace[id]
-      if (event && matchesFilter(event, filter, timeline)) return timeline.momentOfStep(event.step)
+      if (event && matchesFilter(event, filter, timeline)) return timeline.momentOfStep(findShownStep(timeline, event))
     }
 
     if (!timeline.advanceStep()) return undefined
@@ -50,8 +57,9 @@ export function findPreviousEventMoment(
     const event = timeline.trace[id]
     if (!event || !matchesFilter(event, filter, timeline)) continue
 
-    const isEarlier = event.step < moment.step || event.at < at
-    if (isEarlier) return timeline.momentOfStep(event.step)
+    const step = findShownStep(timeline, event)
+    const isEarlier = step < moment.step || event.at < at
+    if (isEarlier) return timeline.momentOfStep(step)
   }
   return undefined
 }

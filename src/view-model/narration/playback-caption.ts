@@ -206,7 +206,8 @@ const selections = new WeakMap<Playback['start'], Selection>()
 export function getPlayerCaption(player: Player): StageCaption {
   const run = player.run()
   const { status, moment, speed } = player.getState()
-  if (status !== 'playing' || getCaptionCues(run.plan).length > 0) return getStageCaption(run, moment, status)
+  const isPacedForReading = getCaptionCues(run.plan).length > 0 || player.world().isManual
+  if (status !== 'playing' || isPacedForReading) return getStageCaption(run, moment, status)
 
   const frame = { ...player.playback(), run, moment, speed }
   const selection = advanceSelection(selections.get(frame.start) ?? startSelection(frame), frame)

@@ -3,6 +3,7 @@ import { omit } from '#lib/omit.ts'
 import type { Intervention } from '../faults/interventions.ts'
 import type { RunPlan } from '../plan.ts'
 import type { Scenario } from '../scenario/schema.ts'
+import type { TraceEvent } from '../trace.ts'
 
 /** A scheduler move is a `release` or `timeout` during manual delivery. It chooses the next event, and is no fault. */
 
@@ -31,6 +32,24 @@ const getMovesOfPlan = memoizeWeak(({ script, scenario }: RunPlan) => findSchedu
 
 export const isSchedulerMove = (plan: RunPlan, entry: Intervention | undefined): boolean =>
   entry !== undefined && getMovesOfPlan(plan).has(entry)
+
+/** Returns the timeout or delivery that a scheduler move caused. A paused or slow receiver delays it. */
+export function findEffectOfMove(
+  move: TraceEvent,
+  plan: RunPlan,
+  trace: readonly TraceEvent[],
+): TraceEvent | undefined {
+  if (move.kind !== 'script' || !move.applied || !isSchedulerMove(plan, plan.script[move.line])) return undefined
+
+  const { id, at, nodes } = move
+  let effect: TraceEvent | undefined
+  for (let next = id + 1; trace[next]?.at === at && trace[next]?.kind !== 'script'; next++) {
+    const event = trace[next] as TraceEvent
+    if (event.kind === 'timer') return event
+    if ((event.kind === 'deliver' || event.kind === 'undelivered') && event.node === nodes[1]) effect = event
+  }
+  return effect
+}
 
 const namesSendTime = (entry: Intervention): boolean => 'sentAtMs' in entry && entry.sentAtMs !== undefined
 

@@ -64,7 +64,8 @@ export function Answer() {
   // A change is often unsafe only in a further case.
   const isWidening = isChanged && status === 'searching' && !findings?.isViolated
   // The bounds and conditions of the search do not apply to a violation that only a run has shown.
-  const leadsWithRun = findings?.isViolated === true && findings.violations[0]?.counterexample.source !== undefined
+  const isFromRun = findings?.violations[0]?.counterexample.source !== undefined
+  const leadsWithViolation = findings?.isViolated === true && (isFromRun || isChanged)
   const isFromFurtherCase = findings?.isViolated === true && findings.violations[0]?.caseIndex !== 0
   return (
     <>
@@ -74,14 +75,14 @@ export function Answer() {
       </div>
       {question && explored && (
         <>
-          {findings && leadsWithRun && <Properties {...{ explored, findings }} />}
+          {findings && leadsWithViolation && <Properties {...{ explored, findings }} />}
           <p className="explore-bounds">
             {error ? 'You asked about the executions' : `Faultline ${lead} the messages`}
             <BoundsSentence {...{ question, explored }} punctuation={error ? '.' : ':'} />
             {!error && (
               <span className="tabular-nums">{` ${formatStates(states)}${isSearching ? ' so far' : ''}.`}</span>
             )}
-            {isFromFurtherCase && ' The counterexample below is from a further case, which has its own bounds.'}
+            {isFromFurtherCase && ' The counterexample is from a further case, which has its own bounds.'}
           </p>
           {(isSearching || isWidening) && <progress aria-label="Searching" />}
           {error && question.moment ? (
@@ -93,7 +94,7 @@ export function Answer() {
           )}
           {!error && <Conditions {...{ explored, report }} />}
           <ProgressAnswer scenario={question.sandbox} isCancelled={status === 'cancelled'} />
-          {findings && !leadsWithRun && <Properties {...{ explored, findings }} />}
+          {findings && !leadsWithViolation && <Properties {...{ explored, findings }} />}
           {findings && <Details findings={findings} />}
           {isCutShort && !question.moment && <RandomFallback plan={explored.plan} />}
         </>
@@ -160,7 +161,7 @@ function ChangeHeadline({ findings }: { findings: Findings | undefined }) {
 
   const isFinished = status === 'done' && guarantees.report?.isFinished === true
   const isSearching = status === 'searching' || (isFinished && (awaitsProgress || !findings))
-  const result = isFinished ? 'No violation found within these bounds' : 'No answer: the search is incomplete'
+  const result = isFinished ? 'No violation found within these bounds' : 'The search is incomplete'
   return <h3 className="explore-headline">{isSearching ? 'Searching for a counterexample…' : result}</h3>
 }
 

@@ -1,15 +1,16 @@
-import { useEffect, useId, useRef, type ReactNode } from 'react'
+import { useEffect, useId, useMemo, useRef, type ReactNode } from 'react'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
 import type { WitnessStep } from '#runtime/explore/witness.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { CYCLE_HEADING, describeLength } from '#view-model/explore/answer.ts'
+import { describeOpening } from '#view-model/explore/opening.ts'
 import { omitDisclaimer } from '#view-model/narration/verdict-summary.ts'
 import { humanizeIdsAndTimes, withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { useExploration, type Case } from './store.ts'
-import { playWitness } from './witness-runs.ts'
+import { findShownStepMs, playWitness } from './witness-runs.ts'
 
 interface WitnessRowProps {
   readonly title: string
@@ -76,6 +77,8 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
   const player = usePlayer()
   const { plan } = explored
   const { steps, cycleStart = steps.length, verdict } = counterexample
+  const shownMs = usePlayerSelector(() => findShownStepMs(player, counterexample))
+  const isFromMoment = useExploration(({ question }) => question?.moment !== undefined)
   return (
     <WitnessRow
       title={title ?? verdict.title}
@@ -86,11 +89,12 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
       <p className={`font-semibold ${remark ? '' : 'text-lost'}`}>
         <Prose text={humanizeIdsAndTimes(omitDisclaimer(verdict), plan)} />
       </p>
-      <StepList plan={plan} steps={steps.slice(0, cycleStart)} />
+      {!isFromMoment && !counterexample.source && <Opening {...explored} />}
+      <StepList plan={plan} shownMs={shownMs} steps={steps.slice(0, cycleStart)} />
       {cycleStart < steps.length && (
         <div className="explore-cycle">
           <p>{CYCLE_HEADING}</p>
-          <StepList plan={plan} steps={steps.slice(cycleStart)} />
+          <StepList plan={plan} shownMs={shownMs} steps={steps.slice(cycleStart)} />
         </div>
       )}
       <p className="explore-note">
@@ -101,12 +105,30 @@ export function CounterexampleRow(props: CounterexampleRowProps) {
   )
 }
 
-function StepList({ plan, steps }: { plan: RunPlan; steps: readonly WitnessStep[] }) {
+function Opening({ problem }: Case) {
+  const text = useMemo(() => describeOpening(problem), [problem])
+  return (
+    text && (
+      <p className="mt-1">
+        <Prose text={text} />
+      </p>
+    )
+  )
+}
+
+interface StepListProps {
+  readonly plan: RunPlan
+  readonly steps: readonly WitnessStep[]
+  /** The time of the step that the figure shows. */
+  readonly shownMs: number | undefined
+}
+
+function StepList({ plan, steps, shownMs }: StepListProps) {
   if (steps.length === 0) return null
   return (
     <ol className="explore-steps">
       {steps.map(({ atMs, kind, from, node, text }) => (
-        <li key={atMs}>
+        <li key={atMs} aria-current={atMs === shownMs ? 'step' : undefined}>
           <span translate="no">{withNodeDisplayNames(from ? `${from} → ${node}` : node, plan)}</span>
           <span translate="no">
             {withNodeDisplayNames(kind === 'request' && text !== 'request' ? `requests: ${text}` : text, plan)}

@@ -19,6 +19,8 @@ interface WitnessOrigin {
   /** The `sandbox` and the `moment` of the question that the witness answers. */
   readonly sandbox: Scenario | undefined
   readonly moment: Moment | undefined
+  /** The witness's scenario as the search has found it, and as the run has it. */
+  readonly found: Scenario
   readonly scenario: Scenario
 }
 
@@ -38,6 +40,12 @@ export function isWitnessUnchanged(player: Player): boolean {
 export const showsWitnessOf = (moment: Moment, player: Player): boolean =>
   getWitnessOrigin(player)?.moment === moment && isWitnessUnchanged(player)
 
+/** Returns the time of the witness's step at the playhead, if the witness is shown. */
+export function findShownStepMs(player: Player, { scenario, steps }: Witness): number | undefined {
+  if (getWitnessOrigin(player)?.found !== scenario || !isWitnessUnchanged(player)) return undefined
+  return steps.findLast(({ atMs }) => msToMicros(atMs) <= player.getState().at)?.atMs
+}
+
 /** Returns the newest of the user's own runs if a witness is shown instead. */
 export function findOwnRun(player: Player): RunListEntry | undefined {
   const isOwn = ({ run, isHidden }: RunListEntry) => !isHidden && !origins.has(run.plan.config)
@@ -50,7 +58,7 @@ function showWitness(player: Player, { scenario }: Witness, at: Micros): void {
   const run = before.derive(scenario, before.plan.authored)
   const replaces = isWitnessUnchanged(player)
   const { sandbox, moment } = useExploration.getState().question ?? {}
-  origins.set(run.plan.config, { sandbox, moment, scenario: run.plan.scenario })
+  origins.set(run.plan.config, { sandbox, moment, found: scenario, scenario: run.plan.scenario })
   const session = replaces
     ? showRunWithNewSetup(player.session(), run)
     : addRunToSession(player.session(), run, { title: 'explored' })

@@ -1,7 +1,7 @@
 import { msToMicros, type Message, type NodeId } from '#core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
+import { findEffectOfMove, isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import type { EngineNoteName, TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { isLifecycleIntervention } from '#core/engine/scenario/user-edits.ts'
 import { capitalize, plural } from '#lib/format-text.ts'
@@ -187,7 +187,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'script': {
       const intervention = plan.script[event.line]
       if (!intervention) return `Line ${event.line} of the script.`
-      const effect = event.applied && isSchedulerMove(plan, intervention) ? findEffectOfMove(event, trace) : undefined
+      const effect = findEffectOfMove(event, plan, trace)
       if (effect) return narrateEvent(effect, context)
       if (event.applied) return narrateScriptEvent(intervention, event, context)
       const reason = humanizeIdsAndTimes(event.reason ?? '', plan)
@@ -219,17 +219,6 @@ function narrateMessage(
         : `${message} from ${from} to ${to} is dropped in flight.`
     }
   }
-}
-
-/** Returns the timeout or delivery that a move of manual delivery caused. A paused or slow receiver delays it. */
-function findEffectOfMove({ id, at, nodes }: TraceEventOf<'script'>, trace: readonly TraceEvent[]) {
-  let effect: TraceEvent | undefined
-  for (let next = id + 1; trace[next]?.at === at && trace[next]?.kind !== 'script'; next++) {
-    const event = trace[next] as TraceEvent
-    if (event.kind === 'timer') return event
-    if ((event.kind === 'deliver' || event.kind === 'undelivered') && event.node === nodes[1]) effect = event
-  }
-  return effect
 }
 
 const simultaneousFaultPredicates = {

@@ -72,7 +72,7 @@ export function narrateIntervention(
     }
     case 'manual':
       return intervention.on
-        ? 'Delivery is now manual. No message arrives and no timer fires until you pick it.'
+        ? 'Delivery is now manual. Each message and each timer waits until it is picked.'
         : 'Delivery is automatic again.'
     case 'add':
       return `${node} is added.`

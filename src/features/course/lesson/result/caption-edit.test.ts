@@ -21,3 +21,9 @@ test('a demo of a scenario ends with the result of its own fault, if it has one'
   expect(await finishDemo(true)).toMatchObject({ do: 'crash', node: 'n2' })
   expect(await finishDemo(false)).toBeUndefined()
 })
+
+test('does not present a step of manual delivery as a fault of the user', { tags: 'slow' }, async () => {
+  const workspace = await openPresetScenario('raft')
+  workspace.player.intervene({ do: 'manual', on: true }, { do: 'timeout', node: 'n1', timer: 'election' })
+  expect(findCaptionEdit(workspace)).toBeUndefined()
+})

@@ -16,7 +16,8 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
   const { player } = workspace
   const { plan } = player.run()
   // A manual schedule no longer fits if one move is left out.
-  if (!isEndlessRun(plan) && usesManualDelivery(plan.scenario)) return undefined
+  const isManual = isEndlessRun(plan) ? player.world().isManual : usesManualDelivery(plan.scenario)
+  if (isManual) return undefined
   // A result would give away the answer to a demo's question.
   if (isUneditedRun(plan) && isOutcomeHidden(player)) return undefined
 

@@ -101,11 +101,6 @@ function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean)
 /** Returns what the user has to do before the fault can have a result. */
 function findInstruction(player: Player, { intervention }: UserScriptEdit, answer: FaultAnswer | undefined) {
   const { at, status } = player.getState()
-  if (player.world().isManual) {
-    const isLatest = player.run().plan.script.findLast(({ atMs }) => msToMicros(atMs) <= at) === intervention
-    return isLatest && intervention.do !== 'release' ? 'Choose which message is delivered next.' : undefined
-  }
-
   const isPausedAtEdit = status !== 'playing' && at === msToMicros(intervention.atMs)
   const isPending = (findShownResult(player, answer)?.kind ?? 'pending') === 'pending'
   return isPausedAtEdit && isPending ? 'The run is paused. Add more faults, or press Play.' : undefined
