@@ -33,7 +33,13 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await page.reload()
     await waitUntilReady(page)
     await button(page, 'Edit code').click()
-    await editor(page).getByText('return undefined)').click()
+  })
+
+  await test.step('the search finds the place, and its keys are no shortcuts', async () => {
+    await button(page, 'Find').click()
+    await page.keyboard.type('return undefined)')
+    await page.keyboard.press('Enter')
+    await page.keyboard.press('Escape')
     await page.keyboard.press('End')
     await page.keyboard.press('Backspace')
   })
@@ -46,6 +52,7 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
       .getByRole('button', { name: /^Play: Agreement/ })
       .click()
     await expect(changeBar(page)).toContainText('The original algorithm violates no guarantee')
+    await expect(explore(page).locator('[aria-current=step]')).toBeVisible()
     expect(await findAxeViolations(page)).toEqual([])
   })
 
@@ -57,6 +64,11 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await expect(consent.getByRole('insertion')).toContainText('return undefined')
     await expect(changeBar(other)).toHaveCount(0)
 
+    await button(consent, 'Cancel').click()
+    await waitUntilReady(other)
+    await expect(heading(other)).toHaveText('Paxos')
+
+    await other.goto(new URL(link, page.url()).href)
     await button(consent, 'Run the change').click()
     await waitUntilReady(other)
     await expect(heading(other)).toHaveText('Paxos, changed')
@@ -69,5 +81,11 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await expect(heading(page)).toHaveText('Paxos')
     await page.keyboard.press('ControlOrMeta+z')
     await expect(heading(page)).toHaveText('Paxos, changed')
+  })
+
+  await test.step('Reset keeps the change', async () => {
+    await expect(changeBar(page)).toContainText('The original algorithm')
+    await button(page, 'Reset').click()
+    await expect(changeBar(page)).toContainText('The code is changed')
   })
 })

@@ -1,4 +1,4 @@
-import { isFromContentEditable } from '#ui/browser/content-editable.ts'
+import { isFromCodeEditor } from '#ui/browser/editor-event.ts'
 import {
   isStaticPagePath,
   isPracticePath,
@@ -97,5 +97,5 @@ const linkPattern = /(?:#|%23)[A-Z][\w-]{8,}/
 function openPastedLink(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text') ?? ''
   const isInField = event.target instanceof Element && event.target.closest('input, textarea') !== null
-  if (!isInField && !isFromContentEditable(event) && linkPattern.test(text)) void opener.link(text)
+  if (!isInField && !isFromCodeEditor(event) && linkPattern.test(text)) void opener.link(text)
 }

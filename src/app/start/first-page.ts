@@ -11,6 +11,7 @@ import {
   toHrefWithSiteParams,
 } from '#ui/browser/page-url.ts'
 import { preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
+import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { ensureWorkspace, setWorkspace, useWorkspaceStore } from '../navigation/workspace-store.ts'
@@ -111,7 +112,12 @@ async function openRun(path: string, isReload: boolean): Promise<void> {
   // After a reload, the link can be newer than the autosave.
   const isRevisited = !isFreshVisit()
   const { openWorkspaceFromUrl } = await import('../navigation/url-opener.ts')
-  const workspace = { ...(await openWorkspaceFromUrl(url)), isRevisited }
+  const opened = await openWorkspaceFromUrl(url).catch((error: unknown) => {
+    // A user who cancels a link gets the page that the link is based on.
+    if (!isAbortError(error)) throw error
+    return openWorkspaceFromUrl(parsePageUrl(path))
+  })
+  const workspace = { ...opened, isRevisited }
 
   if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
   useWorkspaceStore.setState({ workspace, verifyLink: isReload ? null : createLinkVerifier(workspace) })

@@ -113,7 +113,7 @@ export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
   const { problem, report } = shown
   const isConclusive = outcome === 'holds'
   return {
-    outcome,
+    outcome: isConclusive && problem.protocol.isChanged ? 'no-violation' : outcome,
     search: 'exhaustive',
     ...(answer.results && { results: answer.results }),
     states: report.states,

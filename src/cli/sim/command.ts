@@ -192,9 +192,8 @@ async function runSingle(input: LoadedScenario, options: SimOptions): Promise<Ex
   } else {
     printEscapedLines([
       ...(events ? [...formatTraceLines(events, run.plan), ''] : []),
-      ...formatSimTextReport(run, report),
+      ...formatSimTextReport(run, report, original),
       ...formatExpectations(expectations),
-      ...(original ? ['', original] : []),
     ])
   }
   return status

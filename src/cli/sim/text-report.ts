@@ -21,7 +21,12 @@ import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
 const formatExactTime = (at: Micros, { protocol }: RunPlan): string =>
   protocol.timeUnit === undefined ? `${formatNumber(at / 1000)} ms` : formatDuration(at, protocol)
 
-export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonReport): readonly string[] {
+/** `original` compares the run of a changed algorithm with the original's. */
+export function formatSimTextReport(
+  run: HeadlessRunResult,
+  report: SimJsonReport,
+  original?: string,
+): readonly string[] {
   const { scenario } = run.plan
   const { operations } = report
   const applies = (id: string) => !run.inapplicableIds.includes(id)
@@ -40,6 +45,7 @@ export function formatSimTextReport(run: HeadlessRunResult, report: SimJsonRepor
         `${intervention}: skipped because ${reason}.`,
       ]),
     ),
+    ...formatTableSection('Result of the change', original ? [[original]] : []),
     ...(report.result ? formatResult(report.result, run.plan) : []),
     ...formatTableSection(
       'Verdicts',

@@ -43,7 +43,7 @@ test('finds a counterexample, whose file and link carry the change', async () =>
   const file = write('run.json', JSON.stringify(counterexample))
   const { stdout: link } = await run(runLinkCommand, 'encode', file)
   expect((await run(runSourceCommand, link)).stdout).toBe(text.trimEnd())
-  expect((await run(runSimCommand, link)).stdout).toMatch(/paxos, changed.*✗ +one-value.*The original algorithm/s)
+  expect((await run(runSimCommand, link)).stdout).toMatch(/paxos, changed.*The original algorithm.*✗ +one-value/s)
 
   counterexample.codeChange[0].hash = 'old'
   const outdated = runSimCommand([write('run.json', JSON.stringify(counterexample))])
@@ -60,6 +60,17 @@ test('gives a changed algorithm no tick, and none of the original’s outcomes',
 
   expect(stdout).toMatch(/^No violation found within these bounds.*Paxos, changed.*S1 is “X is chosen”/s)
   expect(stdout).not.toMatch(/✓|hold/)
+
+  const json = await run(runExploreCommand, scenario, '--source', file, '--timeouts', '0', '--json')
+  expect(JSON.parse(json.stdout).outcome).toBe('no-violation')
+})
+
+test('does not decide a change that depends on the clock', async () => {
+  const file = await writeCode('paxos', ['n >= promised', 'n >= promised || this.now > 1e12'])
+  const { status, stdout } = await run(runExploreCommand, 'paxos', '--source', file, '--timeouts', '0')
+
+  expect(stdout).toContain('The change uses the clock')
+  expect(status).toBe(3)
 })
 
 test('finds that acceptances with different numbers must not be added up, which takes two timeouts', async () => {

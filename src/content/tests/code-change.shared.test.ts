@@ -8,11 +8,14 @@ import { findAffectedMethods } from '#core/code-change/change.ts'
 import { listCodeParts } from '#core/code-change/parts.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { isCaptionWorthy } from '#core/engine/trace.ts'
 import { checkGuarantees } from '#runtime/explore/guarantees.ts'
 import { loadProblem, loadSandboxCase } from '#runtime/explore/loader.ts'
+import { Run } from '#runtime/run.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
 import { getProtocolPath, isSelected, selectedScenarioIds } from '#testing/selection.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 
 /** A protocol is offered for changes only if its derived text does what the original does. */
 
@@ -58,6 +61,16 @@ function summarizeRun(scenario: Scenario, protocol: Protocol) {
 describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
   test('has the code that its golden file shows', async () => {
     await expect(await loadCode({ protocol: id })).toMatchFileSnapshot(getProtocolPath(id, 'golden/source.txt'))
+  })
+
+  test('has only plain facts as its captions, once it is changed', async () => {
+    const sandbox = await loadScenario(id)
+    const { scenario, protocol } = await loadWithCode(sandbox, await editCode(id, [/this\.send\(/, 'this.send(/* */']))
+    const { timeline, plan } = Run.create(scenario, protocol)
+    timeline.advanceTo(plan.endsAt)
+
+    const captions = timeline.trace.filter(isCaptionWorthy).map((event) => `${narrateEvent(event, timeline)}\n`)
+    await expect(captions.join('')).toMatchFileSnapshot(getProtocolPath(id, 'golden/facts.txt'))
   })
 
   describe.each(Object.entries(modes))('%s', (mode, replacement) => {

@@ -87,3 +87,21 @@ export function findAffectedMethods(original: readonly CodePart[], parts: readon
   const affectsAll = affected.has('durableState') || changed.some(({ kind }) => kind === 'class' || kind === 'machine')
   return (method: string): boolean => affectsAll || affected.has(method)
 }
+
+const inputNames = { clock: ['now', 'wallTime'], random: ['random'] }
+
+/** Returns an input that some part reads more often than in the original, itself or through a function's result. */
+export function findAddedInput(original: readonly CodePart[], parts: readonly CodePart[]) {
+  const before = indexParts(original)
+  const queries = original.filter(({ kind, code }) => kind === 'function' && /\breturn [^\n]+\s+\}$/.test(code))
+
+  return (['clock', 'random'] as const).find((input) => {
+    const names = new Set(inputNames[input])
+    for (const name of names) {
+      for (const { identifier, tokens } of queries) if (tokens.includes(name)) names.add(identifier)
+    }
+
+    const countReads = (part?: CodePart) => part?.tokens.filter((token) => names.has(token)).length ?? 0
+    return parts.some((part) => countReads(part) > countReads(before.get(part.name)))
+  })
+}

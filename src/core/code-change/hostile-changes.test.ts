@@ -169,7 +169,11 @@ test('draws a server whose state its view does not expect, and has no notes of t
   run.timeline.advanceTo(100_000)
 
   expect(protocol.title).toBe('Two-phase commit, changed')
-  expect(run.timeline.trace.filter((event) => event.kind === 'note' && event.node.startsWith('n'))).toEqual([])
+  expect(
+    run.timeline.trace.filter(
+      (event) => event.kind === 'note' && !event.note.startsWith('fact') && event.node.startsWith('n'),
+    ),
+  ).toEqual([])
   for (const { state } of runScenarioHeadless({ ...scenario, endMs: 1 }, protocol).world.nodes)
     expect([protocol.view(state), protocol.visuals?.(state)]).toBeDefined()
 })

@@ -6,8 +6,9 @@ import { isSameJsonValue } from '#lib/json-equality.ts'
 import { groupBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit } from '#lib/omit.ts'
-import { applyCodeChange, findAffectedMethods } from './change.ts'
+import { applyCodeChange, findAddedInput, findAffectedMethods } from './change.ts'
 import { CodeChangeError } from './error.ts'
+import { describeStep, getFactTemplates } from './facts.ts'
 import { createGuestVm, Guest } from './guest.ts'
 import { bootInGuest, createChangedMachine, type ChangedCode } from './machine.ts'
 import { assertRunWithinLimits, Meter } from './meter.ts'
@@ -23,9 +24,10 @@ export async function createChangedProtocol(
   changeable: Changeable,
   change: CodeChange,
 ): Promise<Protocol> {
-  const { source } = changeable
+  const { source, facts } = changeable
   const text = applyCodeChange(source.text, change)
   const parts = listCodeParts(text)
+  const originalParts = listCodeParts(source.text)
 
   // Classes can have methods with the same name. The line of such a method is not known.
   const partsByIdentifier = groupBy(parts, ({ identifier }) => identifier)
@@ -48,15 +50,19 @@ export async function createChangedProtocol(
     changeable,
     guest,
     meter: new Meter(),
-    isAffected: hasOwnStatechart ? () => true : findAffectedMethods(listCodeParts(source.text), parts),
+    isAffected: hasOwnStatechart ? () => true : findAffectedMethods(originalParts, parts),
     findLine,
     checkSettings: memoizeWeak((config: Config) => checkSettings(config, changeable)),
   }
 
   const roles = Object.entries(original.roles).map(([role, kind]) => [role, toChangedKind(kind, declared, code)])
+  const addedInput = findAddedInput(originalParts, parts)
   return {
     ...withoutClaims(original),
     isChanged: true,
+    ...(addedInput && { addedInput }),
+    noteTemplates: { ...original.noteTemplates, ...getFactTemplates(facts) },
+    describeStep: (before, after) => attempt(() => describeStep(facts, before, after)),
     roles: Object.fromEntries(roles),
     meter: { fuelUsage: code.meter.usage, assertRunWithinLimits },
   }

@@ -6,6 +6,7 @@ import * as v from 'valibot'
 import { hasWrongChunkedListLength, type ChunkedList } from '#core/engine/primitives/chunked-list.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { boundedListSchema, integerRangeSchema, valueSchema } from '#core/engine/scenario/schema-primitives.ts'
+import type { Fact } from './facts.ts'
 import { isReservedKey } from './guest-values.ts'
 import type { EditableSource } from './guest.ts'
 
@@ -18,6 +19,8 @@ export interface Changeable {
   readonly fields: Readonly<Record<string, Schemas>>
   /** The fields of the messages between servers, by type. */
   readonly messages: Readonly<Record<string, Schemas>>
+  /** The captions of a changed algorithm, in the order in which they form a sentence. */
+  readonly facts: readonly Fact<never>[]
 }
 
 type Schemas = Readonly<Record<string, v.GenericSchema>>

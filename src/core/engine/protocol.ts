@@ -40,6 +40,10 @@ export interface ProtocolBehavior {
   readonly source?: ProgramSource
   /** Set if a user has changed the servers' code. Nothing that is known about the original may then be assumed or shown. */
   readonly isChanged?: true
+  /** Returns a note on what a step of changed code has done to a server. The code has no notes of its own. */
+  readonly describeStep?: (before: NodeState, after: NodeState) => NoteParams | undefined
+  /** An input that changed code reads in more places than the original does. */
+  readonly addedInput?: 'clock' | 'random'
   /** Counts and limits the work of changed code. */
   readonly meter?: CodeMeter
   /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
@@ -253,7 +257,7 @@ export interface ClientOpOutcomeParams {
 }
 export type NoteSignificance = 'routine' | 'significant' | 'surprising'
 /** An event that explains a protocol's decision to the user. `significance` defaults to `significant`. */
-interface NoteParams {
+export interface NoteParams {
   readonly note: string
   readonly values?: Readonly<Record<string, string | number>>
   readonly significance?: NoteSignificance

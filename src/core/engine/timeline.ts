@@ -57,7 +57,7 @@ export class Timeline {
   /** The checkpoint at which a sandbox first was at its ordinary limit. Only a large run continues from there. */
   private limitCheckpoint: SimulationSnapshot | undefined
   private isFull = false
-  /** The mistake in a changed algorithm's code at which a sandbox has stopped. */
+  /** The mistake in a changed algorithm's code at which the run has stopped. */
   codeError: ProtocolError | undefined
 
   constructor(plan: RunPlan, reducers: Reducers, shared?: SharedPrefix) {
@@ -86,7 +86,7 @@ export class Timeline {
     return { at: this.head.at, step: this.head.steps }
   }
 
-  /** The time at which a sandbox stopped at its step limit or its `codeError`. Infinity until it has been simulated that far. */
+  /** The time at which the run stopped at a sandbox's step limit or a `codeError`. Infinity until it is simulated that far. */
   get limitAt(): Micros {
     return this.isFull ? this.head.at : Infinity
   }
@@ -158,11 +158,12 @@ export class Timeline {
     if (this.finalChecksum !== null) return true
 
     // A search for the consequences of a fault may have simulated a sandbox beyond its end.
-    const isSandboxBeforeEnd = isEndlessRun(this.plan) && this.head.at <= this.plan.endsAt
-    return isSandboxBeforeEnd ? this.advanceChecksumByRecording(steps) : this.advanceChecksumByLookahead(steps)
+    const isBeforeEnd = this.head.at <= this.plan.endsAt
+    const mayStopEarly = isEndlessRun(this.plan) || this.plan.protocol.isChanged
+    return mayStopEarly && isBeforeEnd ? this.advanceChecksumByRecording(steps) : this.advanceChecksumByLookahead(steps)
   }
 
-  /** A sandbox cannot use the lookahead, because only the recording simulation stops at the step limit. */
+  /** Unlike the lookahead, the recording simulation stops at a sandbox's step limit and at a `codeError`. */
   private advanceChecksumByRecording(steps: number): boolean {
     const { endsAt, script } = this.plan
     const scriptEndsAt = msToMicros(script.at(-1)?.atMs ?? 0)
@@ -258,7 +259,7 @@ export class Timeline {
     return true
   }
 
-  /** Takes a step that can fail. A sandbox then stops before that step, and any other run throws. */
+  /** Takes a step that can fail. The run then stops before that step. */
   private stepChangedCode(until: Micros): boolean {
     const { at } = this.head
     try {
@@ -266,7 +267,6 @@ export class Timeline {
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
       this.discardFailedStep(at)
-      if (!isEndlessRun(this.plan)) throw error
 
       this.codeError = error
       this.isFull = true

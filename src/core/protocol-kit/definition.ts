@@ -46,6 +46,8 @@ type DerivedKey =
   | 'hidesData'
   | 'source'
   | 'isChanged'
+  | 'describeStep'
+  | 'addedInput'
   | 'meter'
   | 'tape'
 

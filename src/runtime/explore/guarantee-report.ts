@@ -161,13 +161,19 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
     return { outcome: 'violated', counterexample, ...report, checked: [...checked, { id, title }] }
   }
 
-  const whyIncomplete = dependsOn ? dependencyReasons[dependsOn] : findWhyIncomplete(facts, checked)
+  const reasons = model.problem.protocol.isChanged ? addedInputReasons : dependencyReasons
+  const whyIncomplete = dependsOn ? reasons[dependsOn] : findWhyIncomplete(facts, checked)
   return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
 }
 
 const dependencyReasons: Readonly<Record<FixedInput, string>> = {
   clock: 'A server uses its clock for more than the duration of a timer, but the clocks do not advance in the search.',
   random: 'A server uses a random number for more than the duration of a timer, but the search tries only one value.',
+}
+
+const addedInputReasons: Readonly<Record<FixedInput, string>> = {
+  clock: 'The change uses the clock, but the clocks do not advance in the search.',
+  random: 'The change uses a random number, but the search tries only one value.',
 }
 
 /** Returns a guarantee that the search has seen violated, but the simulator has not. */

@@ -100,7 +100,7 @@ export class Nodes {
   readonly moves = new Table<Move>()
   /** The inputs that servers have read although the search holds them constant. */
   readonly reads = new Set<FixedInput>()
-  /** The first of them that a user's code has used for more than the duration of a timer. */
+  /** The first of them that a user's code has used for more than the duration of a timer, or that a change adds. */
   dependsOn: FixedInput | undefined
   /** The ids of the requests that have succeeded in some step. An operator's request succeeds if it has any effect. */
   readonly succeeded = new Set<string>()
@@ -127,6 +127,7 @@ export class Nodes {
     this.requests = ops.map((planned) => planned.map(({ op }) => op))
     this.faults = faults
     this.interner = interner
+    this.dependsOn = plan.protocol.addedInput
   }
 
   get startedTimers(): readonly string[] {

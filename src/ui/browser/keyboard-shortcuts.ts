@@ -1,4 +1,4 @@
-import { isFromContentEditable } from './content-editable.ts'
+import { isFromCodeEditor } from './editor-event.ts'
 
 /** Returns the action for a key while `focused` has the focus, or undefined if the page has none. */
 type FindShortcut = (event: KeyboardEvent, focused: Element) => (() => void) | undefined
@@ -64,7 +64,7 @@ export function listenForShortcuts(
   document.addEventListener('keydown', trackKey, true)
 
   const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.altKey || isFromContentEditable(event)) return
+    if (event.defaultPrevented || event.altKey || isFromCodeEditor(event)) return
     const control = getControl()
     // Escape first closes whatever is open.
     const isCapturing = event.eventPhase === Event.CAPTURING_PHASE

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
+import type { Fact } from '#core/code-change/facts.ts'
 import { clientValue, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
 import { position, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
-import type { ServerState, State } from './nodes.ts'
+import { formatUpdate, type ServerState, type State } from './nodes.ts'
 import * as source from './nodes.ts?editable'
 
 const epoch = counter
@@ -36,8 +37,22 @@ const master: FieldSchemas<Exclude<State, ServerState>> = {
   grantedAt: number,
 }
 
+const facts: readonly Fact<State>[] = [
+  (before, { disk }) => {
+    const chain = disk.membership.chain.join(' → ')
+    return chain !== '' && chain !== before.disk.membership.chain.join(' → ') && `switches to the chain ${chain}`
+  },
+  (before, { disk: { hist } }) => {
+    const added = hist.length - before.disk.hist.length
+    const last = hist.at(-1)
+    if (added === 1 && last && last.id !== before.disk.hist.at(-1)?.id) return `stores ${formatUpdate(last)}`
+    return added !== 0 && `now has ${hist.length} ${hist.length === 1 ? 'update' : 'updates'}`
+  },
+]
+
 export const changeable: Changeable = {
   source,
+  facts,
   fields: { server, master },
   messages: {
     append: { epoch, after: position, updates, stored: position },

@@ -1,8 +1,11 @@
 import * as v from 'valibot'
+import type { Fact } from '#core/code-change/facts.ts'
 import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#core/code-change/schemas.ts'
 import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
 import type { ReplicaState } from './server.ts'
+import { chunkedListSharedLength } from '#kit'
+import { formatSlots, formatValue, getEntry, isKnownChosen, listSlots, type Log } from './log.ts'
 import * as source from './server.ts?editable'
 
 const ballot = counter
@@ -55,8 +58,31 @@ const replica: FieldSchemas<ReplicaState> = {
   hasFreshPromises: flag,
 }
 
+const listChangedSlots = (before: Log, after: Log) =>
+  listSlots(chunkedListSharedLength(before, after) + 1, after.length)
+
+const facts: readonly Fact<ReplicaState>[] = [
+  (_before, _after, entered) => entered === 'leader' && 'becomes leader',
+  (_before, _after, entered) => (entered === 'follower' || entered === 'candidate') && `becomes a ${entered}`,
+  (before, { promised }) => promised !== before.promised && `sets its promise to ${promised}`,
+  (before, { log }) => {
+    const hasNewValue = (at: number) => getEntry(log, at)?.value.id !== getEntry(before.log, at)?.value.id
+    const slots = listChangedSlots(before.log, log).filter(hasNewValue)
+    if (slots.length === 0) return false
+
+    const only = slots.length === 1 && getEntry(log, slots[0] as number)
+    return only ? `stores ${formatValue(only.value)} in ${formatSlots(slots)}` : `changes ${formatSlots(slots)}`
+  },
+  (before, { log }) => {
+    const isNewlyChosen = (at: number) => isKnownChosen(log, at) && !isKnownChosen(before.log, at)
+    const slots = listChangedSlots(before.log, log).filter(isNewlyChosen)
+    return slots.length > 0 && `treats ${formatSlots(slots)} as chosen`
+  },
+]
+
 export const changeable: Changeable = {
   source,
+  facts,
   settings: { algorithm: 'multi-paxos' },
   fields: { replica },
   messages: {

@@ -1,7 +1,10 @@
 import * as v from 'valibot'
+import type { Fact } from '#core/code-change/facts.ts'
 import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#core/code-change/schemas.ts'
 import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
+import { chunkedListSharedLength } from '#kit'
+import { getEntriesAfterSnapshot, getEntry, type Log } from './log.ts'
 import * as source from './protocol.ts?editable'
 import type { State } from './server.ts'
 
@@ -47,8 +50,43 @@ const raft: FieldSchemas<State> = {
   targetMembers: servers,
 }
 
+const roles: Readonly<Record<string, string>> = { follower: 'a follower', candidate: 'a candidate', leader: 'leader' }
+
+const formatEntries = (first: number, last: number): string =>
+  first === last ? `entry ${first}` : `entries ${first} to ${last}`
+
+function describeLogChange(before: Log, after: Log): string | false {
+  const isKept = (index: number) => JSON.stringify(getEntry(before, index)) === JSON.stringify(getEntry(after, index))
+  let first = chunkedListSharedLength(getEntriesAfterSnapshot(before), getEntriesAfterSnapshot(after)) + 1
+  while (first <= before.length && isKept(first)) first++
+
+  if (first > before.length) return first <= after.length && `appends ${formatEntries(first, after.length)}`
+  if (first > after.length) return `deletes ${formatEntries(first, before.length)}`
+  return `overwrites entry ${first} of term ${getEntry(before, first)?.term}`
+}
+
+const facts: readonly Fact<State>[] = [
+  ...Object.entries(roles).map(
+    ([state, role]): Fact<State> =>
+      (_before, { currentTerm }, entered) =>
+        entered === state && `becomes ${role} in term ${currentTerm}`,
+  ),
+  (before, { self, currentTerm, votedFor }, entered) => {
+    const isNewTerm = currentTerm !== before.currentTerm
+    if (!isNewTerm && votedFor === before.votedFor) return false
+    if (votedFor === null) return isNewTerm ? !entered && `moves to term ${currentTerm}` : 'clears its vote'
+
+    const candidate = votedFor === self ? 'itself' : votedFor
+    const vote = `records a vote for ${candidate}`
+    return entered ? vote : `${vote} in term ${currentTerm}`
+  },
+  (before, after) => describeLogChange(before.log, after.log),
+  (before, { commitIndex }) => commitIndex !== before.commitIndex && `sets commitIndex to ${commitIndex}`,
+]
+
 export const changeable: Changeable = {
   source,
+  facts,
   settings: { compaction: 'none' },
   fields: { raft },
   messages: {

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
+import type { Fact } from '#core/code-change/facts.ts'
 import { chunkedList, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
 import { perServer, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
-import type { StateOf } from '#kit'
+import { chunkedListAt, chunkedListSharedLength, type ChunkedList, type StateOf } from '#kit'
 import type { Coordinator, Participant } from './two-phase.ts'
 import * as source from './two-phase.ts?editable'
 
@@ -40,8 +41,37 @@ const participant: FieldSchemas<StateOf<Participant>> = {
   blockedReaders: list(object({ id: name, client: name })),
 }
 
+type State = StateOf<Coordinator> | StateOf<Participant>
+
+const getVotingTxn = (state: State) => (state.kind === 'coordinator' ? state.voting?.txn : undefined)
+
+/** Returns the record that a step has added or replaced. */
+const findNewRecord = <Item>(before: ChunkedList<Item>, after: ChunkedList<Item>): Item | undefined =>
+  after.length < before.length ? undefined : chunkedListAt(after, chunkedListSharedLength(before, after))
+
+const facts: readonly Fact<State>[] = [
+  (before, after) => {
+    const commit = findNewRecord(before.disk.commits, after.disk.commits)
+    if (commit) return `records T${commit.txn} as committed`
+
+    const ended = getVotingTxn(before)
+    return ended !== undefined && ended !== getVotingTxn(after) && `ends the vote on T${ended}`
+  },
+  (before, after) => {
+    const started = getVotingTxn(after)
+    return started !== undefined && started !== getVotingTxn(before) && `starts the vote on T${started}`
+  },
+  (before, { disk: { prepared } }) =>
+    prepared !== null && prepared.txn !== before.disk.prepared?.txn && `prepares T${prepared.txn}`,
+  (before, after) => {
+    const outcome = findNewRecord(before.disk.outcomes, after.disk.outcomes)
+    return outcome !== undefined && `${outcome.committed ? 'commits' : 'aborts'} T${outcome.txn}`
+  },
+]
+
 export const changeable: Changeable = {
   source,
+  facts,
   settings: { algorithm: 'two-phase' },
   fields: { coordinator, participant },
   messages: {

@@ -75,6 +75,9 @@ export function dispatchEvent(
   }
 
   if (effects.length > 0) executeEffects(sim, node, effects, cause, envelope)
+  const facts = sim.plan.protocol.describeStep?.(before, node.state)
+  if (facts) executeEffects(sim, node, [{ type: 'note', params: facts }], cause)
+
   if (sim.reducers.length > 0) {
     sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, effects)
   }

@@ -11,7 +11,7 @@ import { usePredictions } from './ChangesToTry.tsx'
 import { answerLabels } from './changes-to-try.ts'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { getCodeId } from './storage.ts'
-import { useRunProblem } from './useRunProblem.ts'
+import { useRunProblem } from './problem.ts'
 import './change.css'
 
 /** The strip below the figure of a changed algorithm. It compares the run and the code with the original's. */

@@ -1,3 +1,4 @@
+import { openSearchPanel } from '@codemirror/search'
 import { EditorView, keymap } from '@codemirror/view'
 import { Prec } from '@codemirror/state'
 import { useEffect, useRef, useState } from 'react'
@@ -8,11 +9,12 @@ import { closeCodeEditor, useCodeEditor } from '#ui/state/code-editor.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { mountCodeMirror, type CodeEditorHandle } from '#features/challenges/editor/code/codemirror.ts'
-import { applyCode, toCodeProblem, type CodeProblem } from './apply.ts'
+import { applyCode } from './apply.ts'
 import { ChangesToTry } from './ChangesToTry.tsx'
 import { foldingExtension, foldOtherFunctions } from './folding.ts'
+import { toCodeProblem, useRunProblem, type CodeProblem } from './problem.ts'
+import { searchExtension } from './search.ts'
 import { getCodeId, getDraftItem } from './storage.ts'
-import { useRunProblem } from './useRunProblem.ts'
 import './change.css'
 
 interface Code {
@@ -63,7 +65,7 @@ function Editor({ id, original, running }: Code) {
       await applyCode(workspace, text)
       if (draft.read() === text) draft.write(undefined)
     } catch (error) {
-      if (!isAbortError(error)) setApplyProblem(toCodeProblem(error))
+      if (!isAbortError(error)) setApplyProblem(toCodeProblem(error, workspace.player.run().plan))
     }
   }
   const { host, editor } = useCodeMirror({ text, original, problem, onChange, onApply: () => void apply() })
@@ -77,6 +79,7 @@ function Editor({ id, original, running }: Code) {
       </p>
       <div className="code-panel-footer">
         {running === original && <Button onClick={closeCodeEditor}>Show pseudocode</Button>}
+        <Button onClick={() => editor.current?.run(openSearchPanel)}>Find</Button>
         {isDraft && <Button onClick={() => editor.current?.replace(running)}>Discard edits</Button>}
         <Button variant="filled" className="ms-auto" disabled={!isDraft} onClick={() => void apply()}>
           Apply and run
@@ -109,6 +112,7 @@ function useCodeMirror(options: CodeMirrorOptions) {
     if (!host.current) return undefined
     const extensions = [
       foldingExtension,
+      searchExtension,
       keymap.of([{ key: 'Mod-Enter', run: onApply }]),
       Prec.high(EditorView.contentAttributes.of({ 'aria-label': 'Algorithm code' })),
     ]

@@ -1,7 +1,5 @@
 import { loadCode, withCode } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
@@ -17,6 +15,7 @@ import { simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { findOwnRun } from '#features/simulator/explore/witness-runs.ts'
+import { toCodeProblem } from './problem.ts'
 import { approveCode, getCodeId } from './storage.ts'
 
 /** The code has no switches, so it would ignore them. */
@@ -71,7 +70,8 @@ export async function tryApplyCode(workspace: Workspace, text: string): Promise<
     await applyCode(workspace, text)
     return true
   } catch (error) {
-    if (!isAbortError(error)) useUiStore.getState().showToast({ text: toCodeProblem(error).message })
+    const { plan } = workspace.player.run()
+    if (!isAbortError(error)) useUiStore.getState().showToast({ text: toCodeProblem(error, plan).message })
     return false
   }
 }
@@ -84,12 +84,4 @@ export async function restoreOriginal(workspace: Workspace): Promise<void> {
   closeCodeEditor()
   const editCount = player.session().past.length
   useUiStore.getState().showToast({ text: 'The original code is restored.', undo: true, hasExtraInfo: true, editCount })
-}
-
-export type CodeProblem = Error & { readonly line?: number | undefined }
-
-/** Returns an error that the user's code or settings have caused. Rethrows any other error. */
-export function toCodeProblem(error: unknown): CodeProblem {
-  if (error instanceof ProtocolError || error instanceof ScenarioError) return error
-  throw error
 }

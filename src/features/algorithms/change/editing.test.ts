@@ -4,9 +4,11 @@ import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { loadPseudocode } from '#content/protocol-displays.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
+import { findAddedInput } from '#core/code-change/change.ts'
 import { listCodeParts } from '#core/code-change/parts.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { getPseudocodeLines, isLineApplicable } from '#view-model/scene/pseudocode/parser.ts'
+import { omit } from '#lib/omit.ts'
 import { Run } from '#runtime/run.ts'
 import { editCode, loadWithCode } from '#testing/changed-code.ts'
 import { loadDifference } from './Difference.tsx'
@@ -31,19 +33,34 @@ test('the difference shows a transition that a link has turned into a comment', 
   expect(parts).toContainEqual(expect.objectContaining({ name: 'machine.on.accept', changed: '' }))
 })
 
-test('a sandbox stops before the step in which its changed code fails', { tags: 'slow' }, async () => {
-  const text = await editCode('paxos', ['const n = proposal.n', 'const n = proposal.missing.n'])
-  const { scenario, protocol } = await loadWithCode(await loadScenario('paxos'), text)
-  const { timeline, plan } = Run.create(scenario, protocol)
-  timeline.advanceTo(plan.endsAt)
+test.each(['sandbox', 'scenario'])(
+  'a %s stops before the step in which its code fails',
+  { tags: 'slow' },
+  async (kind) => {
+    const text = await editCode('paxos', ['const n = proposal.n', 'const n = proposal.missing.n'])
+    const sandbox = await loadScenario('paxos')
+    const { scenario, protocol } = await loadWithCode(kind === 'sandbox' ? sandbox : omit(sandbox, 'sandbox'), text)
+    const { timeline, plan } = Run.create(scenario, protocol)
+    timeline.advanceTo(plan.endsAt)
 
-  const line = text.split('\n').findIndex((other) => other.includes('proposal.missing')) + 1
-  expect(timeline.codeError).toMatchObject({ line })
-  expect(timeline.limitAt).toBeLessThan(plan.endsAt)
+    const line = text.split('\n').findIndex((other) => other.includes('proposal.missing')) + 1
+    expect(timeline.codeError).toMatchObject({ line })
+    expect(timeline.limitAt).toBeLessThan(plan.endsAt)
 
-  // A run that has never tried the failing step has the same past.
-  const other = Run.create(scenario, protocol).timeline
-  while (other.frontier.step < timeline.frontier.step) other.advanceStep()
-  expect(timeline.trace).toEqual(other.trace)
-  expect(timeline.checksum()).toHaveLength(4)
+    // A run that has never tried the failing step has the same past.
+    const other = Run.create(scenario, protocol).timeline
+    while (other.frontier.step < timeline.frontier.step) other.advanceStep()
+    expect(timeline.trace).toEqual(other.trace)
+    expect(timeline.checksum()).toHaveLength(4)
+  },
+)
+
+test.each([
+  ['mayVote && this.random() < 0.9', 'random'],
+  ['mayVote && !this.hasRecentContact()', 'clock'],
+  ['mayVote', undefined],
+])('a vote that is granted if %s adds the input %s', async (condition, input) => {
+  const original = listCodeParts(await loadCode({ protocol: 'raft' }))
+  const changed = listCodeParts(await editCode('raft', ['mayVote && isUpToDate', condition]))
+  expect(findAddedInput(original, changed)).toBe(input)
 })

@@ -45,8 +45,12 @@ export async function loadCurrentSandbox(player: Player): Promise<Scenario> {
   return loadScenario(getCurrentSandboxId(id))
 }
 
-/** Opens the shown sandbox without the user's changes. It keeps its size and topology. */
-export const resetSandbox = async (player: Player): Promise<Workspace> => openSandbox(await loadCurrentSandbox(player))
+/** Opens the shown sandbox without the user's changes. It keeps its size, its topology and its code. */
+export async function resetSandbox(player: Player): Promise<Workspace> {
+  const { codeChange } = player.run().plan.scenario
+  const origin = await loadCurrentSandbox(player)
+  return openSandbox(origin, codeChange ? { ...origin, codeChange } : origin)
+}
 
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {

@@ -1,5 +1,5 @@
 import type { Player } from '#runtime/player/player.ts'
-import { isFromContentEditable } from '#ui/browser/content-editable.ts'
+import { isFromCodeEditor } from '#ui/browser/editor-event.ts'
 import { isTextField } from '#ui/browser/keyboard-shortcuts.ts'
 import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
 import { getDeliveryChoices } from '#ui/state/manual-delivery-store.ts'
@@ -19,7 +19,7 @@ export function deliverOldestMessage(player: Player): void {
 function acceptsSchedulerKeys(event: KeyboardEvent): boolean {
   const { tool, letterKeys } = useUiStore.getState()
   const focused = document.activeElement ?? document.body
-  if (tool || event.ctrlKey || event.metaKey || event.altKey || isFromContentEditable(event)) return false
+  if (tool || event.ctrlKey || event.metaKey || event.altKey || isFromCodeEditor(event)) return false
   if (isTextField(focused) || focused.closest('select, [role=menu], dialog, .panel')) return false
   // The digits answer a lesson's question.
   return (letterKeys || focused.closest('.delivery-queue') !== null) && !document.querySelector('.answer')

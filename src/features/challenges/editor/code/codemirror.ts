@@ -3,7 +3,7 @@ import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { bracketMatching, indentOnInput, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { setDiagnostics } from '@codemirror/lint'
 import type { Extension, TransactionSpec } from '@codemirror/state'
-import { EditorView, keymap, lineNumbers } from '@codemirror/view'
+import { EditorView, keymap, lineNumbers, type Command } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { ProgramDiagnostic } from './lint.ts'
 import { lineHighlightExtension, setLineHighlights, type CodeLineHighlights } from './line-highlights.ts'
@@ -18,6 +18,7 @@ export interface CodeEditorHandle {
   readonly reveal: (line: number) => void
   readonly goTo: (line: number) => void
   readonly dispatch: (transaction: TransactionSpec) => void
+  readonly run: (command: Command) => void
   readonly hasFocus: () => boolean
   readonly destroy: () => void
 }
@@ -143,6 +144,7 @@ export function mountCodeMirror(
       view.focus()
     },
     dispatch: (transaction) => view.dispatch(transaction),
+    run: (command) => command(view),
     hasFocus: () => view.hasFocus,
     destroy: () => view.destroy(),
   }
