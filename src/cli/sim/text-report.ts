@@ -45,7 +45,7 @@ export function formatSimTextReport(
         `${intervention}: skipped because ${reason}.`,
       ]),
     ),
-    ...formatTableSection('Result of the change', original ? [[original]] : []),
+    ...formatTableSection('Comparison with the original', original ? [[original]] : []),
     ...(report.result ? formatResult(report.result, run.plan) : []),
     ...formatTableSection(
       'Verdicts',

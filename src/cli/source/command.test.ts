@@ -106,6 +106,11 @@ test('says that a request succeeds only with the original', async () => {
 
   const { stdout } = await run(runSimCommand, write('run.json', JSON.stringify(scenario)), '--source', file)
   expect(stdout).toContain('1 request succeeds with the original algorithm, and 0 with the change')
+  expect(stdout).not.toContain('did not reach')
+
+  const script = ['n1', 'n2'].map((node) => ({ atMs: 1, do: 'crash', node }))
+  const noMajority = write('run.json', JSON.stringify({ ...scenario, endMs: 3000, script }))
+  expect((await run(runSimCommand, noMajority, '--source', file)).stdout).toContain('with the original algorithm too')
 })
 
 test('does not explore a message storm', async () => {

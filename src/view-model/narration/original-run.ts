@@ -15,7 +15,7 @@ const countUnapplied = ({ world }: HeadlessRunResult) =>
 
 /**
  * Says what the original algorithm does with the script of a changed algorithm's run. Returns undefined unless the changed
- * run violates a guarantee, or fewer of its requests succeed.
+ * run violates a guarantee, a request times out, or fewer of its requests succeed.
  */
 export function describeOriginalRun(changed: HeadlessRunResult, original: Protocol): string | undefined {
   const { scenario, seed, budget } = changed.plan
@@ -36,6 +36,9 @@ export function describeOriginalRun(changed: HeadlessRunResult, original: Protoc
   const requests = `${countWithNoun(before, 'request')} ${plural(before, 'succeeds', 'succeed')}`
   const progress = `By the end of the run, ${requests} with the original algorithm, and ${succeeded} with the change.`
 
+  const hasTimeouts = [changed, run].every(({ world }) => world.operations.some(({ outcome }) => outcome === 'unknown'))
+  const timeouts = 'With the same script, a request times out with the original algorithm too.'
+
   const skipped = countUnapplied(run)
   const steps = `${countWithNoun(skipped, 'step')} of the script ${plural(skipped, 'does', 'do')}`
   const difference = `Its run differs, so ${steps} not apply.`
@@ -43,7 +46,7 @@ export function describeOriginalRun(changed: HeadlessRunResult, original: Protoc
   const sentences = [
     isViolated && verdict,
     isViolated && skipped > countUnapplied(changed) && difference,
-    before > succeeded && progress,
+    before > succeeded ? progress : hasTimeouts && !isViolated && timeouts,
   ]
   return sentences.filter(Boolean).join(' ') || undefined
 }

@@ -50,6 +50,9 @@ function withReason(fact: string, finding: Finding, context: Context): string {
     return cause === '' ? fact : `${fact}. ${cause}`
   }
 
+  // The cause may be the changed code, and not a message.
+  if (context.plan.protocol.isChanged) return fact
+
   const isCausedByAction = KINDS_OF_ACTION.has(kind) || (baseline === previous && request)
   const isDelayed = isCausedByAction && delayed && delayed.dueAt <= at
   const reason = isDelayed ? `${delayed.name} is delayed` : describeUndelivered(undelivered, context)
