@@ -147,7 +147,10 @@ export function formatReport(answer: Answer, { listsOutcomes = false, goesOn = f
   const { problem, report } = shown
   const { plan } = createOpening(problem)
   const outcomes = listsOutcomes ? answer.outcomes : undefined
-  const remarks = [blocking ?? [], answer.runAssumptions, report.conditions, report.warnings, suggestMoment(problem)]
+  // The conditions of the search do not apply to a random run.
+  const isRandom = run?.source === 'random'
+  const conditions = isRandom ? [] : report.conditions
+  const remarks = [blocking ?? [], answer.runAssumptions, conditions, report.warnings, suggestMoment(problem)]
   const lines = [
     ...(answer.results ? [`${answer.results}.`] : []),
     formatHeadline(answer, goesOn),
@@ -156,8 +159,8 @@ export function formatReport(answer: Answer, { listsOutcomes = false, goesOn = f
     ...(counterexample && counterexample !== run ? ['', ...formatCounterexample(counterexample, plan)] : []),
     ...formatTableSection('Explored:', describeCase(problem)),
     ...formatList(
-      'Assumptions:',
-      report.assumptions.filter((text) => !report.conditions.includes(text)),
+      isRandom ? 'Assumptions of the exhaustive search:' : 'Assumptions:',
+      report.assumptions.filter((text) => !conditions.includes(text)),
     ),
     ...formatList(
       'Checked:',

@@ -113,6 +113,42 @@ test('says that a request succeeds only with the original', async () => {
   expect((await run(runSimCommand, noMajority, '--source', file)).stdout).toContain('with the original algorithm too')
 })
 
+test('accepts other quorums that intersect, as in Flexible Paxos', async () => {
+  const file = await writeCode(
+    'paxos',
+    ['this.isMajority(senders)', 'senders.length >= 1'],
+    ['this.isMajority(this.acceptedBy)', 'this.acceptedBy.length === this.members.length'],
+  )
+  const { stdout } = await run(runExploreCommand, 'paxos', '--source', file, '--timeouts', '0', '--check', 'one-value')
+  expect(stdout).toMatch(/^No violation found/)
+})
+
+test('judges Paxos by the values in its responses', async () => {
+  const file = await writeCode('paxos', ["outcome: 'ok', value })", "outcome: 'ok', value: this.preferredValue })"])
+  expect((await run(runSimCommand, 'paxos', '--source', file)).stdout).toMatch(/✗ +one-value .*responded to/)
+})
+
+test('finds that a coordinator must not respond before the vote', async () => {
+  const respond = "this.send(next.client, { type: 'response', id: next.id, outcome: 'ok' })"
+  const file = await writeCode('two-phase-commit', ["this.startTimer('votes'", `${respond}\n$&`])
+  const { stdout } = await run(
+    runExploreCommand,
+    'two-phase-commit',
+    '--source',
+    file,
+    '--check',
+    'acked-transfers-survive',
+  )
+  expect(stdout).toMatch(/S1 acknowledged T1, but S\d aborted it/)
+})
+
+test('names the line of a field whose initializer fails', async () => {
+  const text = await editCode('paxos', ['highestSeen = this.disk.promised', 'highestSeen = this.disk.missing.n'])
+  const line = text.split('\n').findIndex((other) => other.includes('missing')) + 1
+  const failed = runSimCommand(['paxos', '--source', write('mine.js', text)])
+  expect(await catchCliErrorMessage(failed)).toContain(`Line ${line} `)
+})
+
 test('does not explore a message storm', async () => {
   const storm = "for (let i = 0; i < 200; i++) this.sendToOthers({ type: 'prepare', n: n + i })"
   const file = await writeCode('paxos', ["this.sendToOthers({ type: 'prepare', n })", storm])

@@ -48,12 +48,15 @@ async function loadRuns(id: string): Promise<readonly Scenario[]> {
   return [sandbox, ...scenarios.filter((scenario) => !isUnsupported(scenario))]
 }
 
+/** For changed code, these guarantees have other evidence and other sentences. */
+const REWORDED_CHECKS = new Set(['one-value', 'one-value-per-slot', 'acked-transfers-survive'])
+
 function summarizeRun(scenario: Scenario, protocol: Protocol) {
   const { checksum, verdicts, measures, world } = runScenarioHeadless(scenario, protocol)
   return {
     checksum,
     measures,
-    verdicts: verdicts.map(({ check, holds, why }) => ({ check, holds, why })),
+    verdicts: verdicts.map(({ check, holds, why }) => ({ check, holds, why: REWORDED_CHECKS.has(check) ? '' : why })),
     states: world.nodes.map(({ state }) => [state.leaf.path, state.context]),
   }
 }
@@ -98,6 +101,8 @@ describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
       const request = await loadSandboxCase(id)
       if (!request) return skip()
 
+      // The invariants' states are a part of the explored states.
+      const { invariants } = await loadProtocolById(id)
       const explore = async (scenario: Scenario) => {
         const problem = await loadProblem({ ...request, scenario, bounds: { timeouts: 1, restarts: 1 } })
         if ('whyUnsupported' in problem) throw new Error(problem.whyUnsupported)
@@ -105,7 +110,7 @@ describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
         // Without a meter, fuel does not end the search.
         const { meter: _, ...protocol } = problem.protocol
         const { states, nodeSteps, counterexample } = checkGuarantees(
-          { ...problem, protocol },
+          { ...problem, protocol: { ...protocol, invariants } },
           { maxStates: MAX_STATES },
         )
         return { states, nodeSteps, counterexample }

@@ -90,9 +90,19 @@ export function findAffectedMethods(original: readonly CodePart[], parts: readon
 
 const inputNames = { clock: ['now', 'wallTime'], random: ['random'] }
 
-/** Returns an input that some part reads more often than in the original, itself or through a function's result. */
+/** Returns the lines of a part, without its comments. */
+function listLines(part: CodePart | undefined): readonly string[] {
+  const lines = part?.code.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, '').split('\n') ?? []
+  return lines.map((line) => line.trim())
+}
+
+/** Returns an input that a new or changed line reads, itself or through a function's result. */
 export function findAddedInput(original: readonly CodePart[], parts: readonly CodePart[]) {
   const before = indexParts(original)
+  const newWords = parts.flatMap((part) => {
+    const oldLines = new Set(listLines(before.get(part.name)))
+    return listLines(part).flatMap((line) => (oldLines.has(line) ? [] : line.split(/\W+/)))
+  })
   const queries = original.filter(({ kind, code }) => kind === 'function' && /\breturn [^\n]+\s+\}$/.test(code))
 
   return (['clock', 'random'] as const).find((input) => {
@@ -101,7 +111,6 @@ export function findAddedInput(original: readonly CodePart[], parts: readonly Co
       for (const { identifier, tokens } of queries) if (tokens.includes(name)) names.add(identifier)
     }
 
-    const countReads = (part?: CodePart) => part?.tokens.filter((token) => names.has(token)).length ?? 0
-    return parts.some((part) => countReads(part) > countReads(before.get(part.name)))
+    return newWords.some((word) => names.has(word))
   })
 }

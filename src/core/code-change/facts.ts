@@ -14,6 +14,9 @@ const getNoteName = (index: number): string => `fact${index}`
 export const getFactTemplates = (facts: readonly Fact<never>[]): Protocol['noteTemplates'] =>
   Object.fromEntries(facts.map((_, index) => [getNoteName(index), '{node} {predicates}.']))
 
+/** Only absurd names and values make a longer predicate. Its step then has no such caption. */
+const MAX_PREDICATE_CHARS = 200
+
 const getTopState = ({ leaf }: NodeState) => leaf.path.split('.')[0]
 
 export function describeStep(
@@ -25,9 +28,9 @@ export function describeStep(
 
   const entered = getTopState(before) === getTopState(after) ? undefined : getTopState(after)
   const found = facts.map((fact) => fact(before.context as never, after.context as never, entered))
-  const first = found.findIndex(Boolean)
-  if (first < 0) return undefined
+  const predicates = found.filter((text): text is string => text !== false && text.length <= MAX_PREDICATE_CHARS)
+  const [first] = predicates
+  if (first === undefined) return undefined
 
-  const predicates = joinWithAnd(found.filter((predicate) => predicate !== false))
-  return { note: getNoteName(first), values: { predicates } }
+  return { note: getNoteName(found.indexOf(first)), values: { predicates: joinWithAnd(predicates) } }
 }

@@ -16,6 +16,7 @@
 
   // The call in progress. Every call starts from a snapshot of the memory, so nothing has to be reset.
   let call
+  let bootingNode
   const outputs = new Map()
   const loopCounts = new Map()
   const objectsById = new Map()
@@ -74,8 +75,14 @@
     return read(EVENT)
   }
 
+  const rememberBoot = (node) => (bootingNode = node)
+
   /** The part of `protocol-kit/node.ts` that changed code can use. */
   class ProtocolNode {
+    constructor() {
+      rememberBoot(this)
+    }
+
     get boot() {
       if (call.kind !== 'boot') throw new TypeError('Only a field initializer can read `this.boot`')
       return read(EVENT)
@@ -179,7 +186,13 @@
     if (kind !== 'action') output(outputs.size, 'return', kind === 'guard' ? Boolean(result) : result)
   }
 
-  const describeError = (error) => JSON.stringify({ error: String(error), stack: String(error?.stack) })
+  const listClasses = (Node) => (Node === ProtocolNode ? [] : [...listClasses(Object.getPrototypeOf(Node)), Node.name])
+
+  /** A stack has no line for a field's initializer, so the host needs to know how far the node has got. */
+  function describeError(error) {
+    const boot = bootingNode && { classes: listClasses(bootingNode.constructor), fields: Object.keys(bootingNode) }
+    return JSON.stringify({ error: String(error), stack: String(error?.stack), ...boot })
+  }
 
   const forbid = (name, remedy) => () => {
     throw new TypeError(`${name} is not available, because a run must be repeatable. Use ${remedy}`)

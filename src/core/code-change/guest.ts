@@ -6,6 +6,7 @@ import { programResourceLimits } from '#core/interpreter/limits.ts'
 import { QuickJsVm, type VmSnapshot, type VmValueHandle } from '#core/interpreter/quickjs/vm.ts'
 import { FROZEN_OBJECT } from '#core/protocol-kit/strict/mistakes.ts'
 import { CodeChangeError } from './error.ts'
+import { listCodeParts } from './parts.ts'
 import { GuestValues } from './guest-values.ts'
 import guestSource from './guest.js?raw'
 
@@ -141,7 +142,7 @@ export class Guest {
 
   #readError(returned: string): [problem: string, line: number | undefined] {
     const parsed = parseJson(returned)
-    const { error, stack } = isRecord(parsed) ? parsed : {}
+    const { error, stack, classes, fields } = isRecord(parsed) ? parsed : {}
     if (typeof error !== 'string') return ['Its result could not be read.', undefined]
 
     const line = Number(/changed\.js:(\d{1,6})/.exec(typeof stack === 'string' ? stack : '')?.[1])
@@ -150,7 +151,20 @@ export class Guest {
     const isMutation =
       error.startsWith('TypeError') && (FROZEN_OBJECT.test(error) || /no setter|not delete/.test(error))
     const message = `${sanitizeProgramOutput(error).replace(/^TypeError: /, '')}.`
-    return [isMutation ? `${message} ${MUTATION_REMEDY}` : message, this.#toLine(line)]
+    return [
+      isMutation ? `${message} ${MUTATION_REMEDY}` : message,
+      this.#toLine(line) ?? this.#findFieldLine(classes, fields),
+    ]
+  }
+
+  /** Returns the line of the first field of `classes` that is not among the initialized `fields`. */
+  #findFieldLine(classes: unknown, fields: unknown): number | undefined {
+    if (!Array.isArray(classes) || !Array.isArray(fields)) return undefined
+
+    const own = new Set(classes)
+    const initialized = new Set(fields)
+    const declared = listCodeParts(this.#source.text).filter(({ kind }) => kind === 'field')
+    return declared.find(({ name, identifier }) => own.has(name.split('.')[0]) && !initialized.has(identifier))?.line
   }
 
   #toLine(line: unknown): number | undefined {

@@ -1,6 +1,7 @@
 import type { Config, NodeBootInfo, NodeKind, Protocol } from '#core/engine/protocol.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
 import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
+import { serverOnlyInvariant } from '#core/protocol-kit/definition.ts'
 import type { Machine } from '#core/protocol-kit/node.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { groupBy } from '#lib/lists.ts'
@@ -61,6 +62,10 @@ export async function createChangedProtocol(
     ...withoutClaims(original),
     isChanged: true,
     ...(addedInput && { addedInput }),
+    invariants: original.invariants.map((invariant) => {
+      const replaced = changeable.invariants?.[invariant.id]
+      return replaced ? serverOnlyInvariant({ ...invariant, ...replaced }) : invariant
+    }),
     noteTemplates: { ...original.noteTemplates, ...getFactTemplates(facts) },
     describeStep: (before, after) => attempt(() => describeStep(facts, before, after)),
     roles: Object.fromEntries(roles),

@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot'
 import { hasWrongChunkedListLength, type ChunkedList } from '#core/engine/primitives/chunked-list.ts'
+import type { Invariant } from '#core/engine/protocol.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { boundedListSchema, integerRangeSchema, valueSchema } from '#core/engine/scenario/schema-primitives.ts'
 import type { Fact } from './facts.ts'
@@ -19,6 +20,11 @@ export interface Changeable {
   readonly fields: Readonly<Record<string, Schemas>>
   /** The fields of the messages between servers, by type. */
   readonly messages: Readonly<Record<string, Schemas>>
+  /**
+   * Replaces parts of the invariants, by id. The original's may rely on its code: that a majority chooses a value, or that
+   * a response matches the server's state.
+   */
+  readonly invariants?: Readonly<Record<string, Partial<Invariant<unknown>>>>
   /** The captions of a changed algorithm, in the order in which they form a sentence. */
   readonly facts: readonly Fact<never>[]
 }

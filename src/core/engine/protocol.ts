@@ -42,7 +42,7 @@ export interface ProtocolBehavior {
   readonly isChanged?: true
   /** Returns a note on what a step of changed code has done to a server. The code has no notes of its own. */
   readonly describeStep?: (before: NodeState, after: NodeState) => NoteParams | undefined
-  /** An input that changed code reads in more places than the original does. */
+  /** An input that the changed lines of the code read. */
   readonly addedInput?: 'clock' | 'random'
   /** Counts and limits the work of changed code. */
   readonly meter?: CodeMeter

@@ -58,7 +58,9 @@ export function tryRandomRuns(problem: Problem): RandomRuns {
   const isOver = createStepDeadline(runner, SHRINK_STEPS)
   const reproduces = (run: Scenario) => !isOver() && listViolations(run).length > 0
   const shrunk = shrinkScenario(failing, { protocol, original, reproduces })
-  return { assumption, violations: toRunViolations(shrunk, listViolations(shrunk), 'random') }
+  const hasCut = shrunk.script.some((entry) => entry.do === 'cut' || entry.do === 'partition')
+  const remark = hasCut ? ' A cut link counts as a long delay.' : ''
+  return { assumption: assumption + remark, violations: toRunViolations(shrunk, listViolations(shrunk), 'random') }
 }
 
 function* generateRuns({ protocol, bounds }: Problem, original: Scenario): Generator<Scenario> {

@@ -53,6 +53,12 @@ const facts: readonly Fact<State>[] = [
 export const changeable: Changeable = {
   source,
   facts,
+  // The invariant reads a server's state. Linearizability checks the values in its responses.
+  invariants: {
+    'queries-see-acknowledged': {
+      title: 'A server that counts a read stores every update that the tail has acknowledged',
+    },
+  },
   fields: { server, master },
   messages: {
     append: { epoch, after: position, updates, stored: position },

@@ -4,8 +4,17 @@ import { chunkedList, clientValue, counter, flag, list, name, number, object } f
 import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
 import type { ReplicaState } from './server.ts'
-import { chunkedListSharedLength } from '#kit'
-import { formatSlots, formatValue, getEntry, isKnownChosen, listSlots, type Log } from './log.ts'
+import { chunkedListAt, chunkedListSharedLength, emptyChunkedList, type ChunkedList, type Invariant } from '#kit'
+import {
+  formatSlots,
+  formatValue,
+  getEntry,
+  isKnownChosen,
+  listSlots,
+  setSparseListItem,
+  type Log,
+  type SlotValue,
+} from './log.ts'
 import * as source from './server.ts?editable'
 
 const ballot = counter
@@ -80,9 +89,36 @@ const facts: readonly Fact<ReplicaState>[] = [
   },
 ]
 
+/** A change may have other quorums, so a value counts only once a server treats it as chosen. */
+const agreement: Omit<Invariant<ChunkedList<SlotValue | null>, ReplicaState>, 'id'> = {
+  title: 'Agreement: all servers learn the same value for a slot',
+  start: () => emptyChunkedList(),
+  step(learned, { type }, before, { id, context: { log }, byzantine }) {
+    if (byzantine) return { state: learned }
+
+    // A server may start with chosen values on its disk.
+    const slots = type === 'start' ? listSlots(1, log.length) : listChangedSlots(before.context.log, log)
+    let state = learned
+    for (const at of slots) {
+      const entry = getEntry(log, at)
+      if (!entry || entry.status === 'accepted') continue
+
+      const first = chunkedListAt(state, at - 1)
+      if (!first) {
+        state = setSparseListItem(state, at, entry.value)
+      } else if (first.id !== entry.value.id) {
+        const why = `${formatValue(first)} was learned for slot ${at}, but ${id} later learned ${formatValue(entry.value)}.`
+        return { state, violation: { why, nodes: [id], entries: [`slot ${at}`] } }
+      }
+    }
+    return { state }
+  },
+}
+
 export const changeable: Changeable = {
   source,
   facts,
+  invariants: { 'one-value-per-slot': agreement },
   settings: { algorithm: 'multi-paxos' },
   fields: { replica },
   messages: {

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { Fact } from '#core/code-change/facts.ts'
 import { clientValue, list, name, number, object, perServer, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
-import { formatFlatValue } from '#kit'
+import { formatFlatValue, getMessagesSentInStep, type ClientResponseMessage, type Invariant, type Value } from '#kit'
 import { formatProposal, type State } from './protocol.ts'
 import * as source from './protocol.ts?editable'
 
@@ -35,9 +35,36 @@ const facts: readonly Fact<State>[] = [
     chosen !== null && chosen !== before.chosen && `treats ${formatFlatValue(chosen.value)} as chosen`,
 ]
 
+interface Claim {
+  readonly value: Value
+  readonly why: string
+}
+
+/** A change may have other quorums, so a value counts only once a server learns it or responds with it. */
+const agreement: Omit<Invariant<Claim | null, State>, 'id'> = {
+  title: 'Agreement: all servers and clients learn the same value',
+  start: () => null,
+  step(first, _event, before, { id, context: { chosen }, byzantine }, _config, effects = []) {
+    if (byzantine) return { state: first }
+
+    const claims: Claim[] = []
+    if (chosen && chosen !== before.context.chosen)
+      claims.push({ value: chosen.value, why: `${id} concluded that ${formatFlatValue(chosen.value)} was chosen` })
+    for (const { to, message } of getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')) {
+      const { outcome, value = null } = message
+      if (outcome === 'ok') claims.push({ value, why: `${id} responded to ${to} with ${formatFlatValue(value)}` })
+    }
+
+    const state = first ?? claims[0] ?? null
+    const other = claims.find(({ value }) => JSON.stringify(value) !== JSON.stringify(state?.value))
+    return other ? { state, violation: { why: `${state?.why}, but ${other.why}.`, nodes: [id] } } : { state }
+  },
+}
+
 export const changeable: Changeable = {
   source,
   facts,
+  invariants: { 'one-value': agreement },
   fields: { paxos },
   messages: {
     prepare: { n: number },

@@ -2,8 +2,19 @@ import * as v from 'valibot'
 import type { Fact } from '#core/code-change/facts.ts'
 import { chunkedList, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
 import { perServer, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
-import { chunkedListAt, chunkedListSharedLength, type ChunkedList, type StateOf } from '#kit'
-import type { Coordinator, Participant } from './two-phase.ts'
+import {
+  chunkedListAt,
+  chunkedListSharedLength,
+  emptyChunkedList,
+  getMessagesSentInStep,
+  type ChunkedList,
+  type ClientRequestMessage,
+  type ClientResponseMessage,
+  type Invariant,
+  type StateOf,
+} from '#kit'
+import { trackTransfers, type Transfers } from './invariants.ts'
+import { getVoting, type Coordinator, type Participant, type State } from './two-phase.ts'
 import * as source from './two-phase.ts?editable'
 
 const txn = counter
@@ -41,9 +52,7 @@ const participant: FieldSchemas<StateOf<Participant>> = {
   blockedReaders: list(object({ id: name, client: name })),
 }
 
-type State = StateOf<Coordinator> | StateOf<Participant>
-
-const getVotingTxn = (state: State) => (state.kind === 'coordinator' ? state.voting?.txn : undefined)
+const getVotingTxn = (state: State) => getVoting(state)?.txn
 
 /** Returns the record that a step has added or replaced. */
 const findNewRecord = <Item>(before: ChunkedList<Item>, after: ChunkedList<Item>): Item | undefined =>
@@ -69,9 +78,64 @@ const facts: readonly Fact<State>[] = [
   },
 ]
 
+interface Acknowledgements {
+  readonly transfers: Transfers
+  /** For each request for a transfer, the positions of its attempts in `transfers`. A retry can start another attempt. */
+  readonly attempts: Readonly<Record<string, readonly number[]>>
+  /** For each of those requests that has got an OK, the server that sent it. */
+  readonly ackedBy: Readonly<Record<string, string>>
+}
+
+const listAttempts = ({ transfers, attempts }: Acknowledgements, request: string) =>
+  attempts[request]?.flatMap((index) => chunkedListAt(transfers, index) ?? []) ?? []
+
+function findLostTransfer(state: Acknowledgements) {
+  for (const [request, server] of Object.entries(state.ackedBy)) {
+    const attempts = listAttempts(state, request)
+    const last = attempts.at(-1)
+    if (!last || attempts.some(({ lost, aborted }) => lost.length + aborted.length === 0)) continue
+
+    const bank = (last.lost[0] ?? last.aborted[0]) as string
+    const failure = last.lost.length > 0 ? 'lost its part of the transfer' : 'aborted it'
+    return { why: `${server} acknowledged T${last.txn}, but ${bank} ${failure}.`, nodes: [server, bank] }
+  }
+  return undefined
+}
+
+/** A change may respond before its commit record or without one, so the response itself is the acknowledgement. */
+const durability: Omit<Invariant<Acknowledgements, State>, 'id' | 'title'> = {
+  start: () => ({ transfers: emptyChunkedList(), attempts: {}, ackedBy: {} }),
+  step(previous, event, before, after, _config, effects = []) {
+    const { transfers } = trackTransfers(previous.transfers, before.context, after.context, !!after.byzantine)
+    let { attempts, ackedBy } = previous
+
+    const received = event.message as ClientRequestMessage | undefined
+    if (received?.type === 'request' && received.op === 'transfer') attempts = { [received.id]: [], ...attempts }
+
+    const started = transfers.length > previous.transfers.length && getVoting(after.context)?.id
+    if (started) attempts = { ...attempts, [started]: [...(attempts[started] ?? []), transfers.length - 1] }
+
+    for (const { message } of getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')) {
+      if (message.outcome === 'ok' && attempts[message.id]) ackedBy = { [message.id]: after.id, ...ackedBy }
+    }
+
+    const state = { transfers, attempts, ackedBy }
+    const violation = (transfers !== previous.transfers || ackedBy !== previous.ackedBy) && findLostTransfer(state)
+    return violation ? { state, violation } : { state }
+  },
+  whyUndecided(state) {
+    const isApplied = (request: string) =>
+      listAttempts(state, request).some(({ banks, committed }) => banks.every((bank) => committed.includes(bank)))
+    return Object.keys(state.ackedBy).every(isApplied)
+      ? undefined
+      : 'A bank has not applied an acknowledged transfer yet.'
+  },
+}
+
 export const changeable: Changeable = {
   source,
   facts,
+  invariants: { 'acked-transfers-survive': durability },
   settings: { algorithm: 'two-phase' },
   fields: { coordinator, participant },
   messages: {

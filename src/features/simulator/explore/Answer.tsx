@@ -22,6 +22,7 @@ import {
 } from '#view-model/explore/answer.ts'
 import { STALL_SUMMARY } from '#view-model/explore/progress.ts'
 import { BLOCKED, describeChangeViolations } from '#view-model/narration/what-can-go-wrong.ts'
+import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { BoundsSentence } from './BoundsSentence.tsx'
 import { CaseSummary } from './CaseSummary.tsx'
 import { Conditions, Details } from './Conditions.tsx'
@@ -54,6 +55,7 @@ export function Answer() {
   const { report, error, states } = guarantees
   const findings = useFindings()
   const isChanged = useIsCodeChanged()
+  const { plan } = usePlayer().run()
   const isSearching = status === 'searching' && !report
   const lead = report?.isFinished
     ? 'tried every order of'
@@ -71,7 +73,7 @@ export function Answer() {
     <>
       <div aria-live="polite">
         {isChanged ? <ChangeHeadline findings={findings} /> : <Headline findings={findings} />}
-        {(error ?? isCutShort) && <p>{error ?? report?.whyIncomplete}</p>}
+        {(error ?? isCutShort) && <p>{error ? withNodeDisplayNames(error, plan) : report?.whyIncomplete}</p>}
       </div>
       {question && explored && (
         <>

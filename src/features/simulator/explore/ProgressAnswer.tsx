@@ -11,6 +11,7 @@ import { Prose } from '#ui/components/Prose.tsx'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#view-model/explore/progress.ts'
 import { BLOCKED, formatWhatCanGoWrong } from '#view-model/narration/what-can-go-wrong.ts'
+import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { useCounterexampleOpener } from '#features/simulator/fault-search/FaultSearchSection.tsx'
 import { WitnessRow } from './WitnessRow.tsx'
 
@@ -46,7 +47,8 @@ interface ProgressAnswerProps {
 
 /** Says whether requests succeed once the faults have stopped, if the protocol guarantees that. */
 export function ProgressAnswer({ scenario, isCancelled }: ProgressAnswerProps) {
-  const { protocol } = usePlayer().run().plan
+  const { plan } = usePlayer().run()
+  const { protocol } = plan
   const isDeclared = getProgressSpec(protocol, resolveInitialConfig(scenario, protocol)) !== undefined
   const { report, error } = useProgress()
   useProgressCheck(scenario, isDeclared && !isCancelled)
@@ -55,7 +57,7 @@ export function ProgressAnswer({ scenario, isCancelled }: ProgressAnswerProps) {
   if (report?.outcome === 'stalls') return <StallRow report={report} />
 
   const pending = isCancelled ? 'Progress after faults was not checked.' : 'Checking progress after faults…'
-  const failure = error && `Progress after faults could not be checked. ${error}`
+  const failure = error && `Progress after faults could not be checked. ${withNodeDisplayNames(error, plan)}`
   return <p className="explore-note">{report ? describeProgress(report) : (failure ?? pending)}</p>
 }
 

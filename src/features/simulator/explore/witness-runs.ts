@@ -42,7 +42,10 @@ export const showsWitnessOf = (moment: Moment, player: Player): boolean =>
 
 /** Returns the time of the witness's step at the playhead, if the witness is shown. */
 export function findShownStepMs(player: Player, { scenario, steps }: Witness): number | undefined {
-  if (getWitnessOrigin(player)?.found !== scenario || !isWitnessUnchanged(player)) return undefined
+  const origin = getWitnessOrigin(player)
+  const isShown = origin && scenariosProduceSameRun(origin.found, scenario) && isWitnessUnchanged(player)
+  if (!isShown) return undefined
+
   return steps.findLast(({ atMs }) => msToMicros(atMs) <= player.getState().at)?.atMs
 }
 

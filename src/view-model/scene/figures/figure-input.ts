@@ -25,6 +25,7 @@ export function buildFigureInput(
     eventCount: timeline.traceCount(moment),
     workload: plan.workload,
     script: plan.script,
+    isChanged: plan.protocol.isChanged,
     isSandbox: plan.scenario.sandbox !== undefined,
     hasChart: plan.scenario.stage?.chart,
     selected,

@@ -18,6 +18,8 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
   // A manual schedule no longer fits if one move is left out.
   const isManual = isEndlessRun(plan) ? player.world().isManual : usesManualDelivery(plan.scenario)
   if (isManual) return undefined
+  // A run that stops at a mistake in the code cannot show a result.
+  if (player.run().timeline.codeError) return undefined
   // A result would give away the answer to a demo's question.
   if (isUneditedRun(plan) && isOutcomeHidden(player)) return undefined
 

@@ -37,6 +37,9 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
   return (
     <>
       <p className="mb-2 text-13 text-muted">{hasLiveSettings ? hint : emptyHint}</p>
+      {part === 'settings' && plan.protocol.isChanged && (
+        <p className="mb-2 text-13 text-muted">The descriptions say how the original algorithm uses each setting.</p>
+      )}
       {part === 'settings' && <ProtocolConfigWarnings plan={plan} config={config} servers={servers} />}
       <SettingRows isShown={(_, group) => group === part} renderExtra={renderExplore} />
       {part === 'rules' && !plan.protocol.isChanged && rules.every(({ id }) => config.rules[id] !== false) && (
