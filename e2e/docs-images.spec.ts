@@ -95,6 +95,18 @@ test.describe('takes a picture of @soak', () => {
     await save('state-graph', page)
   })
 
+  test('a changed algorithm', async ({ page }) => {
+    await openSandbox(page, 'raft', 0.4)
+    await button(page, 'Edit code').last().click()
+    await button(page, 'Voters prefer the longest log').click()
+    await button(page, 'Unsafe').click()
+    await expect(button(page, /^Play: Leader Completeness/)).toBeVisible()
+    await expect(button(page, 'Cancel')).toHaveCount(0)
+    await button(page, /^Play: Leader Completeness/).click()
+    await expect(narration(page)).toContainText('violated at')
+    await save('change', page)
+  })
+
   test('a question and a comparison', async ({ page }) => {
     await openApp(page)
     await nextStop(page)

@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, type Page } from '@playwright/test'
+import { root } from '../scripts/process.mjs'
+import { laptop, openApp } from './pages/app-shell.ts'
+import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
+import { drag, getCenter, node, nodeCircle } from './pages/stage.ts'
+
+/** Follows each row of the README's table to the letter. */
+
+const readme = readFileSync(join(root, 'README.md'), 'utf8')
+const rows = [...readme.matchAll(/^\| `\/(\S+)` +\| (.+?) +\| (.+?) +\|$/gm)]
+
+async function clickServer(page: Page, name: string): Promise<void> {
+  const { x, y } = await getCenter(nodeCircle(page, name))
+  await page.mouse.click(x, y)
+}
+
+const instructions: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  async 'Click **Partition**, and draw a line between S1 and the other servers'(page) {
+    await toolButton(page, 'Partition').click()
+    const primary = await getCenter(node(page, 'S1'))
+    const top = await getCenter(node(page, 'S2'))
+    const bottom = await getCenter(node(page, 'S3'))
+    const x = (primary.x + top.x) / 2
+    await drag(page, { x, y: top.y - 60 }, { x, y: bottom.y + 60 })
+  },
+
+  async 'Wait for a leader. Click **Kill**, and then the leader'(page) {
+    await expect(node(page, 'S2')).toContainText(/leader/i)
+    await toolButton(page, 'Kill').click()
+    await clickServer(page, 'S2')
+  },
+
+  async 'Click **Skew clock** and then S2, and confirm'(page) {
+    await toolButton(page, 'Skew clock').click()
+    await clickServer(page, 'S2')
+    await page.locator('form').getByRole('button', { name: 'Skew clock' }).click()
+  },
+
+  async 'Click **Drop**, and then any message'(page) {
+    await toolButton(page, 'Drop').click()
+    await toolTargets(page).locator('.body').first().click({ force: true })
+  },
+}
+
+test.use(laptop)
+
+for (const [instruction, follow] of Object.entries(instructions)) {
+  test(instruction, async ({ page }) => {
+    expect(rows.map((row) => row[2])).toEqual(Object.keys(instructions))
+    const [, path, , result] = rows.find((row) => row[2] === instruction)!
+
+    await openApp(page, path)
+    await follow(page)
+    await expect(page.locator('[data-result]')).toContainText(`${result}:`)
+  })
+}
