@@ -32,6 +32,8 @@ import {
 import { markWorkspaceSaved } from './unsaved-changes.ts'
 import { restorePausePointDrafts } from '#features/teach/pause-points/store.ts'
 import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
+import { unloadAutosave } from './reload-state.ts'
+import { tryParseJson } from '#ui/browser/web-storage.ts'
 import { workspaceDb } from './database.ts'
 import { defaultRunBudget, extendedRunBudget } from '#core/engine/run/budget.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
@@ -182,7 +184,7 @@ export async function openAutosave(record: AutosaveRecord): Promise<Workspace> {
 /** Restores this tab's workspace after a reload, with the view in `link`. Returns `undefined` if there is none; throws `FileOpenError`. */
 export async function restoreAfterReload(slot: string, link: string): Promise<Workspace | undefined> {
   const records = await workspaceDb.getAll('autosaves').catch(() => [])
-  const record = parseAutosaveRecords(records).find(({ id }) => id === slot)
+  const record = parseAutosaveRecords([tryParseJson(unloadAutosave.read()), ...records]).find(({ id }) => id === slot)
   if (!record) return undefined
 
   const workspace = await openAutosave(record)

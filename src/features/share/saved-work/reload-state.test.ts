@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { loadPresentationState } from './reload-state.ts'
+import { loadPresentationState, loadTabAutosaveSlot, saveTabAutosaveSlot } from './reload-state.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 
@@ -12,4 +12,18 @@ test.each([
   vi.stubGlobal('sessionStorage', { getItem: () => JSON.stringify(stored) })
 
   expect(loadPresentationState()?.appearance).toEqual(appearance)
+})
+
+test.each([
+  ['#before', 'slot'],
+  ['#after', 'slot'],
+  ['#other', undefined],
+])('if the URL changed during a reload, %s restores %s', (hash, slot) => {
+  let stored = ''
+  vi.stubGlobal('sessionStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
+  vi.stubGlobal('location', { hash: '#after' })
+  saveTabAutosaveSlot('slot', '#before')
+
+  vi.stubGlobal('location', { hash })
+  expect(loadTabAutosaveSlot()).toBe(slot)
 })

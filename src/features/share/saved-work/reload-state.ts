@@ -6,17 +6,23 @@ import { getUrlAppearance, parseAppearance } from '#ui/state/theme.ts'
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
 const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
 
-/** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
-const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
+/** The autosave as the page unloaded, in JSON. A write to IndexedDB is asynchronous, and may not finish by then. */
+export const unloadAutosave = webStorageItem('sessionStorage', 'faultline.unloadAutosave')
 
-/** Remembers the id of this tab's autosave and the current URL, so that a reload can restore the work. */
-export const saveTabAutosaveSlot = (slot: string | undefined): void =>
-  void lastSlot.write(slot && `${slot} ${getUrlKey()}`)
+/** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
+export const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
+
+/**
+ * Remembers the id of this tab's autosave and the current URL, so that a reload can restore the work. A reload opens the
+ * URL at which it began, `earlierUrlKey`, even if the page has updated its URL since.
+ */
+export const saveTabAutosaveSlot = (slot: string | undefined, earlierUrlKey = getUrlKey()): void =>
+  void lastSlot.write(slot && `${slot} ${earlierUrlKey} ${getUrlKey()}`)
 
 /** Returns the id of the autosave to restore after a reload, or `undefined` if the URL has changed since. */
 export function loadTabAutosaveSlot(): string | undefined {
-  const [slot, urlKey] = lastSlot.read()?.split(' ') ?? []
-  return urlKey === getUrlKey() ? slot : undefined
+  const [slot, ...urlKeys] = lastSlot.read()?.split(' ') ?? []
+  return urlKeys.includes(getUrlKey()) ? slot : undefined
 }
 
 /** The appearance and lecture position that this tab restores after a reload or crash. */

@@ -12,14 +12,15 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { FORMAT_VERSION, type SavedOrigin, type SavedRun, type WorkspaceFile } from './workspace-file.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 
-export function serializeWorkspace(workspace: Workspace): WorkspaceFile {
+/** Serializes all runs. A checksum needs the whole run, so only `hasChecksums: false` returns without simulating. */
+export function serializeWorkspace(workspace: Workspace, { hasChecksums = true } = {}): WorkspaceFile {
   const { runs, shown, moment } = workspace.player.getState()
   const { movedNodes } = workspace.player.session()
   const indexById = new Map(runs.map(({ id }, index) => [id, index]))
   return {
     faultline: FORMAT_VERSION,
     origin: toSavedOrigin(workspace),
-    runs: runs.map((entry) => serializeRun(entry, workspace, indexById)),
+    runs: runs.map((entry) => serializeRun(entry, workspace, indexById, hasChecksums)),
     shown,
     moment: toShareLinkMoment(workspace.player.run().timeline, moment),
     ...(movedNodes.length > 0 && { movedNodes }),
@@ -36,13 +37,18 @@ export async function serializeWorkspaceAsync(workspace: Workspace): Promise<Wor
 const toSavedOrigin = ({ origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>): SavedOrigin =>
   isPreset ? origin.id : origin
 
-function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: ReadonlyMap<string, number>): SavedRun {
+function serializeRun(
+  entry: RunListEntry,
+  workspace: Workspace,
+  indexById: ReadonlyMap<string, number>,
+  hasChecksum: boolean,
+): SavedRun {
   const { run, variant, source, kind, isOriginal, name, parent, forkedAt, isHidden, frontier } = entry
   // The file format marks the original run with this title, whatever the page calls it.
   const title = isOriginal ? 'Original' : entry.title
   const parentIndex = parent === undefined ? undefined : indexById.get(parent)
   return {
-    scenario: toLinkOrScenario(run, source ?? workspace, variant),
+    scenario: (hasChecksum ? encodeWithChecksum : encodeWithoutChecksum)(run, source ?? workspace, variant),
     ...(variant !== undefined && { variant }),
     ...(source && { source: toSavedOrigin(source) }),
     ...(kind && { kind }),
@@ -55,20 +61,29 @@ function serializeRun(entry: RunListEntry, workspace: Workspace, indexById: Read
   }
 }
 
-/** Returns a run's share link, or its scenario if too large. Memoized, because the checksum needs the full run. */
-const toLinkOrScenario = memoizeWeak(
-  (run: Run, source: Pick<RunSourceScenario, 'origin' | 'isPreset'>, variant: string | undefined): string | Scenario =>
-    tryCreateLink(run, source, variant) ?? toStandaloneScenario(runToSharedScenario(run), source.isPreset),
-)
+/** Returns a memoized function that gives a run's share link, or its scenario if the run is too large for one. */
+const createRunEncoder = (getChecksum: (run: Run) => string | undefined) =>
+  memoizeWeak(
+    (
+      run: Run,
+      source: Pick<RunSourceScenario, 'origin' | 'isPreset'>,
+      variant: string | undefined,
+    ): string | Scenario =>
+      tryCreateLink(run, source, variant, getChecksum(run)) ??
+      toStandaloneScenario(runToSharedScenario(run), source.isPreset),
+  )
+
+const encodeWithChecksum = createRunEncoder((run) => ignoreScenarioError(() => run.timeline.checksum()))
+const encodeWithoutChecksum = createRunEncoder(() => undefined)
 
 /** Returns a run's share link, or `undefined` if the run is too large for one. */
 function tryCreateLink(
   run: Run,
   { origin, isPreset }: Pick<RunSourceScenario, 'origin' | 'isPreset'>,
   variant: string | undefined,
+  checksum: string | undefined,
 ): string | undefined {
   const { protocol } = run.plan
-  const checksum = ignoreScenarioError(() => run.timeline.checksum())
   // A run over its step budget has no checksum but must still be saved. Protocol version 1 skips the check.
   const fingerprint = {
     protocolVersion: checksum === undefined ? 1 : protocol.version,

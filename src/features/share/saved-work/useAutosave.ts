@@ -9,11 +9,11 @@ import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-sl
 import { workspaceDb } from './database.ts'
 import { hasPausePointDrafts, getPausePointDrafts } from '#features/teach/pause-points/store.ts'
 import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
-import { computeRunChecksum } from '#ui/state/scheduling/time-slicing.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { saveTabAutosaveSlot } from './reload-state.ts'
+import { getUrlKey, saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
+import type { serializeWorkspace } from './serializer.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
-import { hasAnswers, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
+import { hasAnswers, withLearnerAnswers } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
 
@@ -61,8 +61,12 @@ const SAVE_DELAY_MS = 500
 /** The delay before the serializer is preloaded. Loading it later could fail after a new deployment. */
 const PRELOAD_DELAY_MS = 2000
 
+interface Serializer {
+  readonly serializeWorkspace: typeof serializeWorkspace
+}
+
 /** The serializer, once it has loaded. Even a repeated `import()` waits for a task, which an unloading page never runs. */
-let serializer: { readonly serializeWorkspaceAsync: (workspace: Workspace) => Promise<WorkspaceFile> } | undefined
+let serializer: Serializer | undefined
 
 const loadSerializer = async () =>
   (serializer ??= await import('./serializer.ts').catch(() => {
@@ -70,11 +74,10 @@ const loadSerializer = async () =>
   }))
 const preloadSerializer = () => void loadSerializer().catch(() => undefined)
 
-async function writeAutosave(id: string, workspace: Workspace): Promise<AutosaveRecord> {
+function createAutosave(id: string, workspace: Workspace, loaded: Serializer): AutosaveRecord {
   const { player } = workspace
-  const { serializeWorkspaceAsync } = await loadSerializer()
-  const file = await serializeWorkspaceAsync(workspace)
-  const record = {
+  const file = loaded.serializeWorkspace(workspace, { hasChecksums: false })
+  return {
     id,
     title: getWorkspaceTitle(workspace),
     savedAt: Date.now(),
@@ -84,6 +87,10 @@ async function writeAutosave(id: string, workspace: Workspace): Promise<Autosave
     hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
     workspace: withLearnerAnswers(file, workspace),
   }
+}
+
+async function writeAutosave(id: string, workspace: Workspace): Promise<AutosaveRecord> {
+  const record = createAutosave(id, workspace, await loadSerializer())
   await workspaceDb.put('autosaves', record)
   reportSave('runs', 'autosave')
   return record
@@ -113,7 +120,7 @@ async function deleteOldAutosaves(): Promise<void> {
 }
 
 /**
- * Autosaves the workspace whenever playback is paused and when the page is hidden. The returned function stops
+ * Autosaves the workspace after each change and when the page is hidden. The returned function stops
  * autosaving, and calls `onAbandoned` if there were unsaved changes.
  */
 function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord) => void): () => void {
@@ -123,6 +130,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   let slot: string | undefined
   let isWritten = false
   let changeCount = 0
+  let urlKeyBeforeUnload: string | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
   const slotPromise = claimAutosaveSlot(autosaveId, slotLock.signal)
   void slotPromise.then((id) => (slot = id))
@@ -145,7 +153,10 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     try {
       const countBefore = changeCount
       const record = await write(slot ?? (await slotPromise))
-      if (changeCount === countBefore && !listeners.signal.aborted) markPending(false)
+      if (changeCount !== countBefore || listeners.signal.aborted) return record
+
+      markPending(false)
+      if (record) unloadAutosave.write(undefined)
       return record
     } catch (error) {
       // Quiz answers alone are also stored as progress, which has its own warning.
@@ -158,30 +169,30 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     markPending(true)
     if (shouldSave()) preloadSerializer()
     clearTimeout(timer)
-    if (player.getState().status !== 'playing') timer = setTimeout(() => void writeWithChecksum(), SAVE_DELAY_MS)
+    timer = setTimeout(() => void tryWrite(), SAVE_DELAY_MS)
   }
-  /** Autosaves after computing the run's checksum in small steps, so that a long run does not block the page. */
-  async function writeWithChecksum(): Promise<void> {
-    // A run that exceeds its budget is saved without a checksum.
-    if (shouldSave()) await computeRunChecksum(player.run().timeline).catch(() => undefined)
-    await tryWrite()
+  function writeOnUnload(): void {
+    // An undone edit or a moved node needs no autosave, except until the URL has it.
+    const { future, movedNodes } = player.session()
+    const isUrlOutdated = isPending() && (future.length > 0 || movedNodes.length > 0)
+    const id = shouldSave() || isUrlOutdated ? (slot ?? autosaveId ?? generateId()) : undefined
+
+    saveTabAutosaveSlot(id, urlKeyBeforeUnload)
+    if (id && serializer) unloadAutosave.write(JSON.stringify(createAutosave(id, workspace, serializer)))
+    void tryWrite()
+  }
+  function prepareUnload(event: Event): void {
+    urlKeyBeforeUnload = getUrlKey()
+
+    // Without an autosave, a reload would lose the work, so the browser asks first.
+    const cannotSave = !serializer || getSaveWarning('runs') !== undefined || isLoadErrorShown()
+    const hasWork = hasUnsavedChanges(workspace) || hasPausePointDrafts(player)
+    if (cannotSave && isPending() && hasWork) event.preventDefault()
   }
 
   const { signal } = listeners
-  addEventListener(
-    'pagehide',
-    () => {
-      saveTabAutosaveSlot(shouldSave() ? (slot ?? autosaveId) : undefined)
-      void tryWrite()
-    },
-    { signal },
-  )
-  // Without an autosave, a reload would lose the work, so the browser asks first.
-  const isAtRisk = () =>
-    (getSaveWarning('runs') !== undefined || isLoadErrorShown()) &&
-    isPending() &&
-    (hasUnsavedChanges(workspace) || hasPausePointDrafts(player))
-  addEventListener('beforeunload', (event) => isAtRisk() && event.preventDefault(), { signal })
+  addEventListener('beforeunload', prepareUnload, { signal })
+  addEventListener('pagehide', writeOnUnload, { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
   const unsubscribe = player.subscribe(writeSoon)
   if (hasUserChanges(workspace)) writeSoon()
