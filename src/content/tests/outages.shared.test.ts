@@ -17,6 +17,13 @@ describe.each(scenarios)('the outage $id', (scenario) => {
     expect(model).toBeDefined()
   })
 
+  it('has a card whose heading no other card has', () => {
+    const alike = [...scenarioCards.values()].filter((card) =>
+      (['system', 'year', 'result'] as const).every((field) => card.outage?.[field] === outage?.[field]),
+    )
+    expect(alike).toHaveLength(1)
+  })
+
   it('has a year, unless it is documented behavior', () => {
     expect(outage?.year === undefined).toBe(outage?.kind === 'documented behavior')
   })

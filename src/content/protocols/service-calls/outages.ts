@@ -18,7 +18,7 @@ export const outages: readonly OutageSandbox[] = [
       knobs: { remedy: 'none', callTimeoutMs: 200 },
       setUp: normalOperation,
       steps: [...disruption, note('lineFull')],
-      answer: 'The partition is over, but the retries keep up the overload: {node}’s queue is full.',
+      answer: 'The partition was over, but the retries kept up the overload, and {node}’s queue filled up.',
     },
     remedy: {
       text: 'Use Set up for a longer timeout, as AWS announced. Repeat the brief partition, and heal.',

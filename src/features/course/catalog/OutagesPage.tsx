@@ -6,7 +6,11 @@ import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 import { getTopLevelPage } from './top-level-pages.ts'
 
 const groups: Readonly<Record<OutageCard['kind'], { readonly title: string; readonly description: string }>> = {
-  incident: { title: 'Incidents', description: 'These failures happened in production.' },
+  incident: {
+    title: 'Incidents',
+    description:
+      'These failures happened in production. A card names the result of our simulation, which can differ from the report.',
+  },
   'documented behavior': {
     title: 'Documented behavior',
     description: 'These failures follow from the systems’ own documentation.',

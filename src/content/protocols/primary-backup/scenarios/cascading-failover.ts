@@ -33,7 +33,7 @@ export const scenario: Scenario = {
     system: 'GitHub',
     kind: 'incident',
     year: 2012,
-    result: 'failover',
+    result: 'split brain',
     summary: 'A schema migration puts so much load on the MySQL primary that it fails its health checks.',
     report:
       'On September 10, 2012, a schema migration overloaded GitHub’s MySQL primary. Its health checks failed, so the cluster manager promoted another server. That server had a cold cache and soon failed its health checks too, and the role moved back to the first server. We follow GitHub’s report as Kingsbury and Bailis quote it.',

@@ -43,7 +43,7 @@ export const scenario: Scenario = {
     system: 'GitHub',
     kind: 'incident',
     year: 2018,
-    result: 'failover',
+    result: 'lost write',
     summary: 'Maintenance work cuts off the data center with the MySQL primaries for 43 seconds.',
     report:
       'On October 21, 2018, GitHub’s East Coast data center lost its link to the East Coast network hub for 43 seconds. Orchestrator promoted MySQL primaries on the West Coast, and the applications wrote to them when the link returned. The East still had unreplicated writes, 954 in one busy cluster, so GitHub could not safely fail back, and its applications could not cope with the latency to the West. Service was degraded for 24 hours and 11 minutes.',

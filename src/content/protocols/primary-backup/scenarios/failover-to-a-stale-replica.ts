@@ -43,7 +43,7 @@ export const scenario: Scenario = {
     system: 'GitHub',
     kind: 'incident',
     year: 2012,
-    result: 'failover',
+    result: 'lost write',
     summary: 'A MySQL server that has stopped replicating becomes the primary, and users keep creating rows.',
     report:
       'On September 11, 2012, a crash of the cluster manager, Pacemaker, split GitHub’s three MySQL servers into two groups. A server that was known to be out of date became the primary, and operators powered it off seven minutes later. Data in Redis was looked up by MySQL’s ids, so some events appeared on the wrong dashboards, and 16 private repositories were accessible to outsiders. We follow GitHub’s report as Kingsbury and Bailis quote it.',

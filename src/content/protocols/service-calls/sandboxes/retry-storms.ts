@@ -33,7 +33,7 @@ const metastableFailure: Limit = {
   setUp: normalOperation,
   steps: [partition, wait(800), heal, note('lineFull')],
   answer:
-    'Retries multiply the load, so the overload outlasts the partition that triggered it: {node}’s queue is full.',
+    'Retries multiply the load, so the overload outlasts the partition that triggered it: {node}’s queue filled up.',
 }
 
 export const sandbox: AlgorithmSandbox = {
