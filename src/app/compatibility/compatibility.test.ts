@@ -53,11 +53,14 @@ test('every page, setting, rule and check keeps its name', async () => {
   expect(published.filter((name) => !names.has(name))).toEqual([])
 })
 
-// A new version of a protocol changes only the runs that met the corrected bug. None of these runs did.
-describe.each(versions)('a link to a run from %s replays the same', (version) => {
-  test.each(readLinks(`${version}/runs.txt`))('%s', async (_, link) => {
-    const { player, shared } = await openLinkedWorkspace(link)
-    expect(player.run().timeline.checksum()).toBe(shared!.checksum)
+/** The runs that a corrected protocol has changed: since 1.2, Sentinels also send their hellos through the servers. */
+const correctedRuns = new Set(['E14', 'E14/fixed', 'sentinel-6 with partition, heal and the requests that follow'])
+
+describe.each(versions)('a link to a run from %s replays the same, unless its protocol was corrected', (version) => {
+  test.each(readLinks(`${version}/runs.txt`))('%s', async (name, link) => {
+    const { player, protocol, shared } = await openLinkedWorkspace(link)
+    const isCorrected = correctedRuns.has(name) && shared!.protocolVersion < protocol.version
+    expect(player.run().timeline.checksum() === shared!.checksum).toBe(!isCorrected)
   })
 })
 

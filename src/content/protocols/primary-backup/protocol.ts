@@ -250,7 +250,7 @@ const machines = {
  */
 export const protocol = defineProtocol(spec, machines, {
   id: 'primary-backup',
-  version: 4,
+  version: 5,
   title: 'Primary-backup replication',
   idLabels: {
     timers: {

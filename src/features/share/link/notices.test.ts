@@ -25,7 +25,7 @@ test("reports whether a link's checksum and protocol version match", async () =>
   expect(await getNoticeText(await reshare(createLink(4)))).toMatch(
     /^This run matches the shared run \(checksum \w{4}\)\.$/,
   )
-  expect(await getNoticeText(createLink(4))).toMatch(/Its checksum is \w{4} instead of AAAA\.$/)
+  expect(await getNoticeText(createLink(5))).toMatch(/Its checksum is \w{4} instead of AAAA\.$/)
   expect(await getNoticeText(createLink(2))).toMatch(/^This run differs .* created with version 2 of /)
   expect(await getNoticeText(createLink(300))).toMatch(/created with version 300 of /)
 })

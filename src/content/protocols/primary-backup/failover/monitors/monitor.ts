@@ -288,7 +288,11 @@ class Monitor extends ProtocolNode<typeof spec> {
 
   private sendHello() {
     const { primary, configEpoch, epoch } = this.disk
-    this.sendToOthers({ type: 'monitorHello', primary, configEpoch, epoch })
+    const hello = { type: 'monitorHello', primary, configEpoch, epoch } as const
+    this.sendToOthers(hello)
+
+    // Sentinel always publishes its hello. In the first term, the hello has no effect, so the model saves the messages.
+    if (epoch > 1) for (const server of this.servers) this.send(server, hello)
     this.nextHelloAt = this.now + this.toMicros(PERIODS.hello)
   }
 

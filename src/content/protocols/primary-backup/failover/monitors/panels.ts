@@ -44,7 +44,7 @@ on a server’s INFO, record it                  @ do:recordInfo routine
 ## Monitor: periodic messages and votes
 periodically                                   @ do:startMonitoring | do:sendPeriodicMessages routine
   PING the primary, and less often the others  @ send:monitorPing routine
-  send hello(primary, its term)                @ send:monitorHello routine
+  send hello(primary, its term); after term 1, also through the servers   @ send:monitorHello routine
   if SDOWN or in a failover, query the others  @ send:monitorQuery
 on a query, reply whether the primary is SDOWN   @ do:answerQuery
   vote for the first candidate of a term       @ note:monitorVotes
@@ -61,6 +61,7 @@ on REPLICAOF from any monitor, obey            @ on:replicaOf
   be the primary                               @ do:acceptPromotion
   or follow the named server                   @ do:followNamedPrimary
 on PING, reply INFO(role, offset)              @ on:monitorPing routine
+on a hello, forward it to the other monitors   @ do:forwardHello routine
 in every period                                @ do:checkReplication routine
   as a replica, report the ID and offset       @ in:replica routine
   as a primary, check each replica’s lag       @ in:primary routine

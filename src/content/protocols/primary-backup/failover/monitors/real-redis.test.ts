@@ -75,6 +75,15 @@ describe.each(Object.entries(experiments))('experiment %s', (id, simulate) => {
   })
 })
 
+it('demotes the old primary if a monitor receives hellos only through the replicas', () => {
+  const cuts = ['n1', 'm1'].flatMap((node) => [cutLinkAt(0, node, 'm2'), cutLinkAt(0, node, 'm3')])
+  const { getFirst, getSeconds, primaries } = runExperiment(cuts, {}, { every: 1000 })
+
+  expect(getSeconds('monitorPromoted')).toHaveLength(1)
+  expect(primaries).toEqual(['n2'])
+  expectNear(getFirst('monitorDemoted', 'n1') - getFirst('monitorPromoted'), '11')
+})
+
 describe('the bound on the loss', () => {
   const { A, B, C, H } = experiments
   const WRITES_PER_SECOND = 20

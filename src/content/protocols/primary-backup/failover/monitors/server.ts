@@ -13,7 +13,7 @@ import {
 import { MinReplicasServer } from '../../ack/min-replicas.ts'
 import { rebuildDatabase } from '../../replicated-log.ts'
 import { spec, type On } from '../../spec.ts'
-import { getManagedServers } from '../manager-nodes.ts'
+import { getManagedServers, getMonitors } from '../manager-nodes.ts'
 import type { ReplicationPosition } from './spec.ts'
 
 /** The replication ID of a replica that has restarted. It matches no history. */
@@ -30,6 +30,7 @@ export type ServerState = StateOf<MonitoredServer>
  */
 class MonitoredServer extends MinReplicasServer {
   override readonly members = getManagedServers(this.boot)
+  readonly monitors = getMonitors(this.boot)
   /** `primary` stands for the configuration file, which survives a crash even without persistence. */
   declare disk: MinReplicasServer['disk'] & { readonly primary?: NodeId }
   readonly isPersistent = this.boot.config.appendOnly === 'on'
@@ -134,6 +135,11 @@ class MonitoredServer extends MinReplicasServer {
       isConnected: isPrimary || (this.isSynchronized && disconnectedMs === 0),
       disconnectedMs,
     })
+  }
+
+  /** Every monitor subscribes to the hello channel of every server. */
+  forwardHello({ from, message }: On<'monitorHello'>) {
+    for (const monitor of this.monitors) if (monitor !== from) this.send(monitor, message)
   }
 
   checkReplication() {
@@ -252,7 +258,11 @@ class MonitoredServer extends MinReplicasServer {
 export const serverMachine = setup(spec, MonitoredServer).createMachine({
   id: 'monitoredServer',
   initial: 'booting',
-  on: { monitorPing: { actions: 'sendInfo' }, replicationCheckTimeout: { actions: 'checkReplication' } },
+  on: {
+    monitorPing: { actions: 'sendInfo' },
+    monitorHello: { actions: 'forwardHello' },
+    replicationCheckTimeout: { actions: 'checkReplication' },
+  },
   states: {
     booting: {
       on: {
