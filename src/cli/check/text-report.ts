@@ -3,6 +3,7 @@ import { groupAnomaliesByType } from '#core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '#core/checkers/isolation/result.ts'
 import type { HistoryVerdict, HistoryCheckResult } from '#core/checkers/history/check.ts'
 import { getVerdictSummary, type LinearizabilityViolation } from '#core/checkers/linearizability/result.ts'
+import { formatExcerptCondition } from '#core/checkers/history/call-text.ts'
 import { formatImportedCall } from '#core/checkers/history/labels.ts'
 import { toJsonWithEdn } from '#core/checkers/history/edn-literals.ts'
 import type { MaelstromCheckResult } from '#core/checkers/maelstrom/result.ts'
@@ -87,7 +88,7 @@ function printRows(header: readonly string[], rows: readonly CheckSummary[], foo
 
 /** Formats the first line of the report for a single history. */
 export const formatVerdictLine = ({ imported, verdict }: CheckedHistory<HistoryVerdict>): string =>
-  `${formatVerdictMark(verdict.holds)} ${imported.id}: ${formatHeadline(verdict)}`
+  `${formatVerdictMark(verdict.holds)} ${imported.id}: ${formatHeadline(verdict, imported)}`
 
 /** Formats the rest of the report for a single history. `showAll` disables truncation. */
 export function formatExplanation({ imported, verdict, ms }: CheckedHistory, showAll: boolean): string[] {
@@ -137,14 +138,14 @@ function formatAssumptions({ history: { model, initial }, assumed }: ImportedHis
 const formatIgnoredLines = ({ count, line, text }: SkippedHistoryLines): string =>
   `Ignored (not used by the check): ${count === 1 ? '' : `${formatNumber(count)} lines, starting with `}line ${line}: ${truncate(text, 80)}`
 
-function formatHeadline(verdict: HistoryVerdict): string {
+function formatHeadline(verdict: HistoryVerdict, { history }: ImportedHistory): string {
   if (verdict.holds === null) return 'undecided'
   if ('rule' in verdict) return verdict.holds ? 'valid under Maelstrom’s rule' : 'invalid under Maelstrom’s rule'
   if ('anomalies' in verdict) {
     const { length } = verdict.anomalies
     return length === 0 ? 'no anomalies' : formatCountWithNoun(length, 'anomaly', 'anomalies')
   }
-  return verdict.holds ? 'linearizable' : 'not linearizable'
+  return verdict.holds ? 'linearizable' : `not linearizable${formatExcerptCondition(history)}`
 }
 
 /** The most rows that a table in the report shows, unless `--all` is given. */

@@ -1,5 +1,6 @@
 import {
   modelSupportsOpKind,
+  type HistoryExcerpt,
   type OperationHistory,
   type CallTimeSpan,
   type HistoryOpKind,
@@ -16,6 +17,7 @@ export interface RawHistory {
   readonly id: string
   readonly drafts: readonly ClassifiedHistoryOp[]
   readonly bands: readonly RawFaultInterval[]
+  readonly excerpt?: HistoryExcerpt
   readonly declared?: HistoryImportOptions
   /** The verdict that the file expects. `unknown` means that no checker could decide it. */
   readonly expected?: 'ok' | 'illegal' | 'unknown'
@@ -43,7 +45,7 @@ export const importHistories = (raw: RawHistory, options: HistoryImportOptions):
 
 /** Builds a checkable history. `options` override what the file declares. Throws `HistoryParseError`. */
 export function importHistory(
-  { id, drafts, bands, declared, expected, file, hasLineNumbers, leftOut, notes = [] }: RawHistory,
+  { id, drafts, bands, excerpt, declared, expected, file, hasLineNumbers, leftOut, notes = [] }: RawHistory,
   options: HistoryImportOptions,
 ): ImportedHistory {
   const { notes: buildNotes, ...built } = buildImportedHistory(drafts, bands, { ...declared, ...options })
@@ -51,12 +53,19 @@ export function importHistory(
   return {
     id,
     ...built,
+    ...(excerpt && { history: toExcerpt(built.history, excerpt, built.assumed) }),
     ...(notes.length + buildNotes.length > 0 && { notes: [...notes, ...buildNotes] }),
     ...(expected && { expected }),
     ...(file !== undefined && { file }),
     ...(hasLines && { lines: new Map(drafts.map((draft) => [draft.id, getCallLines(draft.raw.location)])) }),
     ...(leftOut && { leftOut }),
   }
+}
+
+/** Marks a history as an excerpt. Elle's lists start empty only at the beginning of a test. */
+function toExcerpt(history: OperationHistory, excerpt: HistoryExcerpt, assumed: InferredSettings): OperationHistory {
+  const isStartUnknown = history.model === 'list-append' && assumed.initial
+  return { ...history, excerpt, initial: isStartUnknown ? 'any' : history.initial }
 }
 
 const getCallLines = ({ start, end }: CallTimeSpan): CallLines => (end === undefined ? [start] : [start, end])

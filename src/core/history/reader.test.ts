@@ -116,8 +116,8 @@ describe('Jepsen logs', () => {
 
   test.each([
     [
-      '0\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:ok\t:read\tnil',
-      'line 2, column 21: process 3 has a completion (:ok :read) without an invocation; expected an earlier :invoke by process 3',
+      '3\t:invoke\t:read\tnil\n3\t:ok\t:read\tnil\nINFO  jepsen.util - 3\t:ok\t:read\tnil',
+      'line 3, column 21: process 3 has a completion (:ok :read) without an invocation; expected an earlier :invoke by process 3',
     ],
     [
       '3\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:invoke\t:write\t1',

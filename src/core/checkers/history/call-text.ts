@@ -1,5 +1,5 @@
 import type { Value } from '#core/engine/protocol.ts'
-import type { HistoryCall, HistoryOpKind, CallTimeSpan } from './history.ts'
+import type { HistoryCall, HistoryOpKind, CallTimeSpan, OperationHistory } from './history.ts'
 import { getCasArgs } from '../linearizability/problem.ts'
 import { toJsonWithEdn, getEdnLiteralText } from './edn-literals.ts'
 import { formatMicrosAsMs, formatValueForVerdict as plainText } from '../verdict-text.ts'
@@ -124,3 +124,7 @@ const describeMicroOps = (output: Value): string =>
 
 /** Returns ` to <key>` for the call's key, or an empty string if the call has no key. */
 export const formatCallKeySuffix = ({ key }: HistoryCall): string => (key === '' ? '' : ` to ${key}`)
+
+/** Returns the condition to append to the headline “not linearizable”. Only an excerpt has one. */
+export const formatExcerptCondition = ({ excerpt }: Pick<OperationHistory, 'excerpt'>): string =>
+  excerpt ? ', unless an earlier operation was still open' : ''

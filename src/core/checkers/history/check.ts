@@ -1,9 +1,9 @@
 import { countWithNoun } from '#lib/format-text.ts'
 import { lazy } from '#lib/memoize.ts'
 import type { Value } from '#core/engine/protocol.ts'
-import { hasRepeatedAdd, type HistoryCall, type OperationHistory } from './history.ts'
+import { hasRepeatedAdd, isLinearizabilityModel, type HistoryCall, type OperationHistory } from './history.ts'
 import { describeAmbiguousIncrement, describeInitialValueCaveats } from '../isolation/caveats.ts'
-import { checkIsolation } from '../isolation/check.ts'
+import { checkIsolation, type IsolationCheckOptions } from '../isolation/check.ts'
 import type { IsolationResult } from '../isolation/result.ts'
 import { labelHistory, unquoteHistoryValue } from './labels.ts'
 import { decideLinearizability } from '../linearizability/check.ts'
@@ -17,7 +17,7 @@ import {
   type LinearizabilityVerdict,
   type LazyViolation,
 } from '../linearizability/result.ts'
-import { recheckGuessedInitialValue } from '../linearizability/guessed-initial-value.ts'
+import { describeDependenceOnRest, recheckGuessedInitialValue } from '../linearizability/guessed-initial-value.ts'
 import { checkMaelstromWorkload } from '../maelstrom/check.ts'
 import { checkKafkaHistory } from '../maelstrom/kafka/check.ts'
 import type { MaelstromCheckResult } from '../maelstrom/result.ts'
@@ -28,7 +28,7 @@ export type HistoryCheckResult = LinearizabilityResult | IsolationResult | Maels
 /** A final verdict. A violation of linearizability is not explained yet; see `withVerdictExplanation`. */
 export type HistoryVerdict = LinearizabilityVerdict | IsolationResult | MaelstromCheckResult
 
-interface Options {
+interface Options extends Pick<IsolationCheckOptions, 'isReported'> {
   /** True if the keys' initial value was guessed, because the history file does not state it. */
   readonly isInitialAssumed?: boolean
   /** True if the data type (register, queue, …) was guessed, because the history file does not state it. */
@@ -43,6 +43,45 @@ export const checkHistory = (history: OperationHistory, options?: Options): Hist
 
 /** Checks a history of client operations for consistency. Undecided if no response could show a violation. */
 export function decideHistoryConsistency(history: OperationHistory, options: Options = {}): HistoryVerdict {
+  const verdict = decideByModel(history, options)
+  if (!history.excerpt || verdict.holds !== false || history.model === 'unique-ids') return verdict
+
+  // Maelstrom's other rules are about a whole test.
+  const undecided = { holds: null, why: describeDependenceOnRest(verdict) }
+  if ('rule' in verdict) return { ...verdict, ...undecided, operations: [] }
+
+  const confirmed = history.excerpt.hasUnknownCalls ? undefined : decideWithoutEarlierState(history, options)
+  if (confirmed?.holds !== false)
+    return 'anomalies' in verdict ? { ...undecided, anomalies: [], rulesOut: [] } : undecided
+
+  return 'why' in confirmed
+    ? { ...confirmed, why: `${confirmed.why} ${EXCERPT_ASSUMPTION}` }
+    : appendToViolationMessage(confirmed, EXCERPT_ASSUMPTION)
+}
+
+const EXCERPT_ASSUMPTION =
+  'This assumes that each earlier operation had ended before any operation of this excerpt began.'
+
+/** Checks an excerpt, except for the responses that may show a state from before it. */
+function decideWithoutEarlierState(history: OperationHistory, options: Options): HistoryVerdict {
+  // The isolation check orders a register's writes after its initial value, which may be newer than an earlier write.
+  const isUncertain = (call: HistoryCall) => revealsState(call) || history.model === 'rw-register'
+  const earlier = new Set(history.calls.filter((call) => call.start < 0 && isUncertain(call)).map(({ id }) => id))
+
+  if (isLinearizabilityModel(history.model)) {
+    const calls = history.calls.map((call): HistoryCall =>
+      earlier.has(call.id) ? { ...call, outcome: 'unknown', output: null, end: Infinity } : call,
+    )
+    return decideByModel({ ...history, calls }, options)
+  }
+
+  return decideByModel(history, {
+    ...options,
+    isReported: ({ type, transactions }) => type !== 'unwritten-read' && !transactions.some((id) => earlier.has(id)),
+  })
+}
+
+function decideByModel(history: OperationHistory, options: Options): HistoryVerdict {
   if (history.model === 'kafka') return checkKafkaHistory(history.calls)
   const { labelled, keyOf } = labelHistory(withEmptyStrings(history))
   const unlabelKey = <T extends { readonly key?: string }>(part: T): T =>

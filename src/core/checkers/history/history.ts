@@ -9,6 +9,13 @@ export interface OperationHistory {
   /** The operations, in invocation order. */
   readonly calls: readonly HistoryCall[]
   readonly faults: readonly FaultBand[]
+  /** Set if the history lacks its beginning. A call that began before it has a negative `start`. */
+  readonly excerpt?: HistoryExcerpt
+}
+
+export interface HistoryExcerpt {
+  /** Whether a call was left out, because only its missing invocation says what it did. */
+  readonly hasUnknownCalls: boolean
 }
 
 /**

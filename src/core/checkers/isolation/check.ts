@@ -25,6 +25,8 @@ export interface IsolationCheckOptions {
   readonly initialValues?: ReadonlyMap<string, Value>
   /** True if the initial value is a guess. The checker then picks one that violates the fewest isolation levels. */
   readonly isInitialAssumed?: boolean
+  /** Selects the anomalies to report. Default: all. */
+  readonly isReported?: (anomaly: IsolationAnomaly) => boolean
   /** Returns sentences that state what the result assumes. Passed in so that other pages need not load the text. */
   readonly describeAssumptions?: (
     anomalies: readonly IsolationAnomaly[],
@@ -39,7 +41,7 @@ export interface IsolationCheckOptions {
  * user-facing error for any other history.
  */
 export function checkIsolation(history: OperationHistory, options: IsolationCheckOptions = {}): IsolationResult {
-  const { versions, initialValues, isInitialAssumed = false, onProgress } = options
+  const { versions, initialValues, isInitialAssumed = false, isReported = () => true, onProgress } = options
   const analysis = indexTxnHistory(history, initialValues, isInitialAssumed)
   const ambiguity = describeAmbiguousInitialValue(analysis, versions)
   // The order of a list is inferred from its elements, which must be unique.
@@ -56,7 +58,7 @@ export function checkIsolation(history: OperationHistory, options: IsolationChec
   // A known version order shows which transactions committed.
   const anomalies = sortBySeverity(
     versions ? findAnomalies(history) : findAnomaliesAllowingAborts(history, findAnomalies),
-  )
+  ).filter(isReported)
   const rulesOut = getWeakestRuledOutLevels(getViolatedLevels(anomalies))
   const ambiguousKeys = analysis.writes.ambiguousKeys()
   if (ambiguity && anomalies.length === 0 && !canProveStrictSerializable(history, analysis))

@@ -10,12 +10,17 @@ import { abbreviateValue } from '../history/call-text.ts'
 import { findFirstNonLinearizable, decideObjectLinearizability, decideLinearizability } from './check.ts'
 import { EXPLICIT_NULL, withExplicitNull } from './explicit-null.ts'
 import { getCasArgs, isQueueModel, isReadCall, isRejectedCasOrLockCall } from './problem.ts'
-import { appendToViolationMessage, type LinearizabilityVerdict, type LazyViolation } from './result.ts'
+import {
+  appendToViolationMessage,
+  getVerdictSummary,
+  type LinearizabilityVerdict,
+  type LazyViolation,
+} from './result.ts'
 
 /**
  * Rechecks a violation that was found with a guessed initial value. For a register, the violation stands only if no
  * other initial value explains the history. Lists, sets and other objects normally start empty, so their violation
- * stands, with a note about that assumption if it matters.
+ * stands, with a note about that assumption if it matters. In an excerpt, such a violation is undecided.
  */
 export function recheckGuessedInitialValue(
   history: OperationHistory,
@@ -28,6 +33,10 @@ export function recheckGuessedInitialValue(
 }
 
 function recheckRegisters(history: OperationHistory, violation: LazyViolation): LinearizabilityVerdict {
+  // That no call in an excerpt wrote a value is no evidence, so prefer an explanation that holds for any initial value.
+  const withAnyStart = history.excerpt && decideLinearizability({ ...history, initial: 'any' })
+  if (withAnyStart?.holds === false) return withAnyStart
+
   const { model, initial, calls } = history
   const initialValues = new Map<string, Value>()
   const recheck = (key: string, keyCalls: readonly HistoryCall[]): LinearizabilityVerdict => {
@@ -107,11 +116,15 @@ function createInconclusiveResult(
   }
 }
 
+/** Explains why a violation in an excerpt is not certain. */
+export const describeDependenceOnRest = (violation: Parameters<typeof getVerdictSummary>[0]): string =>
+  `The result depends on operations that are missing from this excerpt. Without them, the check finds this: ${getVerdictSummary(violation)}`
+
 /** The maximum number of search states when rechecking a list, set or lock with another initial value. */
 const LIMIT = 20_000
 
 function recheckCollection(
-  { model, initial, calls }: OperationHistory,
+  { model, initial, calls, excerpt }: OperationHistory,
   violation: LazyViolation,
 ): LinearizabilityVerdict {
   if (initial === 'any') return violation
@@ -121,11 +134,13 @@ function recheckCollection(
     decideObjectLinearizability(model, first, all, { limit: LIMIT })
   const isIndependent = (other: LinearizabilityVerdict): boolean =>
     other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
-  const assuming = (state: string): LazyViolation =>
-    appendToViolationMessage(
-      violation,
-      `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
-    )
+  const assuming = (state: string): LinearizabilityVerdict =>
+    excerpt
+      ? { holds: null, why: describeDependenceOnRest(violation) }
+      : appendToViolationMessage(
+          violation,
+          `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
+        )
   if (model === 'mutex') {
     const [first] = keyCalls as [HistoryCall]
     const start = first.start - 2
@@ -149,5 +164,14 @@ function recheckCollection(
   const explicit = keyCalls.map((call) =>
     isReadCall(call) && call.output === null && model !== 'counter' ? { ...call, output: initial.value } : call,
   )
-  return isIndependent(check('any', explicit)) ? violation : assuming(model === 'counter' ? 'at 0' : 'empty')
+  const withAnyStart = check('any', explicit)
+  if (excerpt && withAnyStart.holds === false) return withAnyStart
+  if (excerpt && withAnyStart.holds)
+    return {
+      holds: null,
+      why: 'The result depends on the state at the start of this excerpt, which the file does not state.',
+      ...(decideLinearizability({ model, calls, initial: 'any', faults: [] }).holds && { holdsIf: 'any' }),
+    }
+
+  return isIndependent(withAnyStart) ? violation : assuming(model === 'counter' ? 'at 0' : 'empty')
 }

@@ -5,7 +5,7 @@ import { isIncrementOrDecrement } from './operation-names.ts'
 import { buildImportNote } from './notes.ts'
 import { completionMismatchError, type ClassifiedHistoryOp, type RawHistoryOp } from '../raw-operation.ts'
 
-const isAcknowledgement = (value: Value): boolean =>
+export const isAcknowledgement = (value: Value): boolean =>
   value === null || value === true || /^(?:ok|done|success|\w+_ok)$/i.test(getEdnName(value) ?? '')
 
 /**

@@ -1,5 +1,10 @@
 import { groupBy } from '#lib/lists.ts'
-import { modelIgnoresInitialValue, type HistoryCall, type OperationHistory } from '#core/checkers/history/history.ts'
+import {
+  modelIgnoresInitialValue,
+  type CallTimeSpan,
+  type HistoryCall,
+  type OperationHistory,
+} from '#core/checkers/history/history.ts'
 import {
   canNullReadMatchAny,
   createProblem,
@@ -23,6 +28,13 @@ export const buildImportNote = (affected: readonly RawHistoryOp[], text: string)
   buildNote(
     affected.toSorted((a, b) => a.number - b.number).map(({ location }) => ({ when: location })),
     text,
+  )
+
+/** Returns the note on the completions in an excerpt that cannot be checked without their invocations. */
+export const buildUnknownCallsNote = (spans: readonly CallTimeSpan[]): readonly string[] =>
+  buildNote(
+    spans.map((when) => ({ when })),
+    'An operation that began before this excerpt is not checked if its completion does not show its arguments',
   )
 
 export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly string[] {

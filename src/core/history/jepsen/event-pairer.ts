@@ -1,8 +1,8 @@
 import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import type { CallTimeSpan } from '#core/checkers/history/history.ts'
+import type { CallTimeSpan, HistoryExcerpt } from '#core/checkers/history/history.ts'
 import type { OpOutcome, Value } from '#core/engine/protocol.ts'
-import { interpretOkCompletions } from '../import/completions.ts'
-import { isSameEdnValue } from '../edn/value.ts'
+import { interpretOkCompletions, isAcknowledgement } from '../import/completions.ts'
+import { getEdnName, isSameEdnValue } from '../edn/value.ts'
 import {
   completionMismatchError,
   type ClassifiedHistoryOp,
@@ -15,7 +15,8 @@ import { classifyKafkaOps, getKafkaNotes, isKafkaOp } from '../import/kafka-oper
 import { classifyHistoryOps } from '../import/operation-kinds.ts'
 import { splitIndependentKeys } from './independent-keys.ts'
 import { NemesisTracker } from './nemesis-tracker.ts'
-import { buildImportNote } from '../import/notes.ts'
+import { normalizeOpName } from '../import/operation-names.ts'
+import { buildImportNote, buildUnknownCallsNote } from '../import/notes.ts'
 import { assertSameTxnSteps, looksLikeTxn } from '../import/txn-steps.ts'
 
 const outcomes = { ok: 'ok', fail: 'failed', info: 'unknown' } as const satisfies Record<string, OpOutcome>
@@ -33,8 +34,12 @@ export class JepsenEventPairer {
   private readonly nemesis = new NemesisTracker()
   private hasInvocations = false
   private hasAnonymousInvocations = false
-  /** Completions without an invocation. Some files contain only these. */
+  /** Completions without an invocation. Some files contain only these, and an excerpt begins with some. */
   private readonly orphans: JepsenEvent[] = []
+  /** Each process's first event, in the order of the file. */
+  private readonly firstEvents = new Map<string | undefined, JepsenEvent>()
+  /** The first of the `orphans` that cannot have begun before the file. */
+  private lateOrphan: JepsenEvent | undefined
   private readonly origin: Origin
 
   constructor(origin: Origin) {
@@ -43,6 +48,8 @@ export class JepsenEventPairer {
 
   /** Adds the next event. Throws `HistoryParseError` if it does not fit the open invocations. */
   add(event: JepsenEvent): void {
+    if (!this.firstEvents.has(event.process)) this.firstEvents.set(event.process, event)
+
     if (event.type === 'invoke' && !isNemesisEvent(event)) return this.addInvocation(event)
     const invocation = this.takeInvocation(event)
     if (invocation) {
@@ -50,24 +57,39 @@ export class JepsenEventPairer {
       this.ops.push(op)
       if (event.type === 'info' && isAltered(invocation, event)) this.altered.push(op)
     } else if (isNemesisEvent(event) || isAnonymousFault(event)) this.nemesis.add(event)
-    else this.orphans.push(event)
+    else this.addOrphan(event)
   }
 
   finish(): {
     readonly drafts: readonly ClassifiedHistoryOp[]
     readonly bands: readonly RawFaultInterval[]
     readonly notes: readonly string[]
+    readonly excerpt?: HistoryExcerpt
   } {
-    const [orphan] = this.orphans
-    if (orphan && this.hasInvocations) throw orphanError(orphan)
+    if (this.lateOrphan && this.hasInvocations) throw orphanError(this.lateOrphan)
+
+    const [first] = this.firstEvents.values()
+    const earlier = this.hasInvocations
+      ? this.orphans.map((event) => ({ ...buildOp(this.origin, event, event), start: -event.position }))
+      : []
+    const known = earlier.filter(showsArguments)
+    const unknown = earlier.filter((op) => !showsArguments(op))
+    const hasUnknownCalls = unknown.some(({ outcome }) => outcome !== 'failed')
+
     const pending = [...this.open.values(), ...this.anonymous].map((invocation) => buildOp(this.origin, invocation))
-    const unpaired = inferInvocations(this.origin, this.orphans)
-    const all = [...this.ops, ...pending, ...unpaired]
+    const unpaired = this.hasInvocations ? [] : inferInvocations(this.origin, this.orphans)
+    const all = [...this.ops, ...pending, ...unpaired, ...known.map((op) => extendToStart(op, first))]
     const { drafts, notes } = interpretOps(all)
     return {
       drafts,
       bands: this.nemesis.getBands(),
+      ...(earlier.length > 0 && { excerpt: { hasUnknownCalls } }),
       notes: [
+        ...buildImportNote(
+          known,
+          'The file is read as an excerpt: an operation without an invocation counts as begun before it',
+        ),
+        ...buildUnknownCallsNote(unknown.map(({ location }) => location)),
         ...buildImportNote(
           pending,
           'An operation with no recorded response may take effect at any later time, or not at all',
@@ -89,6 +111,13 @@ export class JepsenEventPairer {
         ...notes,
       ],
     }
+  }
+
+  private addOrphan(event: JepsenEvent): void {
+    const { process } = event
+    const isLate = process === undefined ? this.hasInvocations : this.firstEvents.get(process) !== event
+    if (isLate) this.lateOrphan ??= event
+    this.orphans.push(event)
   }
 
   private addInvocation(event: JepsenEvent): void {
@@ -183,6 +212,34 @@ function inferInvocations(origin: Origin, completions: readonly JepsenEvent[]): 
     return { ...buildOp(origin, completion, completion), start: before === undefined ? -position : before + 0.5 }
   })
 }
+
+const FUNCTIONS_WITH_ARGUMENTS = new Set([
+  'write',
+  'put',
+  'cas',
+  'append',
+  'add',
+  'enqueue',
+  'broadcast',
+  'txn',
+  'send',
+])
+
+/** Returns false if a completion has only a result or an error, such as `:timed-out`, in place of its arguments. */
+function showsArguments({ f = 'txn', input, outcome }: RawHistoryOp): boolean {
+  const name = normalizeOpName(f) ?? f
+  if (!FUNCTIONS_WITH_ARGUMENTS.has(name)) return name !== 'echo'
+
+  const mayBeError = outcome !== 'ok' && getEdnName(input) !== undefined
+  return !mayBeError && input !== false && !isAcknowledgement(input)
+}
+
+/** Shows an operation as open from the file's first event on. */
+const extendToStart = ({ location, time, ...op }: RawHistoryOp, first: JepsenEvent | undefined): RawHistoryOp => ({
+  ...op,
+  location: { ...location, start: first?.line ?? location.start },
+  time: time && { ...time, start: Math.min(first?.time ?? Infinity, time.start) },
+})
 
 const createSpan = (unit: CallTimeSpan['unit'], start: number, end: number | undefined): CallTimeSpan =>
   end === undefined ? { unit, start } : { unit, start, end }

@@ -20,6 +20,8 @@ export interface PorcupineOp {
   /** The logical time of the call. `end` is that of the return, or `Infinity` if the operation never returned. */
   readonly start: number
   readonly end: number
+  /** Set for a return whose call came before the file, so that its input is unknown. */
+  readonly lacksCall?: true
   /** Call and return times in microseconds, if the timestamps appear to be real time. */
   readonly times?: readonly [callUs: number, returnUs: number]
 }
@@ -99,15 +101,26 @@ function fromEvents(objects: readonly ParsedObject[]): readonly PorcupineOp[] {
     const { kind, value, id } = object.fields
     const pending = open.get(String(id))
     if (kind === true && pending?.end === Infinity) open.set(String(id), { ...pending, output: value, end: index + 1 })
-    else if (kind === true || pending) {
-      const found = `found ${pending ? 'a second event' : 'a return without a call'} with the Id ${String(id)}`
-      throw porcupineOpError(object, found, 'a call followed by its return')
+    else if (pending) {
+      throw porcupineOpError(object, `found a second event with the Id ${String(id)}`, 'a call followed by its return')
     } else {
-      const client = getClientId(object)
-      open.set(String(id), { ...object, client, input: value, output: undefined, start: index + 1, end: Infinity })
+      const call = {
+        ...object,
+        client: getClientId(object),
+        input: value,
+        output: undefined,
+        start: index + 1,
+        end: Infinity,
+      }
+      open.set(String(id), kind === true ? { ...call, end: call.start, lacksCall: true } : call)
     }
   }
-  return [...open.values()]
+
+  const operations = [...open.values()]
+  const [first] = operations
+  if (first && operations.every(({ lacksCall }) => lacksCall))
+    throw porcupineOpError(first, 'found only returns', 'a call followed by its return')
+  return operations
 }
 
 export const porcupineOpError = ({ source, at }: Pick<PorcupineOp, 'source' | 'at'>, found: string, expected: string) =>

@@ -83,10 +83,7 @@ describe('Porcupine JSON', () => {
       'line 1, column 1: found a return at 2; expected a time after its call at 5',
     ],
     ['{"ClientId":0,"Input":{"Op":"get"},"Call":"soon","Return":2}', 'found no Call; expected an integer timestamp'],
-    [
-      '{"Kind":true,"Value":null,"Id":7}',
-      'found a return without a call with the Id 7; expected a call followed by its return',
-    ],
+    ['{"Kind":true,"Value":null,"Id":7}', 'found only returns; expected a call followed by its return'],
   ])('%s', (text, expected) => expect(getHistoryParseError(text)).toContain(expected))
 })
 

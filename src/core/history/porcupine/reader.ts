@@ -3,7 +3,7 @@ import type { RawHistoryOp } from '../raw-operation.ts'
 import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
 import { classifyHistoryOps } from '../import/operation-kinds.ts'
 import { normalizeOpName } from '../import/operation-names.ts'
-import { buildImportNote } from '../import/notes.ts'
+import { buildImportNote, buildUnknownCallsNote } from '../import/notes.ts'
 import {
   lowercaseJsonKeys,
   parsePorcupineOps,
@@ -19,6 +19,19 @@ import { jsonToHistoryValue } from '../edn/json-conversion.ts'
 /** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryParseError`. */
 export function readPorcupineHistory(sources: readonly NamedSourceText[], id: string): RawHistory {
   const operations = parsePorcupineOps(sources)
+  const history = readOperations(
+    operations.filter(({ lacksCall }) => !lacksCall),
+    id,
+  )
+
+  const earlier = operations.filter(({ lacksCall }) => lacksCall)
+  if (earlier.length === 0) return history
+
+  const note = buildUnknownCallsNote(earlier.map(({ start }) => ({ unit: 'event', start })))
+  return { ...history, excerpt: { hasUnknownCalls: true }, notes: [...note, ...(history.notes ?? [])] }
+}
+
+function readOperations(operations: readonly PorcupineOp[], id: string): RawHistory {
   if (operations.some(({ input }) => isEtcdRequest(input))) return { id, ...readEtcd(operations) }
   const hasLines = areOnOwnLines(operations)
   const rawOps = operations.map((operation) => buildOp(operation, parseContent(operation), hasLines))

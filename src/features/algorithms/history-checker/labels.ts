@@ -1,4 +1,4 @@
-import { getClientSessionId } from '#core/checkers/history/call-text.ts'
+import { formatExcerptCondition, getClientSessionId } from '#core/checkers/history/call-text.ts'
 import { modelIgnoresInitialValue, type HistoryCall, type HistoryInitialValue } from '#core/checkers/history/history.ts'
 import type { IsolationAnomaly, TxnDependency } from '#core/checkers/isolation/anomalies.ts'
 import type { IsolationResult } from '#core/checkers/isolation/result.ts'
@@ -41,10 +41,11 @@ export function formatHeadline(checked: DisplayedHistoryCheck, calls: ReadonlyMa
   if (result.holds) return 'Linearizable'
   const culprit = calls.get(result.culprit)
   const { unit, end: respondedAt } = culprit?.location ?? culprit?.when ?? {}
-  if (sinceLine !== undefined) return `Not linearizable at line ${sinceLine}`
+  const condition = formatExcerptCondition(checked.history)
+  if (sinceLine !== undefined) return `Not linearizable at line ${sinceLine}${condition}`
   return respondedAt === undefined
-    ? 'Not linearizable'
-    : `Not linearizable at ${createTimeFormatter(checked, unit)(respondedAt)}`
+    ? `Not linearizable${condition}`
+    : `Not linearizable at ${createTimeFormatter(checked, unit)(respondedAt)}${condition}`
 }
 
 export function formatInitialValue(initial: HistoryInitialValue): string {
