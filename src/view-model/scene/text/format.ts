@@ -4,12 +4,23 @@ import { memoizeWeak } from '#lib/memoize.ts'
 
 export type NodeNameLookup = (id: NodeId) => string
 
-/** Returns a node's display name, such as `S1` or `Ana`. An unknown id is returned unchanged. */
+/** Returns a node's display name, such as `S1` or `Ana`, or `the leader` for a role. An unknown id is returned unchanged. */
 export function getNodeName(plan: RunPlan, id: string): string {
   const name = getPlannedNames(plan).get(id)
   if (name !== undefined) return name
+  if (id.startsWith('@')) return describeRole(id)
+
   const isAdded = plan.script.some((intervention) => intervention.do === 'add' && intervention.node === id)
   return isAdded ? id.toUpperCase() : id
+}
+
+const FOLLOWER_NAMES = ['a follower', 'a second follower', 'a third follower', 'a fourth follower']
+
+/** Describes a role by which a script names a node, such as `@follower1` or `@leader2`. */
+function describeRole(id: string): string {
+  const [, role, number] = /^@(leader|follower)(\d*)$/.exec(id.toLowerCase()) ?? []
+  if (role === 'leader') return number ? `group ${number}’s leader` : 'the leader'
+  return role ? (FOLLOWER_NAMES[Number(number) - 1] ?? `follower ${number}`) : id
 }
 
 const getPlannedNames = memoizeWeak(({ nodes }: RunPlan) => new Map(nodes.map(({ id, name }) => [id, name])))

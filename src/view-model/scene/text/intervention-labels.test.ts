@@ -14,6 +14,15 @@ test('names the leader in words', () => {
   expect(describeIntervention({ atMs: 0, do: 'cut', from: 'n2', to: '@leader' }, plan)).toBe('Cut S2 ↔ the leader')
 })
 
+test.each([
+  ['@follower1', 'a follower'],
+  ['@follower2', 'a second follower'],
+  ['@follower12', 'follower 12'],
+  ['@leader2', 'group 2’s leader'],
+])('names %s in words', (node, name) => {
+  expect(describeIntervention({ atMs: 0, do: 'crash', node }, runDefaultScenario([]).plan)).toBe(`Crash ${name}`)
+})
+
 test('an editable request names its server', () => {
   const { plan } = runDefaultScenario([])
   const read = { atMs: 0, do: 'op', client: 'c1', op: 'read', key: 'x', to: 'n3' } as const

@@ -1,4 +1,5 @@
 import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
+import { capitalize } from '#lib/format-text.ts'
 import { withOpDefaults } from '#core/engine/nodes/requests.ts'
 import { getByzantineStrategies } from '#core/engine/byzantine/strategies.ts'
 import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
@@ -30,11 +31,9 @@ export const isCrashWhileSending = (
 ): intervention is InterventionOf<'crash'> & { readonly reaching: readonly string[] } =>
   intervention?.do === 'crash' && intervention.reaching !== undefined
 
-const getTargetName = (plan: RunPlan, id: string) => (id === '@leader' ? 'the leader' : getNodeName(plan, id))
-
 /** Returns an imperative label for an intervention: `Crash S1`, `Cut S1 ↔ S2`. */
 export function describeIntervention(intervention: Intervention, plan: RunPlan): string {
-  const name = (id: string) => getTargetName(plan, id)
+  const name = (id: string) => getNodeName(plan, id)
   const node = 'node' in intervention ? name(intervention.node ?? '') : ''
   if (isCrashWhileSending(intervention)) {
     const nodes = formatList(intervention.reaching.map(name))
@@ -118,7 +117,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
     case 'op': {
       const request = formatRequest(withOpDefaults(intervention, plan.protocol), plan)
       return intervention.client === undefined
-        ? `${intervention.node === '@leader' ? 'Leader' : node}: ${request}`
+        ? `${intervention.node?.startsWith('@') ? capitalize(node.replace(/^the /, '')) : node}: ${request}`
         : `${name(intervention.client)} requests: ${request}`
     }
     case 'set': {
@@ -133,7 +132,7 @@ export function describeIntervention(intervention: Intervention, plan: RunPlan):
 
 /** Returns the label of an entry that the user can edit. It also names the server that a request goes to. */
 export function describeScriptEntry(entry: Intervention, plan: RunPlan): string {
-  const server = entry.do === 'op' && entry.client && entry.to ? ` (to ${getTargetName(plan, entry.to)})` : ''
+  const server = entry.do === 'op' && entry.client && entry.to ? ` (to ${getNodeName(plan, entry.to)})` : ''
   return `${describeIntervention(entry, plan)}${server}`
 }
 
@@ -159,7 +158,7 @@ export function describeInterventionGroup(interventions: readonly Intervention[]
   return isLifecycleIntervention(first) &&
     nodes.length === interventions.length &&
     !interventions.some(isCrashWhileSending)
-    ? lifecycleLabels[first.do](formatList(nodes.map((id) => getTargetName(plan, id))))
+    ? lifecycleLabels[first.do](formatList(nodes.map((id) => getNodeName(plan, id))))
     : `${describeIntervention(first, plan)} and ${others.length} more at the same time`
 }
 
@@ -173,14 +172,14 @@ type MessageIntervention = Extract<Intervention, { do: 'drop' | 'duplicate' | 'h
 
 /** Formats a link as `S1 ↔ S2` or `S1 → S2 for vote`. */
 function formatLink({ from, to, oneWay, type }: LinkTarget, plan: RunPlan): string {
-  const link = `${getTargetName(plan, from)} ${oneWay ? '→' : '↔'} ${getTargetName(plan, to)}`
+  const link = `${getNodeName(plan, from)} ${oneWay ? '→' : '↔'} ${getNodeName(plan, to)}`
   return type ? `${link} for ${getIdLabel(plan.protocol, 'messages', type)}` : link
 }
 
 /** Formats the message that an intervention targets: `the next vote S1 → S2`. */
 function formatMessageTarget({ type, from, to, nth, sentAtMs }: MessageIntervention, plan: RunPlan): string {
   const label = type === undefined ? 'message' : getIdLabel(plan.protocol, 'messages', type)
-  const message = `${label} ${getTargetName(plan, from)} → ${getTargetName(plan, to)}`
+  const message = `${label} ${getNodeName(plan, from)} → ${getNodeName(plan, to)}`
   if (sentAtMs !== undefined) return `${message}, sent at ${formatTime(sentAtMs * 1000, plan)}`
   return nth === undefined || nth === 1 ? `the next ${message}` : `upcoming ${message} (#${nth})`
 }
