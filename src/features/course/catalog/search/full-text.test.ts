@@ -29,11 +29,30 @@ test.each([
   ['raft configuration change', '/notes/raft/', /configurations during the change/],
   ['sort by key shuffle', '/notes/mapreduce/', /sort.* by key/],
   ['longest log wins', '/notes/raft/', /^“The longest log wins the election.” The last term/],
+  ['non-FIFO snapshot', '/notes/chandy-lamport/', /^Lai–Yang/],
   ['attempts on average', '/notes/rpc/', /1\/\(1 − p\)\^2/],
 ])('“%s” finds %s first, and quotes its sentence', (query, path, sentence) => {
   const { excerpt } = groupSearchHits(searchSite(query, index).hits)[0]?.hits[0] ?? {}
   expect(excerpt?.link).toContain(path)
   expect(excerpt?.text).toMatch(sentence)
+})
+
+const findPaths = (query: string) => searchSite(query, index).hits.map(({ path }) => path)
+
+test.each([
+  ['forward recovery', true],
+  ['last close wins', false],
+  ['Raft nextIndex', false],
+])('words that only occur near each other are no exact match: “%s”', (query, isApproximate) => {
+  expect(searchSite(query, index).isApproximate).toBe(isApproximate)
+})
+
+test('a part of a hyphenated term finds nothing by itself', () => {
+  expect(findPaths('non-quantum Chord')).not.toContain('/scenarios/non-repeatable-reads/')
+})
+
+test('a product’s short name finds the same pages as its full name', () => {
+  expect(findPaths('Postgres')).toEqual(findPaths('PostgreSQL'))
 })
 
 test('without the text, the search finds names and reports nothing as missing', () => {

@@ -268,9 +268,41 @@ function findExact(index: SiteIndex, query: string): readonly SiteSearchHit[] {
   )
 }
 
+/** Finds the pages that have one of the query's terms. A part of a hyphenated term, such as "non", is not enough. */
+function findAnyTerm(index: SiteIndex, query: string): readonly SiteSearchHit[] {
+  const terms = query.split(/\s+/).map(toSearchWords)
+  const ids = new Set(terms.flatMap((words) => findHits(index, words, {})).map(({ id }) => id))
+
+  const withoutPrefixes = query.replaceAll(/\b(?:non|anti|semi|multi|pre)-/gi, '')
+  const hits = findHits(index, toQueryWords(withoutPrefixes), { combineWith: 'OR' })
+  return ids.size > 0 ? hits.filter(({ id }) => ids.has(id)) : hits
+}
+
+/** A longer query is a question or a list of keywords. */
+const MAX_TERM_WORDS = 3
+
+/**
+ * Returns true if a page only has the query's words apart from each other, so that it may mean something else. A query
+ * may begin with a name of the page, as in "Raft nextIndex".
+ */
+function hasWordsApart(hit: SiteSearchHit, query: string): boolean {
+  if (hit.match !== 'text' || hit.matchedPhrase !== undefined) return false
+
+  const words = toQueryWords(query)
+  const names = toSearchWords(hit.title)
+  const rest = names[0] === words[0] ? words.filter((word) => !names.includes(word)) : words
+  if (rest.length < 2 || rest.length > MAX_TERM_WORDS) return false
+
+  // The last word may be unfinished, and two words may be written as one.
+  const text = toQueryWords(`${hit.description} ${hit.excerpt?.text ?? ''}`)
+  const hasPhrase =
+    text.join('').includes(rest.join('')) || text.map(getStem).join(' ').includes(rest.map(getStem).join(' '))
+  return !hasPhrase
+}
+
 /**
  * Tries these in order until one has results: a course topic's keywords, a misspelled name of a page or of an algorithm
- * without a simulation, words that are far apart or misspelled in a page's text, and any single word.
+ * without a simulation, words that are far apart or misspelled in a page's text, and any single term.
  */
 function findClosest(index: SiteIndex, query: string): SiteSearchResults {
   const words = toQueryWords(query)
@@ -285,7 +317,7 @@ function findClosest(index: SiteIndex, query: string): SiteSearchResults {
   const found = isWeak
     ? withText(index, similar, [...index.text.search(query), ...index.text.search(query, 'typos')])
     : similar
-  const hits = found.length > 0 ? found : findHits(index, words, { combineWith: 'OR' })
+  const hits = found.length > 0 ? found : findAnyTerm(index, query)
   // Algorithms have few names and terms, so they score lower than the scenarios that run them.
   const isKept = (hit: SiteSearchHit, rank: number) =>
     rank < MAX_APPROXIMATE || (hit.kind === 'algorithm' && isNamed(hit))
@@ -307,7 +339,9 @@ function searchSubject(index: SiteIndex, query: string): SiteSearchResults {
   const isRelated =
     index.relatedPhrases.has(toQueryWords(query).join(' ')) && exact.every(({ match }) => match === 'text')
   const isAccidental = isRelated && !index.text.search(query).some(isPhrase)
-  return exact.length > 0 && !isAccidental ? { hits: exact, isApproximate: false } : findClosest(index, query)
+  if (exact.length === 0 || isAccidental) return findClosest(index, query)
+
+  return { hits: exact, isApproximate: exact.every((hit) => hasWordsApart(hit, query)) }
 }
 
 const findKinds = (word: string): readonly PageKind[] =>

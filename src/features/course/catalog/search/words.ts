@@ -9,6 +9,15 @@ const SPELLINGS = new Map([
   ['3', 'three'],
   ['grey', 'gray'],
   ['acknowledgment', 'acknowledgement'],
+  // Short names of products. Like every word here, they have lost a final s.
+  ['postgre', 'postgresql'],
+  ['mongo', 'mongodb'],
+  ['cockroach', 'cockroachdb'],
+  ['scylla', 'scylladb'],
+  ['volt', 'voltdb'],
+  ['rabbit', 'rabbitmq'],
+  ['memcache', 'memcached'],
+  ['k8s', 'kubernete'],
 ])
 
 /** Maps the singular and plural of a word, in British or American spelling, to one form. It need not be a real word. */
