@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Installs the npm package in an empty folder, and follows docs/library.md there. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { marked } from 'marked'
@@ -63,6 +63,12 @@ test('the package has the command, and none of the site’s dependencies', () =>
   expect(installed).toEqual(['faultline', 'valibot', 'xstate'])
   expect(readdirSync(join(project, 'node_modules/.bin'))).toContain('faultline')
   expect(faultline('sim', 'write-concern')).toMatchObject({ status: 0 })
+})
+
+test('the package has every page that the guide links to', () => {
+  const docs = join(project, 'node_modules/faultline/docs')
+  const pages = read(docs, 'library.md').match(/(?<=\]\()[^)#:]+(?=[)#])/g) ?? []
+  expect(pages.filter((page) => !existsSync(join(docs, page)))).toEqual([])
 })
 
 test('the guide shows the example file', () => {
