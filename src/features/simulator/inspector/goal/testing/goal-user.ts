@@ -16,6 +16,7 @@ import { applyActiveFaultTool, toggleFaultTool } from '#ui/stage/tools/active-to
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { editScript, setEntryTime } from '../../setup/ScriptList.tsx'
 import { applyToMessage, listMessageOptions } from '../goal-actions.ts'
@@ -31,6 +32,9 @@ export class GoalUser {
   }
 
   static async open(id: string): Promise<GoalUser> {
+    // Test files share the store, and choosing a tool that is still active would deselect it.
+    useUiStore.setState({ tool: null })
+
     const workspace = await openPresetScenario(id)
     followGoalLimits(workspace)
     startGoalAttempt(workspace)
