@@ -17,9 +17,9 @@ export async function showWorkspace(workspace: Workspace, options: OpenOptions, 
   if (signal.aborted) return
 
   const current = getWorkspace()
-  const replace = () => void replaceWorkspace(workspace, options)
-  if (current) confirmReplaceWorkspace(current, workspace, replace)
-  else replace()
+  const replace = () => replaceWorkspace(workspace, options)
+  if (current) await confirmReplaceWorkspace(current, workspace, replace)
+  else await replace()
 }
 
 async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: OpenOptions): Promise<void> {
@@ -41,6 +41,6 @@ async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: Open
     if (!keepsExplore) closeExplore()
     showLinkedView(workspace)
     showPageFromUrl()
-    onShow?.()
+    onShow?.(workspace)
   })
 }

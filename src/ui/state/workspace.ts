@@ -68,14 +68,14 @@ export interface OpenOptions {
   /** True after Back or Forward, where the browser history already has the workspace's entry. */
   readonly hasEntry?: boolean
   /** Called when the workspace is shown. It is not called if the user has opened another page meanwhile. */
-  readonly onShow?: () => void
+  readonly onShow?: (workspace: Workspace) => void
 }
 
 export interface WorkspaceOpener {
   link(text: string): Promise<void>
   /** Opens the run of one of the site's pages, with a link back to `parentPage`. */
   page(page: string, parentPage: NonNullable<Workspace['parentPage']>): Promise<void>
-  /** Opens the workspace that `load` returns. */
+  /** Opens the workspace that `load` returns. `load` must not change the UI: do that in `onShow`. */
   workspace(load: () => Promise<Workspace>, options?: OpenOptions): Promise<void>
   /** Opens files that the user dropped or chose, each kind in its own view. */
   files(files: readonly File[]): Promise<void>

@@ -5,6 +5,7 @@ import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { queueRestart } from './restart-queue.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 import './featured-settings.css'
@@ -62,10 +63,13 @@ function KnobMenu({ setting, serverCount }: { setting: FeaturedKnob; serverCount
   if (!knob || !appliesWithSettings(knob, config)) return null
   const change = async (value: string | number) => {
     if (!knob.isFixed) return changeProtocolSetting(workspace.player, { do: 'set', knob: name, value })
-    const { restartWithKnob, skipToOpening } = await import('./knob-restart.ts')
-    const problem = await restartWithKnob(workspace, opener, name, value)
-    if (problem) useUiStore.getState().showToast({ text: problem })
-    else skipToOpening(workspace)
+    await queueRestart(workspace, async (current) => {
+      const { restartWithKnob, skipToOpening } = await import('./knob-restart.ts')
+      const problem = await restartWithKnob(current, opener, name, value)
+      if (problem) useUiStore.getState().showToast({ text: problem })
+      else skipToOpening(current)
+      return current
+    })
   }
   return (
     <SettingMenu

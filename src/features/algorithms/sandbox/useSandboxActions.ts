@@ -6,7 +6,9 @@ import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { queueRestart } from './restart-queue.ts'
 import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
 import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
@@ -16,6 +18,40 @@ import { trackSettingChanges } from '#ui/state/actions/settings.ts'
 export const formatClusterSize = (servers: number, counted: AlgorithmSandbox['counted']): string =>
   countWithNoun(servers - (counted?.others ?? 0), counted?.noun ?? 'server')
 
+/** Shows the run that `load` returns, and `text` in a toast with Undo. Returns the workspace that is shown afterwards. */
+async function replaceSandbox(
+  opener: WorkspaceOpener,
+  current: Workspace,
+  load: (player: Player) => Promise<Workspace>,
+  text?: string,
+): Promise<Workspace> {
+  const { showToast } = useUiStore.getState()
+  const repeatSettingChanges = trackSettingChanges(current.player)
+  const previous = text
+    ? await (await import('#features/share/link/sandbox-page.ts')).getSandboxPage(current)
+    : undefined
+
+  // The opener reports any other error.
+  const loading = load(current.player)
+  const outcome = await loading.catch((error: unknown) => error)
+  if (outcome instanceof ScenarioError) {
+    showToast({ text: describeSetupError(outcome, current.player.run().plan.protocol) })
+    return current
+  }
+
+  let shown = current
+  const onShow = (next: Workspace) => {
+    shown = next
+    if (text) showToast({ text, ...(previous && { undo: () => navigate(previous.href) }) })
+    repeatSettingChanges(next.player)
+  }
+
+  // Back returns to the old run, so no notice has to offer it.
+  markWorkspaceSaved(current)
+  await opener.workspace(() => loading, { onShow })
+  return shown
+}
+
 /** Returns the actions that replace the shown sandbox with a new run. */
 export function useSandboxActions({ sizes, setup, topologies, counted }: AlgorithmSandbox) {
   const workspace = useWorkspace()
@@ -24,33 +60,15 @@ export function useSandboxActions({ sizes, setup, topologies, counted }: Algorit
   const serverCount = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
   const { id, sandbox: slug = '' } = player.run().plan.scenario
   const topology = topologies?.find((name) => id.endsWith(`-${name}`))
-  const open = (load: () => Promise<Workspace>) => {
-    const loading = load()
-    const repeatSettingChanges = trackSettingChanges(player)
-    const show = (next?: Workspace) => {
-      // Back returns to the old run, so no notice has to offer it.
-      markWorkspaceSaved(workspace)
-      return opener.workspace(() => loading, { onShow: () => next && repeatSettingChanges(next.player) })
-    }
-    void loading.then(show, (error: unknown) =>
-      error instanceof ScenarioError
-        ? useUiStore.getState().showToast({ text: describeSetupError(error, player.run().plan.protocol) })
-        : show(),
-    )
-  }
+  const open = (load: (player: Player) => Promise<Workspace>, text?: string) =>
+    void queueRestart(workspace, (current) => replaceSandbox(opener, current, load, text))
   const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
   const formatSize = (servers: number) => formatClusterSize(servers, counted)
   const resize = (size: number) =>
-    open(async () => {
-      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
-      const previous = await getSandboxPage(workspace)
-      const next = await switchSandboxCluster(player, getSandboxScenarioId(slug, size, topology))
-      useUiStore.getState().showToast({
-        text: `Restarted with ${formatSize(countServers(size))}.`,
-        ...(previous && { undo: () => navigate(previous.href) }),
-      })
-      return next
-    })
+    open(
+      (shown) => switchSandboxCluster(shown, getSandboxScenarioId(slug, size, topology)),
+      `Restarted with ${formatSize(countServers(size))}.`,
+    )
   const nearest = sizes.find((size) => countServers(size) >= serverCount) ?? Math.max(...sizes)
   return {
     serverCount,
@@ -59,8 +77,8 @@ export function useSandboxActions({ sizes, setup, topologies, counted }: Algorit
     resize,
     sizes: sizes.map((size) => ({ servers: countServers(size), open: () => resize(size) })),
     setTopology: (shape: SandboxTopology) =>
-      open(() => switchSandboxCluster(player, getSandboxScenarioId(slug, nearest, shape))),
-    reset: () => open(() => resetSandbox(player)),
-    restart: () => open(() => restartSandbox(player)),
+      open((shown) => switchSandboxCluster(shown, getSandboxScenarioId(slug, nearest, shape))),
+    reset: () => open(resetSandbox),
+    restart: () => open(restartSandbox),
   }
 }

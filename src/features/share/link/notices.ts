@@ -12,12 +12,16 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { getSaveWarning } from '#ui/state/work-storage.ts'
 
 /** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
-export function confirmReplaceWorkspace(current: Workspace, next: Workspace, replace: () => void): void {
+export async function confirmReplaceWorkspace(
+  current: Workspace,
+  next: Workspace,
+  replace: () => Promise<void>,
+): Promise<void> {
   if (!getSaveWarning('runs') || !hasUnsavedChanges(current)) return replace()
   useUiStore.getState().setNotice({
     text: `Opening “${getWorkspaceTitle(next)}” will replace your current work, which this browser cannot autosave.`,
     actions: [
-      { label: 'Open anyway', onClick: replace },
+      { label: 'Open anyway', onClick: () => void replace() },
       { label: 'Keep my work', onClick: () => undefined },
       { label: 'Save my work…', onClick: () => useUiStore.getState().openDrawer('saved') },
     ],

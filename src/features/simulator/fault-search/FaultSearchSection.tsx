@@ -121,8 +121,8 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
 export function useCounterexampleOpener() {
   const current = useWorkspace()
   const opener = useWorkspaceOpener()
-  return (failing: Scenario, failure: { readonly at: Micros; readonly text: string }, withFix = false) =>
-    void opener.workspace(async () => {
+  return (failing: Scenario, failure: { readonly at: Micros; readonly text: string }, withFix = false) => {
+    const load = async () => {
       const workspace = await createUserWorkspace(failing, current.player.run().plan.protocol)
       const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
       const parentPage = (await getSandboxPage(current)) ?? current.parentPage
@@ -131,12 +131,12 @@ export function useCounterexampleOpener() {
       if (withFix) addFixRun(workspace)
       else pauseOnceAt(workspace.player, failure.at, showViolation)
       workspace.player.play()
-      useUiStore.setState(({ exploring }) => ({
-        tab: exploring?.previousTab === 'algorithm' ? 'algorithm' : 'evidence',
-        isInspectorOpen: false,
-      }))
       return { ...workspace, ...(parentPage && { parentPage }) }
-    })
+    }
+
+    const tab = useUiStore.getState().exploring?.previousTab === 'algorithm' ? 'algorithm' : 'evidence'
+    void opener.workspace(load, { onShow: () => useUiStore.setState({ tab, isInspectorOpen: false }) })
+  }
 }
 
 /** Pauses playback the first time it reaches `pauseAt`, and calls `onReached`. Does nothing in an edited run. */

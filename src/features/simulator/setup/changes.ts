@@ -106,16 +106,12 @@ export async function replaceWorkspaceUndoably(
   previous: Workspace,
   load: () => Promise<Workspace>,
 ): Promise<void> {
-  let title: string | undefined
-  await opener.workspace(async () => {
-    const next = await load()
-    title = next.origin.title
-    return next
-  })
   const undo = () => void opener.workspace(() => Promise.resolve(previous))
-  // If `previous` has unsaved changes, the autosave's notice already offers the way back.
-  if (title !== undefined && !hasUnsavedChanges(previous))
-    useUiStore.getState().showToast({ text: `Opened “${title}”.`, undo })
+  const onShow = ({ origin }: Workspace) => {
+    // If `previous` has unsaved changes, the autosave's notice already offers the way back.
+    if (!hasUnsavedChanges(previous)) useUiStore.getState().showToast({ text: `Opened “${origin.title}”.`, undo })
+  }
+  await opener.workspace(load, { onShow })
 }
 
 /** Opens the protocol `id`. A sandbox becomes that protocol's sandbox, and a scenario keeps its cluster. */

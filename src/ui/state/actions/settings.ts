@@ -21,7 +21,7 @@ export function changeProtocolSetting(player: Player, setting: SettingChange): v
 
 /**
  * Notes the settings of a run that is about to be replaced. The user can still change them while the new run loads, so
- * the returned function repeats those changes in the new run.
+ * the returned function repeats those changes in the new run. A fixed setting waits for that run instead (`queueRestart`).
  */
 export function trackSettingChanges(player: Player): (next: Player) => void {
   const before = player.world().config
@@ -31,11 +31,8 @@ export function trackSettingChanges(player: Player): (next: Player) => void {
     const { knobs, rules } = next.run().plan.protocol
 
     for (const [knob, { isFixed }] of Object.entries(knobs)) {
-      if (isSameJsonValue(now[knob], before[knob])) continue
-
-      const setting = { do: 'set', knob, value: now[knob] } as const
-      if (isFixed) tryEdit(() => next.editSetup(scenarioWithSetting(next.run().plan.scenario, setting)))
-      else changeProtocolSetting(next, setting)
+      const isChanged = !isFixed && !isSameJsonValue(now[knob], before[knob])
+      if (isChanged) changeProtocolSetting(next, { do: 'set', knob, value: now[knob] })
     }
 
     for (const { id } of rules) {

@@ -5,6 +5,7 @@ import { FieldErrorMessage, textFieldClass } from '#ui/components/TextArea.tsx'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { restartWithKnob } from '#features/algorithms/sandbox/knob-restart.ts'
+import { queueRestart } from '#features/algorithms/sandbox/restart-queue.ts'
 
 /** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */
 export function RestartKnobRow({ name, knob }: { name: string; knob: ProtocolKnob }) {
@@ -14,11 +15,13 @@ export function RestartKnobRow({ name, knob }: { name: string; knob: ProtocolKno
   const [draft, setDraft] = useState<string>()
   const [error, setError] = useState<string>()
   const current = usePlayerSelector((player) => player.run().plan.config[name])
-  const restartWith = async (value: unknown) => {
-    const problem = await restartWithKnob(workspace, opener, name, value)
-    setError(problem)
-    if (!problem) setDraft(undefined)
-  }
+  const restartWith = (value: unknown) =>
+    queueRestart(workspace, async (shown) => {
+      const problem = await restartWithKnob(shown, opener, name, value)
+      setError(problem)
+      if (!problem) setDraft(undefined)
+      return shown
+    })
   const notes = (
     <div id={`${id}-notes`} className="text-13 text-muted">
       <div role="alert">{error !== undefined && <FieldErrorMessage id={`${id}-error`} text={error} />}</div>

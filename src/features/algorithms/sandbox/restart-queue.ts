@@ -1,0 +1,25 @@
+import type { Player } from '#runtime/player/player.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+
+/** For each player with a restart in progress, the workspace that is shown after its last queued restart. */
+const queues = new WeakMap<Player, Promise<Workspace>>()
+
+/**
+ * Runs the restarts of a sandbox in the order in which the user chose them. Each has to load something while the old
+ * run's controls are still shown. `restart` gets the workspace that the previous one left, and returns the one it leaves.
+ */
+export async function queueRestart(
+  workspace: Workspace,
+  restart: (current: Workspace) => Promise<Workspace>,
+): Promise<void> {
+  const { player } = workspace
+  const result = queues.get(player)?.then(restart) ?? restart(workspace)
+  const queue = result.catch(() => workspace)
+  queues.set(player, queue)
+
+  try {
+    await result
+  } finally {
+    if (queues.get(player) === queue) queues.delete(player)
+  }
+}
