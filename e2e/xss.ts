@@ -102,6 +102,9 @@ export const xssScenario: Scenario = createRaftScenario({
 export async function watchForXss(context: BrowserContext): Promise<readonly string[]> {
   const findings: string[] = []
   context.on('dialog', (dialog) => {
+    // The app itself asks before it unloads with work that it cannot save yet.
+    if (dialog.type() === 'beforeunload') return void dialog.accept()
+
     findings.push(`asked: ${dialog.message()}`)
     void dialog.dismiss()
   })
