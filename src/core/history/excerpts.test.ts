@@ -23,6 +23,7 @@ test.each([
   ['a lost element', false, ['1 add 2', 'read nil -> #{1}']],
   ['an earlier count', null, ['1 add 2', 'read nil -> 9']],
   ['an earlier enqueue', null, ['1 enqueue 2', 'dequeue nil -> 1']],
+  ['an earlier dequeue', null, ['1 enqueue 2', 'dequeue nil -> nil']],
   ['an earlier acquire', null, ['1 release nil', 'acquire nil']],
   ['an earlier broadcast', null, ['1 broadcast 2', 'read nil -> [1 2]']],
   ['an earlier append', true, ['1 txn [[:append :x 2]]', 'txn [[:r :x nil]] -> [[:r :x [1 2]]]']],

@@ -64,8 +64,9 @@ const EXCERPT_ASSUMPTION =
 
 /** Checks an excerpt, except for the responses that may show a state from before it. */
 function decideWithoutEarlierState(history: OperationHistory, options: Options): HistoryVerdict {
-  // The isolation check orders a register's writes after its initial value, which may be newer than an earlier write.
-  const isUncertain = (call: HistoryCall) => revealsState(call) || history.model === 'rw-register'
+  // A missing operation may already have dequeued such a call's element, or overwritten its row.
+  const isUncertain = (call: HistoryCall) =>
+    revealsState(call) || call.kind === 'enqueue' || history.model === 'rw-register'
   const earlier = new Set(history.calls.filter((call) => call.start < 0 && isUncertain(call)).map(({ id }) => id))
 
   if (isLinearizabilityModel(history.model)) {
