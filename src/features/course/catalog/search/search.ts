@@ -268,15 +268,8 @@ function findExact(index: SiteIndex, query: string): readonly SiteSearchHit[] {
   )
 }
 
-/** Finds the pages that have one of the query's terms. A part of a hyphenated term, such as "non", is not enough. */
-function findAnyTerm(index: SiteIndex, query: string): readonly SiteSearchHit[] {
-  const terms = query.split(/\s+/).map(toSearchWords)
-  const ids = new Set(terms.flatMap((words) => findHits(index, words, {})).map(({ id }) => id))
-
-  const withoutPrefixes = query.replaceAll(/\b(?:non|anti|semi|multi|pre)-/gi, '')
-  const hits = findHits(index, toQueryWords(withoutPrefixes), { combineWith: 'OR' })
-  return ids.size > 0 ? hits.filter(({ id }) => ids.has(id)) : hits
-}
+/** The parts of hyphenated terms, as in "non-FIFO" and "lock-free", that say nothing about the subject by themselves. */
+const AFFIXES = /\b(?:non|anti|semi|multi|pre|post|self|re|co)-|-(?:free|based|only|less)\b/gi
 
 /** A longer query is a question or a list of keywords. */
 const MAX_TERM_WORDS = 3
@@ -302,7 +295,7 @@ function hasWordsApart(hit: SiteSearchHit, query: string): boolean {
 
 /**
  * Tries these in order until one has results: a course topic's keywords, a misspelled name of a page or of an algorithm
- * without a simulation, words that are far apart or misspelled in a page's text, and any single term.
+ * without a simulation, words that are far apart or misspelled in a page's text, and any single word.
  */
 function findClosest(index: SiteIndex, query: string): SiteSearchResults {
   const words = toQueryWords(query)
@@ -314,10 +307,11 @@ function findClosest(index: SiteIndex, query: string): SiteSearchResults {
   const misspelled = absentHit && unsupportedAlgorithms[Number(absentHit.id)]
   if (misspelled && isWeak) return reportAbsence(index, misspelled, query)
 
+  const subject = query.replaceAll(AFFIXES, '')
   const found = isWeak
-    ? withText(index, similar, [...index.text.search(query), ...index.text.search(query, 'typos')])
+    ? withText(index, similar, [...index.text.search(subject), ...index.text.search(subject, 'typos')])
     : similar
-  const hits = found.length > 0 ? found : findAnyTerm(index, query)
+  const hits = found.length > 0 ? found : findHits(index, toQueryWords(subject), { combineWith: 'OR' })
   // Algorithms have few names and terms, so they score lower than the scenarios that run them.
   const isKept = (hit: SiteSearchHit, rank: number) =>
     rank < MAX_APPROXIMATE || (hit.kind === 'algorithm' && isNamed(hit))
