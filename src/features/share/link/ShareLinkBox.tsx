@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { useId, type ReactNode } from 'react'
 import { countWithNoun } from '#lib/format-text.ts'
 import { MAX_CONVENIENT_LINK_LENGTH } from '#runtime/link/share-link.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -8,6 +8,7 @@ import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { ReachabilityWarning } from './ReachabilityWarning.tsx'
 import { toShareUrl } from './share-url.ts'
+import { isReachableFromPhones, NO_QR_CODE_NOTE } from './link-warnings.ts'
 
 interface LinkBoxProps {
   readonly link: string
@@ -28,6 +29,28 @@ export function ShareLinkBox({ link, title }: LinkBoxProps) {
       </CopyableTextBox>
       {title !== undefined && <ReachabilityWarning title={title} getLink={() => ({ link })} />}
     </>
+  )
+}
+
+/** The button that shows a link as a QR code. If no phone could open the link, it is disabled and says why. */
+export function QrCodeButton({ className, onClick }: { className?: string; onClick: () => void }) {
+  const noteId = useId()
+  return (
+    <div className={className}>
+      <Button
+        variant="outline"
+        disabled={!isReachableFromPhones}
+        aria-describedby={isReachableFromPhones ? undefined : noteId}
+        onClick={onClick}
+      >
+        Show QR code
+      </Button>
+      {!isReachableFromPhones && (
+        <p id={noteId} className="mt-1 text-14 text-muted">
+          {NO_QR_CODE_NOTE}
+        </p>
+      )}
+    </div>
   )
 }
 

@@ -12,5 +12,11 @@ const warnings = {
 /** Says why others may not be able to open the links from this page. Empty if the links are public. */
 export const reachabilityWarning = warnings[shareLinkDeployment.reach]
 
+/** Whether share links can be opened on other devices. False on `localhost` and for a local file. */
+export const isReachableFromPhones = shareLinkDeployment.reach !== 'machine' && shareLinkDeployment.reach !== 'nowhere'
+
+export const NO_QR_CODE_NOTE =
+  'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address, or start it with “npm start -- --classroom”.'
+
 export const OMITTED_IMAGES_NOTE =
   'The images are too large for a link, and are left out. To share them, choose “Save as file” in the lecture editor.'

@@ -11,7 +11,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
-import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
+import { QrCodeButton, ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
 import { HistoryExportSection } from './HistoryExportSection.tsx'
 import { downloadScenario } from './scenario-download.ts'
 import { OMITTED_IMAGES_NOTE } from '#features/share/link/link-warnings.ts'
@@ -53,11 +53,7 @@ export function SharePanel() {
           </output>
         </p>
         <div className="mt-4 flex flex-col items-start gap-2">
-          {!isFileOnly && (
-            <Button variant="outline" onClick={() => openQrDialog(null)}>
-              Show QR code
-            </Button>
-          )}
+          {!isFileOnly && <QrCodeButton onClick={() => openQrDialog(null)} />}
           <Button variant="link" className="text-14" onClick={() => downloadScenario(workspace)}>
             {plan.scenario.recording ? 'Download the recording' : 'Download this run for the command-line tool'}
           </Button>
@@ -120,9 +116,7 @@ function LectureLink({ lecture }: { lecture: Lecture }) {
         <p className="text-14">{result.problem}</p>
       )}
       {result.lacksImages && <p className="mt-2 text-14">{OMITTED_IMAGES_NOTE}</p>}
-      <Button variant="outline" className="mt-4" onClick={() => openQrDialog(lecture)}>
-        Show QR code
-      </Button>
+      <QrCodeButton className="mt-4" onClick={() => openQrDialog(lecture)} />
     </TitledSection>
   )
 }

@@ -3,17 +3,11 @@ import { Button } from '#ui/components/Button.tsx'
 import type { DrawerId } from '#ui/state/ui-store.ts'
 import { toShareUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
 import type { ShareLinkResult } from '#features/share/link/useShareLink.ts'
-import {
-  MAX_QR_URL_BYTES,
-  utf8ByteLength,
-  encodeQrCode,
-  isReachableFromPhones,
-  isDenseQrCode,
-  qrToSvgImage,
-} from './encoder.ts'
+import { MAX_QR_URL_BYTES, utf8ByteLength, encodeQrCode, isDenseQrCode, qrToSvgImage } from './encoder.ts'
 import { QrCode } from './QrCode.tsx'
 import { closeQrDialog } from '#features/share/link/qr-dialog-store.ts'
 import { downloadSvgAsImage, toSafeFileName } from '#ui/browser/download.ts'
+import { isReachableFromPhones, NO_QR_CODE_NOTE } from '#features/share/link/link-warnings.ts'
 
 interface QrPosterProps {
   readonly title: string
@@ -43,7 +37,7 @@ export function LargeQrCode({
     <>
       <div className="qr-text">
         <p className="text-28 leading-tight font-bold">{title}</p>
-        {details}
+        {isReachableFromPhones && details}
         {code && (
           <p className="text-18 text-muted">
             {description}{' '}
@@ -81,8 +75,7 @@ export function LargeQrCode({
 
 function describeProblem(result: ShareLinkResult, url: string): string {
   if ('problem' in result) return result.problem
-  if (!isReachableFromPhones)
-    return 'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address, or start it with “npm start -- --classroom”.'
+  if (!isReachableFromPhones) return NO_QR_CODE_NOTE
   return `The link is ${utf8ByteLength(url) - MAX_QR_URL_BYTES} bytes too long for a QR code. The limit is ${MAX_QR_URL_BYTES} bytes.`
 }
 

@@ -1,5 +1,5 @@
 import { encode } from 'uqr'
-import { toShareUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
+import { toShareUrl } from '#features/share/link/share-url.ts'
 
 /** Capacity of the largest QR code, version 40 (177×177), at level L. */
 export const MAX_QR_URL_BYTES = 2953
@@ -47,8 +47,5 @@ export function qrToSvgImage(modules: QrModules): string {
   const shapes = `<rect width="${length}" height="${length}" fill="#fff"/><path d="${qrToSvgPath(modules)}"/>`
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${sizePx}" height="${sizePx}" viewBox="0 0 ${length} ${length}">${shapes}</svg>`
 }
-
-/** Whether share links can be opened on other devices. False on `localhost` and for a local file. */
-export const isReachableFromPhones = shareLinkDeployment.reach !== 'machine' && shareLinkDeployment.reach !== 'nowhere'
 
 export const fitsInQrCode = (link: string): boolean => utf8ByteLength(toShareUrl(link)) <= MAX_QR_URL_BYTES

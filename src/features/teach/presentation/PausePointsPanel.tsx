@@ -12,7 +12,7 @@ import {
 import { PausePointList } from '#features/teach/pause-points/PausePointList.tsx'
 import { useMemo, useEffect, useRef } from 'react'
 import { CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
-import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
+import { QrCodeButton, ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
 import { downloadScenario } from '#features/share/panel/scenario-download.ts'
 import { toShareUrl } from '#features/share/link/share-url.ts'
 import { useShareLink } from '#features/share/link/useShareLink.ts'
@@ -106,15 +106,12 @@ function ShareDemo() {
       {result && 'link' in result && <ShareLinkBox link={result.link} title={run.plan.scenario.title} />}
       {result && 'problem' in result && <p className="text-14">{result.problem}</p>}
       <div className="mt-3 flex flex-col items-start gap-2">
-        <Button
-          variant="outline"
+        <QrCodeButton
           onClick={() => {
             player.seekToStart()
             useUiStore.getState().openDrawer('qr')
           }}
-        >
-          Show QR code
-        </Button>
+        />
         {hasNotes && (
           <>
             <p className="mt-2 text-14">

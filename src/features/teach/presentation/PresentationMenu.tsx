@@ -19,6 +19,7 @@ import {
   openSpeakerWindow,
 } from './shortcuts.ts'
 import { canOpenDrawer, isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
 import '#ui/components/stage-menu.css'
 
 interface MenuEntry {
@@ -37,7 +38,11 @@ const endPresentation = () => useUiStore.getState().setPresenting(false)
 
 const presentationEntries: readonly MenuEntry[] = [
   { title: 'Live voting', action: 'room' },
-  { title: 'QR code for this point in the run', key: 'E', action: 'qr' },
+  {
+    title: isReachableFromPhones ? 'QR code for this point in the run' : 'QR code (needs a web address)',
+    key: 'E',
+    action: 'qr',
+  },
   { title: 'Pseudocode', needsRun: true, key: 'Shift + A', action: toggleAlgorithmPanel },
   { title: 'Black screen', key: 'B', action: toggleBlackout },
   { title: 'Spotlight the selected node', needsRun: true, key: 'O', action: toggleSpotlight },
@@ -91,9 +96,12 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
     () => () => {
       document.documentElement.removeAttribute('data-dim')
       // Return the focus to the button that started the presentation, once the header is rendered again.
-      requestAnimationFrame(() =>
-        document.querySelector<HTMLElement>('.title-bar :is(.tools-button, .present-button)')?.focus(),
-      )
+      requestAnimationFrame(() => {
+        const buttons = document.querySelectorAll<HTMLElement>('.title-bar :is(.tools-button, .present-button)')
+        Array.from(buttons)
+          .findLast((button) => button.checkVisibility())
+          ?.focus()
+      })
     },
     [],
   )

@@ -5,11 +5,12 @@ import { shortRoomCode } from '#runtime/classroom/room-code.ts'
 import type { LecturerSessionState } from '#runtime/classroom/lecturer.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { encodeQrCode, isReachableFromPhones } from '#features/share/qr/encoder.ts'
+import { encodeQrCode } from '#features/share/qr/encoder.ts'
 import { QrCode } from '#features/share/qr/QrCode.tsx'
 import { classroomLanUrl, shareLinkDeployment } from '#features/share/link/share-url.ts'
 import { resetStudentResponses, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
+import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
 
 interface RoomInvitationProps {
   readonly lecturer: LecturerSessionState

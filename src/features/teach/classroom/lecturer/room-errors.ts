@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { isReachableFromPhones } from '#features/share/qr/encoder.ts'
+import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
 import { mqttBrokerConfig } from '../room-config.ts'
 import { useLecturerRoomStore, type LecturerRoomState } from './room-store.ts'
 

@@ -22,7 +22,7 @@ import { toShareUrl } from '#features/share/link/share-url.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { copyToClipboard } from '#ui/browser/clipboard.ts'
 import { withPartNumber } from '../lecture-url.ts'
-import { OMITTED_IMAGES_NOTE } from '#features/share/link/link-warnings.ts'
+import { isReachableFromPhones, NO_QR_CODE_NOTE, OMITTED_IMAGES_NOTE } from '#features/share/link/link-warnings.ts'
 import { tryCreateAudienceLink } from '#features/share/link/useShareLink.ts'
 import { startLecture } from '../lecture-start.ts'
 import { useSaveWarning } from '#ui/state/work-storage.ts'
@@ -154,7 +154,8 @@ function ShareOptions() {
     },
     {
       title: 'As a QR code',
-      hint: 'Shows the audience link in full screen, without images.',
+      hint: isReachableFromPhones ? 'Shows the audience link in full screen, without images.' : NO_QR_CODE_NOTE,
+      isDisabled: !isReachableFromPhones,
       label: 'Show QR code',
       onClick: () => openQrDialog(getEditedLecture()),
     },
@@ -181,13 +182,13 @@ function ShareOptions() {
         title={getEditedLecture().title || 'Lecture'}
         getLink={() => tryCreateAudienceLink(getEditedLecture())}
       />
-      {options.map(({ title, hint, label, onClick }) => (
+      {options.map(({ title, hint, label, isDisabled, onClick }) => (
         <div key={title} className="flex items-center gap-3 border-line py-3 not-first:border-t">
           <div className="min-w-0 flex-1">
             <p className="font-semibold">{title}</p>
             <p className="text-14 text-muted">{hint}</p>
           </div>
-          <Button variant="outline" className="text-14" onClick={onClick}>
+          <Button variant="outline" className="text-14" disabled={isDisabled} onClick={onClick}>
             {label}
           </Button>
         </div>
