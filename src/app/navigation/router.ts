@@ -61,13 +61,13 @@ async function leaveRun(): Promise<void> {
   await saveWorkspaceEntry(workspace)
 }
 
-/** Opens the history entry that Back or Forward has reached. */
+/** Opens the history entry that Back or Forward has reached, and ends a presentation. */
 async function openReachedEntry(): Promise<void> {
   if (!isAtAppEntry()) return
 
   const signal = beginNavigation()
   const path = readPagePath()
-  useUiStore.setState({ drawer: null, menu: null })
+  useUiStore.setState({ drawer: null, menu: null, isPresenting: false })
   if (!isSimulatorPath(path) || isAtWorkspaceEntry()) return showPageFromUrl()
 
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)

@@ -14,6 +14,7 @@ import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { Breadcrumbs } from './parts/Breadcrumbs.tsx'
 import { RunLayout } from './RunLayout.tsx'
+import { PresentButton } from './parts/PresentButton.tsx'
 
 const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
 
@@ -60,23 +61,5 @@ export function TextSlidePage({ slide }: { slide: TextSlide }) {
     >
       {isLecturer && <VotingStatus />}
     </RunLayout>
-  )
-}
-
-function PresentButton() {
-  const isPresenting = useUiStore((ui) => ui.isPresenting)
-  return (
-    <Button
-      variant="outline"
-      className="present-button ms-2 min-w-24 text-14 max-laptop:hidden"
-      aria-pressed={isPresenting}
-      onClick={({ currentTarget }) => {
-        // Blur, so that Space controls playback instead of pressing this button again.
-        currentTarget.blur()
-        useUiStore.getState().setPresenting(!isPresenting)
-      }}
-    >
-      Present
-    </Button>
   )
 }

@@ -12,6 +12,7 @@ import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
 import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { getOutageTitle, useRunTitle } from '../run-state.ts'
 import { getScenarioParentLink } from './parent-pages.ts'
+import { PresentButton } from './PresentButton.tsx'
 
 const ToolsMenu = lazyComponent<'ToolsMenu', MenuProps>(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
 const preloadShare = () => void import('#features/share/panel/SharePanel.tsx').catch(() => {})
@@ -64,6 +65,7 @@ export function TitleBar({ titleMenu, subtitle, parent, status, actions }: Title
           <span className="max-laptop:hidden">Tools</span>
           <Icon name="more" className="laptop:hidden" />
         </MenuButton>
+        <PresentButton />
         <ShareButton />
       </nav>
     </Breadcrumbs>

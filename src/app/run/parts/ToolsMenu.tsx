@@ -31,7 +31,7 @@ export function ToolsMenu(props: MenuProps) {
 
   return (
     <PopoverMenu label="Tools" {...props}>
-      <Item title="Present" onAction={() => setPresenting(true)} />
+      {!isWide && <Item title="Present" onAction={() => setPresenting(true)} />}
       <Item title="Search" onAction={openSiteSearchPage} />
       {origin.outage && <Item title="About the real failure" onAction={() => openDrawer('outage')} />}
       <SandboxMenuItems />
