@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openApp, openDrawer, press, waitUntilReady } from './pages/app-shell.ts'
+import { openApp, openDrawer, press, toast, waitUntilReady } from './pages/app-shell.ts'
 import { comparePanes, fixCost } from './pages/compare.ts'
 import { narration, question } from './pages/narration.ts'
 import {
@@ -51,7 +51,12 @@ async function presentFix(page: Page, path: string): Promise<void> {
 
 test('a scenario shows its fix and its panels without the network', async ({ page }) => {
   await presentFix(page, 'scenarios/last-write-wins-clock-skew/')
-  await openDrawer(page, 'Share')
+  await press(page, 'PageDown')
+  await expect(toast(page)).toHaveCount(0)
+
+  const qrButton = (await openDrawer(page, 'Share')).getByRole('button', { name: 'Show QR code' })
+  await expect(qrButton).toBeDisabled()
+  await expect(qrButton).toHaveAccessibleDescription(/^Phones cannot open this page/)
   await waitUntilReady(page)
   await press(page, 'Escape')
   await choosePresentationAction(page, 'Pseudocode')
@@ -95,6 +100,22 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
 
   await checkSlides(page)
   await expect(fixCost(page)).toBeVisible()
+})
+
+test('a lecture skips what it cannot download, and Back ends it', async ({ page }) => {
+  await page.route(/assets\/cross-region-failover-/, (route) => route.abort())
+  await openApp(page, 'teach/present/')
+  await page.getByRole('button', { name: 'Present: Real outages' }).click()
+  await expect(page.getByText('Not ready offline')).toBeVisible()
+
+  await expect(async () => {
+    await goToNextSlide(page)
+    expect(await page.locator('.lecture-position').textContent()).toContain('3 of 6')
+  }).toPass({ intervals: [100] })
+  await expectNoLoadError(page)
+
+  await page.goBack()
+  await expect(page.locator('html')).not.toHaveAttribute('data-presenting')
 })
 
 test('every ready-made lecture runs without the network @soak', async ({ page, browser }) => {

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { toast, waitUntilReady } from './app-shell.ts'
+import { waitUntilReady } from './app-shell.ts'
 
 /** Page object for the audience window and the speaker window of a lecture. */
 
@@ -39,13 +39,12 @@ export async function choosePresentationAction(page: Page, name: string): Promis
 }
 
 export async function startPresenting(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Tools', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Present', exact: true }).click()
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
   await expect(page.locator('html')).toHaveAttribute('data-presenting')
 }
 
 /** Waits until the presentation has downloaded everything that it can show. */
-export const waitForPrefetch = (page: Page): Promise<void> => page.locator('html[data-prefetched]').waitFor()
+export const waitForPrefetch = (page: Page): Promise<void> => page.locator('[data-download=ready]').waitFor()
 
 /** Presses Page Down and, if that starts playback, presses it again to jump to the slide. */
 export const goToNextSlide = (page: Page): Promise<void> =>
@@ -60,20 +59,21 @@ export const goToNextSlide = (page: Page): Promise<void> =>
     }
   })
 
+export const endMark = (page: Page): Locator => page.getByRole('status').filter({ hasText: /^End$/ })
+
 /** Presses Page Down to the end of the lecture, and calls `onSlide` at each slide. A sandbox alone has no end. */
 export async function walkSlides(page: Page, onSlide: (index: number) => unknown): Promise<void> {
-  const end = toast(page).filter({ hasText: 'This is the end of the lecture.' })
   // The stored position names the part and the slide. The fix of a scenario with logs only sorts them.
   const readPosition = () =>
     page.evaluate(() => [
       sessionStorage.getItem('faultline.presentation'),
       document.querySelector('[aria-label="Server logs"]')?.textContent,
-      document.querySelector('.toast')?.textContent,
     ])
 
-  for (let index = 0; (await end.count()) === 0; index++) {
+  for (let index = 0; ; index++) {
     await waitUntilReady(page)
     await onSlide(index)
+    if (await endMark(page).isVisible()) return
 
     const before = await readPosition()
     await goToNextSlide(page)

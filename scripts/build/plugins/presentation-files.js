@@ -1,29 +1,46 @@
 /**
- * Lists the files that a presentation can need, for `src/features/teach/presentation/usePrefetch.ts`. The list follows
- * every import, so a new lazy import needs no entry here.
+ * Lists the files that a presentation can need, for `src/features/teach/presentation/downloads.ts`. The list follows
+ * every import, so a new lazy import needs an entry in `groupPatterns` only if a slide must wait for it.
  */
 import { getProtocolFolder, moduleId, simulatorFiles } from '../../config/chunks.js'
 
-/** @typedef {Record<string, string[]>} FileGroups files by protocol folder. The group `''` has those of every run. */
-
 /** Lazy imports that lead away from a run: to the pages without one, and to their content. */
 const otherPages =
-  /\/src\/(app\/(site|navigation\/linked-rule)|practice|content\/(essays|notes|recall|written)|features\/(practice|course\/(essays|notes))|worker\/(gradebook|history|worksheet))\b/
+  /\/src\/(app\/(site|navigation\/(linked-|file-opener)|run\/(embedded-page|pages\/welcome))|practice|grading|content\/(essays|notes|recall|written)|features\/(practice|course\/(essays|notes|catalog)))/
 
-/** Large parts that few presentations show. They come last, in case the network fails early. */
-const rareParts = /\/(node_modules|src\/.*\b(challenges?|classroom|interpreter|recordings?|editor|batch|explore))\b/
+/** Tools that prepare or analyze a run, and those that need a network or another window anyway. */
+const otherTools =
+  /\/(node_modules|src\/.*\b(batch|explore|exploration|fault-search|SetupTab|ScenarioJsonDialog|CodePanel|lecture\/(editor|exercise)|classroom\/student|gradebook|GradesDialog|SpeakerWindow|share\/image|spacetime\/export))\b/
 
-/** The parts that the clicker and a fault lead to. They come first. */
-const usualParts =
-  /\/src\/(app\/run\/parts|ui|view-model|worker\/result|features\/(course\/lesson|simulator\/runs|teach\/lecture\/playback))\b/
+/** The first pattern that matches a lazy import names its group. The others are in the group `tools`. */
+const groupPatterns = Object.entries({
+  code: /\/src\/.*\b(challenges?|interpreter|recordings?|RecordingTab|gunzip|changeable|algorithms\/change)\b/,
+  fix: /\/(CompareView|LessonNextSteps)\./,
+  formula: /\/Formula\./,
+  text: /\/TextSlidePage\./,
+  sandbox:
+    /\/(pages\/(sandbox|execution)|outage-registry|actions\/traffic|ManualDeliveryBar|manual-delivery\/keyboard-shortcuts)\./,
+  results: /\/(worker\/result|result-playback|share-link|link-comparison|SharedContentLabel|runtime\/verdicts)\./,
+  slides:
+    /\/(view-model\/scene\/.*|ui\/stage\/(draw|input|figures)\/.*|figure|pages\/scenario|workspace-switch|sandbox-registry|lecture-link|serializer|LectureMenu|ResultCaption|MainDiagram|SeparateFigure|CutOverlay|StateTablePanel|StateGraphsView|DiagnosticLogView|SliderHandles|TimelineLanes|TimelineViewContainers|ChartsView)\.tsx?$/,
+})
 
 /** @param {string} id */
-const getRank = (id) => (rareParts.test(id) ? 2 : usualParts.test(id) ? 0 : 1)
+function getGroup(id) {
+  const folder = getProtocolFolder(id)
+  if (folder === undefined) return groupPatterns.find(([, pattern]) => pattern.test(id))?.[0] ?? 'tools'
+
+  const [, scenario] = /\/scenarios\/([^/]+)\.ts$/.exec(id) ?? []
+  if (scenario !== undefined) return `scenario/${scenario}`
+  if (id.endsWith('/results.ts')) return `results/${folder}`
+  if (id.endsWith('/changeable.ts')) return `code/${folder}`
+  return /\/(sandboxes\/[^/]+|outages\.ts)$/.test(id) ? `sandbox/${folder}` : `protocol/${folder}`
+}
 
 /**
- * Returns the files that `roots` can load. Within a rank, those behind the fewest lazy imports come first.
+ * Returns the files that `roots` can load lazily, by group.
  * @param {readonly string[]} roots @param {import('../../config/chunks.js').Graph} graph
- * @param {import('vite').Rolldown.OutputBundle} bundle @returns {FileGroups}
+ * @param {import('vite').Rolldown.OutputBundle} bundle @returns {Record<string, string[]>}
  */
 function listFiles(roots, graph, bundle) {
   const entries = new Set(roots.map(moduleId))
@@ -34,21 +51,32 @@ function listFiles(roots, graph, bundle) {
     visited.add(id)
 
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {}
-    for (const lazy of dynamicallyImportedIds) if (!otherPages.test(lazy)) entries.add(lazy)
+    for (const lazy of dynamicallyImportedIds) if (isPresented(lazy)) entries.add(lazy)
     importedIds.forEach(visit)
   }
   entries.forEach(visit)
 
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
-  /** @type {FileGroups} */
+  /** @param {string} id */
+  const getFiles = (id) =>
+    chunks.flatMap((chunk) => (chunk.facadeModuleId === id || chunk.moduleIds.includes(id) ? chunk.fileName : []))
+
+  /** @type {Record<string, string[]>} */
   const groups = {}
-  for (const id of [...entries].toSorted((a, b) => getRank(a) - getRank(b))) {
-    const group = getProtocolFolder(id) ?? ''
-    const own = chunks.filter(({ moduleIds, facadeModuleId }) => facadeModuleId === id || moduleIds.includes(id))
-    groups[group] = [...(groups[group] ?? []), ...own.map(({ fileName }) => fileName)]
+  for (const id of entries) (groups[getGroup(id)] ??= []).push(...getFiles(id))
+
+  // A page with a run already has the scripts of `roots`, but perhaps not every font.
+  const common = withImports(roots.map(moduleId).flatMap(getFiles), bundle)
+  return {
+    ...Object.fromEntries(
+      Object.entries(groups).map(([group, files]) => [group, withImports(files, bundle, new Set(common))]),
+    ),
+    fonts: common.filter((file) => file.endsWith('.woff2')),
   }
-  return Object.fromEntries(Object.entries(groups).map(([group, files]) => [group, withImports(files, bundle)]))
 }
+
+/** @param {string} id */
+const isPresented = (id) => /\/(scenarios|sandboxes)\//.test(id) || !(otherPages.test(id) || otherTools.test(id))
 
 /**
  * Puts each chunk's imports, style sheets and other assets before it.
@@ -66,17 +94,6 @@ function withImports(files, bundle, visited = new Set()) {
   })
 }
 
-/** The worker is a build of its own, which ends before the page's. @type {FileGroups} */
-let worker = {}
-
-/** @returns {import('vite').Plugin} */
-export const workerFilesPlugin = () => ({
-  name: 'worker-files',
-  generateBundle(_options, bundle) {
-    worker = listFiles(['src/worker/main.ts'], this, bundle)
-  },
-})
-
 /** @returns {import('vite').Plugin} */
 export const presentationFilesPlugin = () => ({
   name: 'presentation-files',
@@ -85,13 +102,8 @@ export const presentationFilesPlugin = () => ({
   generateBundle: {
     order: 'post',
     handler(_options, bundle) {
-      const page = listFiles([...simulatorFiles, 'index.html'], this, bundle)
-      // The Setup tab loads every protocol for its title.
-      const protocols = Object.keys(bundle).filter(
-        (file) => file.startsWith('assets/protocol-') && bundle[file]?.type === 'chunk',
-      )
-      page[''] = withImports([...(page[''] ?? []), ...protocols], bundle)
-      this.emitFile({ type: 'asset', fileName: 'presentation-files.json', source: JSON.stringify({ page, worker }) })
+      const groups = listFiles([...simulatorFiles, 'index.html'], this, bundle)
+      this.emitFile({ type: 'asset', fileName: 'presentation-files.json', source: JSON.stringify(groups) })
     },
   },
 })

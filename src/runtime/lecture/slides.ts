@@ -14,12 +14,14 @@ import { locateAllPausePoints } from '#runtime/player/position.ts'
 import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
 import {
   answerPausePoint,
+  seekToResult,
   setPlayhead,
   showPausePoint,
   simulateToTime,
   type PlayerSession,
 } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 
 /** One position in a lecture part at which pressing "next" pauses. */
 export type Slide = {
@@ -32,7 +34,13 @@ export type Slide = {
       /** The index of the stop, in chronological order. */
       readonly stopIndex: number
     }
+  | DemoSlide
 )
+
+/** A slide of a user's demo that is not at a stop: a result, or the answer to an earlier question. */
+type DemoSlide =
+  | { readonly kind: 'result'; readonly at: Micros }
+  | { readonly kind: 'reveal'; readonly at: Micros; readonly questionIndex: number }
 
 type Stops = readonly LocatedPausePoint[]
 
@@ -66,6 +74,7 @@ interface PlaybackState {
   /** The chronological index of the stop that is shown, while the playhead is on it. */
   readonly stopIndex?: number | undefined
   readonly isAnswered: boolean
+  readonly isRevealed?: boolean | undefined
   readonly isAtEnd: boolean
   readonly isFixed: boolean
   readonly isPlaying: boolean
@@ -73,9 +82,11 @@ interface PlaybackState {
 
 /** Returns the index of the current slide, plus 0.5 if the playhead is past it. */
 export function getFractionalSlideIndex(slides: readonly Slide[], stops: Stops, playback: PlaybackState): number {
-  const { moment, stopIndex, isAnswered, isAtEnd, isFixed, isPlaying } = playback
+  const { moment, stopIndex, isAnswered, isRevealed = false, isAtEnd, isFixed, isPlaying } = playback
   const index = slides.findIndex((slide) => {
     if (slide.kind === 'exercise' || slide.isFixed !== isFixed) return false
+    if (isRevealed) return slide.kind === 'reveal' && slide.questionIndex === stopIndex
+    if ('at' in slide) return slide.kind === 'result' && slide.at === moment.at
     if (!('stopIndex' in slide)) return stopIndex === undefined && (slide.kind === 'end' ? isAtEnd : moment.at === 0)
     return slide.stopIndex === stopIndex && (slide.kind === 'stop' || (slide.kind === 'answer') === isAnswered)
   })
@@ -83,6 +94,7 @@ export function getFractionalSlideIndex(slides: readonly Slide[], stops: Stops, 
   const passed = slides.findLastIndex((slide) => {
     if (slide.kind === 'exercise') return false
     if (slide.isFixed !== isFixed) return isFixed
+    if ('at' in slide) return slide.at <= moment.at
     const stopMoment = 'stopIndex' in slide ? stops[slide.stopIndex]?.moment : undefined
     return stopMoment ? !isMomentAfter(stopMoment, moment) : slide.kind === 'begin'
   })
@@ -99,11 +111,12 @@ export type SlideAction =
 
 /**
  * Returns the slide at which to resume a reopened lecture. It follows `position` forward, but moves back from
- * `previous` only if the playhead is exactly on a lesson stop.
+ * `previous` only if the playhead is exactly on a lesson stop or a result.
  */
 export function getResumeSlide(slides: readonly Slide[], previous: number | null, position: number): number | null {
   const current = Math.floor(position)
-  const isAtStop = current === position && 'stopIndex' in (slides[current] ?? {})
+  const slide = slides[position] ?? {}
+  const isAtStop = 'stopIndex' in slide || 'at' in slide
   return isAtStop || current > (previous ?? 0) ? current : previous
 }
 
@@ -131,8 +144,8 @@ export function getSlideAction(
   const slide = current + 1
   const next = slides[slide]
   if (!next) return { to: isLast ? 'nowhere' : 'next' }
-  const shouldPlay =
-    !isPlaying && next.kind !== 'answer' && next.kind !== 'exercise' && slides[current]?.isFixed === next.isFixed
+  const isJump = next.kind === 'answer' || next.kind === 'reveal' || next.kind === 'exercise'
+  const shouldPlay = !isPlaying && !isJump && slides[current]?.isFixed === next.isFixed
   return shouldPlay ? { to: 'play' } : { to: 'scene', slide }
 }
 
@@ -169,7 +182,7 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   if (!authored || !run) return session
   const { timeline } = run
   const stops = locateAllPausePoints(run)
-  const until = 'stopIndex' in slide ? slide.stopIndex : slide.kind === 'begin' ? 0 : stops.length
+  const until = countStopsBefore(slide, stops)
   const before = [...(slide.isFixed ? locateAllPausePoints(authored.run) : []), ...stops.slice(0, until)]
   const answers = new Map(
     before.map(({ stop }) => [
@@ -180,6 +193,8 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   for (const { stop } of stops.slice(until)) answers.delete(getPausePointAnswerKey(stop))
   const beside = slide.isFixed ? authored.id : null
   const reset: PlayerSession = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
+  if ('at' in slide) return goToDemoSlide(reset, slide, stops)
+
   const target = stops[until]
   if (!target) return setPlayhead(reset, simulateToTime(timeline, slide.kind === 'begin' ? 0 : timeline.plan.endsAt))
   if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
@@ -189,4 +204,21 @@ export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: n
   return slide.kind === 'answer'
     ? answerPausePoint(atStop, session.answers.get(getPausePointAnswerKey(target.stop)) ?? 'skip')
     : atStop
+}
+
+function countStopsBefore(slide: Slide, stops: Stops): number {
+  if ('stopIndex' in slide) return slide.stopIndex
+  if ('at' in slide) return stops.filter(({ moment }) => moment.at <= slide.at).length
+  return slide.kind === 'begin' ? 0 : stops.length
+}
+
+function goToDemoSlide(session: PlayerSession, slide: DemoSlide, stops: Stops): PlayerSession {
+  const { at } = slide
+  const moved = { ...seekToResult(session, { at, resultAt: at }), placed: null }
+  const question = slide.kind === 'reveal' && stops[slide.questionIndex]
+  if (!question) return moved
+
+  const { index, stop } = question
+  const answer = session.answers.get(getPausePointAnswerKey(stop)) ?? 'skip'
+  return { ...moved, stop: { index, stop, at, answer, isRevealed: true } }
 }

@@ -59,6 +59,10 @@ export const getUserPausePoints = memoizeWeak(({ scenario, authored }: RunPlan):
   return (scenario.stops ?? NO_STOPS).filter((stop) => !isAuthored(stop))
 })
 
+/** Returns true for a user's question with a correct answer. A presentation gives it only after the run has shown it. */
+export const isDemoQuestion = (plan: RunPlan, stop: PausePoint): boolean =>
+  stop.options?.some(({ right }) => right) === true && createPausePointMatcher(getUserPausePoints(plan))(stop)
+
 /** Returns a run's lesson stops: all of them if the run is unedited, otherwise only those the user wrote. */
 export const getApplicablePausePoints = (plan: RunPlan): readonly PausePoint[] =>
   isUneditedRun(plan) ? (plan.scenario.stops ?? NO_STOPS) : getUserPausePoints(plan)

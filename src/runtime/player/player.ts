@@ -109,6 +109,8 @@ export interface Player {
   playback(): Playback
   play(): void
   pause(): void
+  /** Makes the current playback pause at a later time. Any command that changes the player cancels this. */
+  pauseAt(at: Micros): void
   toggle(): void
   seek(at: Micros): void
   /** Seeks to a moment that the shown run has already simulated. */
@@ -175,7 +177,7 @@ export function createPlayer(options: PlayerOptions): Player {
 
   let state = toPlayerState(getSession(), getStatus(), 0, false)
   const pacer = new Pacer(getSession())
-  /** The time at which playback pauses for the user's next move, under manual delivery. */
+  /** The time at which playback pauses: on request, or for the user's next move under manual delivery. */
   let pauseAt: Micros | undefined
   let worldCache: { readonly timeline: Timeline; readonly world: WorldSnapshot } | undefined
 
@@ -340,6 +342,7 @@ export function createPlayer(options: PlayerOptions): Player {
 
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
+    pauseAt: (at) => void (pauseAt = at),
     toggle: () => send({ type: state.status === 'playing' ? 'pause' : 'play' }),
     seek: (to) => move((session) => seekToTime(session, to)),
     seekToMoment: (moment) => move((session) => seekToMoment(session, moment)),

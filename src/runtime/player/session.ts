@@ -39,6 +39,8 @@ export interface ShownPausePoint {
   readonly stop: PausePoint
   readonly at: Micros
   readonly answer?: PausePointAnswer
+  /** True if a presentation shows the question's answer at `at`, after the run has shown it. */
+  readonly isRevealed?: boolean
   /** The question that the user answered at the previous lesson stop, whose outcome this stop reveals. */
   readonly question?: ShownPausePoint
 }

@@ -1,9 +1,9 @@
 import type { PlayerStatus } from '#runtime/player/player.ts'
 import type { ShownPausePoint } from '#runtime/player/session.ts'
-import { isPausePointAfterEdit } from '#runtime/player/pause-points.ts'
+import { isDemoQuestion, isPausePointAfterEdit } from '#runtime/player/pause-points.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './lesson-end.ts'
 import {
@@ -16,6 +16,9 @@ import {
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatusBar } from './goal/GoalStatusBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { getLecturePosition } from '#ui/state/lecture-position.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 interface LessonCaptionProps {
   /** The pause point that playback has reached. `undefined` at the end, or for an on-demand question. */
@@ -44,9 +47,19 @@ export function LessonCaption({ stop, status }: LessonCaptionProps) {
   return status === 'ended' && !state.isPreview && isAtLessonEnd(state) ? <Principle /> : <Caption />
 }
 
+/** Returns true if a presentation gives the answer to this question on a later slide. */
+function useIsAnswerLater(question: ShownPausePoint | undefined): boolean {
+  const workspace = useWorkspace()
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const { plan } = workspace.player.run()
+  if (!question || question.isRevealed || !isPresenting || !getLecturePosition(workspace)) return false
+  return isUneditedRun(plan) && isDemoQuestion(plan, question.stop)
+}
+
 /** Shows the explanation at a pause point, with the learner's guess if it answers an earlier question. */
 function Explanation({ stop: shown, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
-  const { stop, question } = shown
+  const { stop } = shown
+  const question = useIsAnswerLater(shown.question) ? undefined : shown.question
   const player = usePlayer()
   const callout = usePlayerSelector(
     () =>
@@ -89,12 +102,17 @@ function Question({ question, subtitle, heading }: QuestionProps) {
 /** Shows whether the answer was right, and why. Playback stays paused until the learner continues. */
 function AnswerFeedback({ stop, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
   const { chosen, correct } = getAnswerOptions(stop)
-  const { because } = stop.stop
+  const { ask, because } = stop.stop
+  if (useIsAnswerLater(stop)) {
+    const text = chosen ? `You answered “${formatAnswerForSentence(chosen)}”.` : 'The run will show the answer.'
+    return <CaptionBox tone="plain" heading={heading ?? ask} text={text} action={<ContinueButton />} />
+  }
+
   const verdict = chosen && !chosen.right ? 'Incorrect. The correct answer is' : 'Correct:'
   return (
     <CaptionBox
       tone="plain"
-      heading={heading}
+      heading={heading ?? (stop.isRevealed && ask)}
       text={
         correct ? `${verdict} “${formatAnswerForSentence(correct)}”.` : 'Your lecturer will give the correct answer.'
       }

@@ -4,7 +4,7 @@ import type { Run } from '#runtime/run.ts'
 import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
 import { getSlides, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
 import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { getApplicablePausePoints, getReachedPausePoints } from '#runtime/player/pause-points.ts'
+import { getApplicablePausePoints, getReachedPausePoints, getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { openDefaultScenario, openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { addOriginalRun } from '#features/course/lesson/result/original-run.ts'
@@ -16,6 +16,10 @@ import { getPreparedRun, findPreparedRunIndex, rememberPreparedRun } from './pre
 import { scheduler, simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
 import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
 import { toShareLinkError } from '#runtime/link/error.ts'
+import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getPresentedPlan } from '#features/course/lesson/result/caption-edit.ts'
 
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {
@@ -55,14 +59,15 @@ export async function openCustomRun(link: string, task?: LongTaskContext): Promi
 export async function openLectureAtSlide(
   lecture: Lecture,
   partIndex: number,
-  pickSlide: (slides: readonly Slide[]) => number = () => 0,
+  pickSlide?: (slides: readonly Slide[]) => number,
   answers: LecturePosition['answers'] = [],
 ): Promise<Workspace> {
   const part = lecture.parts[partIndex]
   if (!part) throw new RangeError(`there is no part ${partIndex}`)
   const workspace = await openLecturePart(part)
+  if (pickSlide) await loadDemoSlides(workspace, part)
   const slides = getPartSlides(workspace, part)
-  const slideIndex = pickSlide(slides)
+  const slideIndex = pickSlide?.(slides) ?? 0
   if (slideIndex !== 0) showSlide(workspace, slides[slideIndex], answers)
   if (isFreeSandbox(workspace, part)) workspace.player.play()
   setLecturePosition({ lecture, part: partIndex, slide: slideIndex, answers }, workspace)
@@ -72,13 +77,63 @@ export async function openLectureAtSlide(
 /** Returns true for a sandbox in which nothing was prepared. It is one slide, whatever the lecturer does in it. */
 export function isFreeSandbox(workspace: Workspace, part: LecturePart): boolean {
   const { plan } = getPreparedRun(workspace)
-  const isPrepared = (part.run !== undefined && plan.script.length > 0) || getApplicablePausePoints(plan).length > 0
-  return plan.scenario.sandbox !== undefined && !isPrepared && !part.goal
+  if (plan.scenario.sandbox === undefined || part.goal) return false
+
+  const hasScript = part.run === undefined ? hasOwnFaults(getPreparedRun(workspace), workspace) : plan.script.length > 0
+  return !hasScript && getApplicablePausePoints(plan).length === 0
 }
 
-export function getPartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
+const hasOwnFaults = ({ plan }: Run, workspace: Workspace): boolean =>
+  getUserScriptEdits(getPresentedPlan(plan, workspace)).some(({ intervention }) => isFaultOrRepair(intervention))
+
+/** Returns the prepared run, with the requests and stops that were added to it since. */
+const getSlidesRun = (workspace: Workspace): Run =>
+  workspace.player.getState().runs[findPreparedRunIndex(workspace)]?.run ?? getPreparedRun(workspace)
+
+interface Demo {
+  readonly prepared: Run
+  /** Identifies what can change about the prepared run while it is presented. */
+  readonly key: string
+  slides: readonly Slide[] | undefined
+  loading?: Promise<void> | undefined
+}
+
+const demos = new WeakMap<Player, Demo>()
+
+/** Finds the slides of a user's demo, which depend on its results. Returns `undefined` if there is nothing to wait for. */
+export function loadDemoSlides(workspace: Workspace, part: LecturePart): Promise<void> | undefined {
+  const { player } = workspace
+  const run = getSlidesRun(workspace)
+  const { plan } = run
+  const isPrepared = isEndlessRun(plan) ? !part.goal : hasOwnFaults(run, workspace)
+  const isDemo = isPrepared || getUserPausePoints(plan).length > 0
+  if (!isDemo || isFreeSandbox(workspace, part)) return void demos.delete(player)
+
+  const endsAt = isEndlessRun(plan) ? undefined : plan.endsAt
+  const key = JSON.stringify([part.from, part.to, part.goal, plan.script, plan.scenario.stops, endsAt])
+  const prepared = getPreparedRun(workspace)
+  const known = demos.get(player)
+  if (known?.key === key && known.prepared === prepared) return known.loading
+
+  const demo: Demo = { prepared, key, slides: known?.prepared === prepared ? known.slides : undefined }
+  const load = async () => {
+    const { findDemoSlides } = await import('./playback/result-playback.ts')
+    return findDemoSlides(getAuthoredSlides(workspace, part), run, getPresentedPlan(plan, workspace), part)
+  }
+  // The document reports a failed download, and the demo keeps the slides of its stops.
+  demo.loading = load()
+    .catch((error: unknown) => reportError(error))
+    .then((slides) => void Object.assign(demo, { slides, loading: undefined }))
+  demos.set(player, demo)
+  return demo.loading
+}
+
+export const getPartSlides = (workspace: Workspace, part: LecturePart): readonly Slide[] =>
+  demos.get(workspace.player)?.slides ?? getAuthoredSlides(workspace, part)
+
+function getAuthoredSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
   if (isFreeSandbox(workspace, part)) return [{ kind: 'begin', isFixed: false }]
-  const authored = workspace.player.getState().runs[findPreparedRunIndex(workspace)]?.run ?? getPreparedRun(workspace)
+  const authored = getSlidesRun(workspace)
   const fixed = getRunWithFixApplied(authored, workspace)
   const slides = getSlides(locateStops(authored), fixed && locateStops(fixed), part)
   return isEndlessRun(authored.plan) ? slides.filter(({ kind }) => kind !== 'end') : slides

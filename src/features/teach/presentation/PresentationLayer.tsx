@@ -8,7 +8,7 @@ import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { DrawingCanvas } from './DrawingCanvas.tsx'
-import { usePrefetch } from './usePrefetch.ts'
+import { usePrefetch, type DownloadStatus } from './usePrefetch.ts'
 import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './store.ts'
 import { TypedNumberOverlay } from './TypedNumberOverlay.tsx'
@@ -18,6 +18,7 @@ import { Modal } from '#ui/components/FullPageDialog.tsx'
 import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 import { useFadingControls } from '#ui/slide/useFadingControls.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
+import { PresentationStatus } from './PresentationStatus.tsx'
 
 const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
   () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
@@ -35,7 +36,7 @@ export function PresentationLayer() {
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
-  usePrefetch(isPresenting ? workspace : undefined)
+  const download = usePrefetch(isPresenting ? workspace : undefined)
 
   const isSlide = useHasPresentationLayout() && isSimulator
   useSlideScale(isSlide)
@@ -44,7 +45,7 @@ export function PresentationLayer() {
   return (
     <>
       {isPresenting && <PresentationMenu isSimulator={isSimulator} />}
-      {isPresenting && isSimulator && <TitleRow />}
+      {isPresenting && isSimulator && <TitleRow download={download} />}
       {isSpotlightOn && isSimulator && <Spotlight />}
       {isDrawing && isSimulator && <DrawingCanvas />}
       <TypedNumberOverlay />
@@ -53,10 +54,11 @@ export function PresentationLayer() {
   )
 }
 
-const TitleRow = () => (
+const TitleRow = ({ download }: { download: DownloadStatus | undefined }) => (
   <div className="lecture-position flex min-h-11 items-center gap-3">
     <MainWindowLectureMenu showsPartTitle />
     <ThirdPartyWarning />
+    <PresentationStatus download={download} />
   </div>
 )
 

@@ -10,6 +10,10 @@ import { getPlacedFault } from '#runtime/player/session.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
 import { findExplainedEdit, getExplainedPlan, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import { getShownRunEntry } from '#runtime/player/run-list.ts'
+import { getLecturePosition } from '#ui/state/lecture-position.ts'
+import { isGoalAttemptRun } from '../goal/current-goal.ts'
 
 /** Returns the edit whose result the caption shows, if there is one. */
 export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined {
@@ -17,8 +21,9 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
   const { plan } = player.run()
   // A manual schedule no longer fits if one move is left out.
   if (!isEndlessRun(plan) && usesManualDelivery(plan.scenario)) return undefined
-  // A result would give away the answer to a demo's question.
-  if (isUneditedRun(plan) && isOutcomeHidden(player)) return undefined
+  // A result would give away the answer to a demo's question. A lecture pauses only at those that do not.
+  const isAtSlide = hasSlides(workspace) && player.getState().status === 'paused'
+  if (isUneditedRun(plan) && isOutcomeHidden(player) && !isAtSlide) return undefined
 
   const placedAt = getPlacedFault(player.session())?.at
   return findExplainedEdit(player.run(), player.getState().at, placedAt, getCaptionPlan(workspace))
@@ -28,8 +33,26 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
 export function getCaptionPlan(workspace: Workspace): RunPlan {
   const { player } = workspace
   const { plan } = player.run()
+  if (hasSlides(workspace)) return getPresentedPlan(plan, workspace)
   return isScenarioDemoOver(player) ? withOriginalScript(plan, workspace) : getExplainedPlan(plan)
 }
+
+const hasSlides = (workspace: Workspace): boolean =>
+  getLecturePosition(workspace) !== undefined && !isGoalAttemptRun(getShownRunEntry(workspace.player.session()))
+
+/** Returns the plan whose edits are all the faults and repairs that a user has prepared, even those from a file. */
+export const getPresentedPlan = memoizeWeak((plan: RunPlan, workspace: Workspace): RunPlan => {
+  const { beats, program, recording } = plan.scenario
+  if (program || recording) return getExplainedPlan(plan)
+
+  if (!getShownRunSource(workspace).isPreset && !beats) {
+    const script = plan.authored.script.filter((entry) => !isFaultOrRepair(entry) && !isEndlessRun(plan))
+    return { ...plan, authored: { ...plan.authored, script } }
+  }
+
+  const isScenarioDemo = !isEndlessRun(plan) && getUserPausePoints(plan).length > 0
+  return isScenarioDemo ? withOriginalScript(plan, workspace) : getExplainedPlan(plan)
+})
 
 function isScenarioDemoOver(player: Player): boolean {
   const { plan } = player.run()

@@ -1,4 +1,3 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
 import { getSlideAction, reopenSlideStop, type Slide } from '#runtime/lecture/slides.ts'
@@ -16,7 +15,8 @@ import {
   useLecturePosition,
   type LecturePosition,
 } from '#ui/state/lecture-position.ts'
-import { getCurrentSlides, getShownSlidePosition, presentOriginalIfShown } from './slide-sync.ts'
+import { getCurrentSlides, getShownSlidePosition, loadCurrentSlides, presentOriginalIfShown } from './slide-sync.ts'
+import { dismissPausePoint, isWaitingAtPausePoint } from '#runtime/player/session.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 
@@ -39,6 +39,19 @@ export const createWorkspaceSwitcher =
 /** True while one of the lecture's scenarios is loading. Requests to open another are ignored meanwhile. */
 let isOpening = false
 
+/** The demo's slides that a press waits for. Further presses are ignored, so that they skip no slide. */
+let awaited: Promise<void> | undefined
+
+/** Downloads the files of a part or of the fix. Resolves to false if it fails. Returns `undefined` if none is missing. */
+type Downloader = (needed: LecturePart | 'fix') => Promise<boolean> | undefined
+
+let download: Downloader | undefined
+
+/** Makes the clicker wait for a slide's files, and skip the slide if they cannot be downloaded. */
+export const setSlideDownloader = (downloader: Downloader | undefined): void => void (download = downloader)
+
+const showToast = (text: string) => useUiStore.getState().showToast({ text })
+
 /**
  * Handles a presentation clicker's next (1) and previous (-1) buttons. Steps through the lecture's slides or, on an
  * ordinary page, the scenario's pause points. An unplanned run first plays to its result, and then gives way to the current
@@ -55,6 +68,12 @@ export async function stepToAdjacentSlide(
   if (limitAt !== undefined) return (await import('./result-playback.ts')).advanceTo(player, limitAt)
 
   presentOriginalIfShown(workspace)
+  const loading = getLecturePosition(workspace) && loadCurrentSlides(workspace)
+  if (loading) {
+    if (awaited === loading) return
+    awaited = loading
+    await loading
+  }
 
   const { part: partIndex, slide } = useLecturePosition.getState()
   if (slide === null) return player.stepStop(direction)
@@ -74,10 +93,9 @@ export async function stepToAdjacentSlide(
   if (!isFixDismissed && Math.floor(position) !== slide) return returnToSlide(workspace)
   if (slides[position]?.kind === 'end' && stepLogOrder(player, direction)) return
 
-  // A sandbox has no closing slide. The result of its faults takes that place.
-  const isSandbox = isEndlessRun(player.run().plan)
-  const isClosingSandbox = isSandbox && direction === 1 && slide === slides.length - 1 && !part.goal
-  if (isClosingSandbox && (await advanceToResult(player, !isFreeSandbox(workspace, part)))) return
+  // A free sandbox has one slide. The result of its faults comes before the next part.
+  const isFree = isFreeSandbox(workspace, part)
+  if (isFree && direction === 1 && (await advanceToResult(player))) return
 
   const action = getSlideAction(
     {
@@ -90,22 +108,56 @@ export async function stepToAdjacentSlide(
     direction,
   )
   if (isInExercise && (action.to === 'next' || action.to === 'before'))
-    useUiStore.getState().showToast({
-      text: `To leave the exercise, choose another part under “${partIndex + 1} of ${lecture.parts.length}”.`,
-    })
-  else if (action.to === 'nowhere') stepBeyondLecture(player, lecture, direction)
-  else if (action.to === 'play') {
-    player.setSession(reopenSlideStop(player.session(), slides[slide + 1]), false)
-    player.continueFromStop()
-  } else if (action.to === 'scene') {
-    showSlide(workspace, slides[action.slide])
-    useLecturePosition.setState({ slide: action.slide })
-  } else if (action.to === 'next') await goToLecturePart(lecture, partIndex + 1, show)
-  else await goToLecturePart(lecture, partIndex - 1, show, (partSlides) => partSlides.length - 1)
+    showToast(`To leave the exercise, choose another part under “${partIndex + 1} of ${lecture.parts.length}”.`)
+  else if (action.to === 'nowhere') stepBeyondLecture(player, lecture, direction, isFree)
+  else if (action.to === 'play') playToNextSlide(player, slides, slide)
+  else if (action.to === 'scene') await jumpToSlide(workspace, action.slide, show, direction)
+  else await goToAdjacentPart(show, direction)
 }
 
-const advanceToResult = async (player: Player, playsScript = false): Promise<boolean> =>
-  (await import('./result-playback.ts')).advanceToResult(player, playsScript)
+function playToNextSlide(player: Player, slides: readonly Slide[], index: number): void {
+  const session = reopenSlideStop(player.session(), slides[index + 1])
+  const isAnswerLater = slides[index]?.kind === 'question' && session.stop?.stop.options
+  if (isAnswerLater) {
+    // Live voting would send the answer of a question that is still shown to the phones.
+    const dismissed = dismissPausePoint(session)
+    return player.setSession(isWaitingAtPausePoint(dismissed) ? dismissed : { ...dismissed, stop: null }, true)
+  }
+
+  player.setSession(session, false)
+  player.continueFromStop()
+}
+
+async function jumpToSlide(workspace: Workspace, index: number, show: ShowWorkspaceCallback, direction: 1 | -1) {
+  const slide = getCurrentSlides(workspace)[index]
+  const downloading = slide?.isFixed ? download?.('fix') : undefined
+  if (downloading && !(await downloading)) {
+    showToast('The fix could not be downloaded. Check your connection.')
+    return goToAdjacentPart(show, direction)
+  }
+
+  showSlide(workspace, slide)
+  useLecturePosition.setState({ slide: index })
+}
+
+/** Opens the nearest part in this direction that can be downloaded. */
+async function goToAdjacentPart(show: ShowWorkspaceCallback, direction: 1 | -1): Promise<void> {
+  const { lecture } = getRunningLecture()
+  const adjacent = useLecturePosition.getState().part + direction
+  const pickSlide = direction === 1 ? undefined : (slides: readonly Slide[]) => slides.length - 1
+
+  let index = adjacent
+  while (lecture.parts[index] && !(await goToLecturePart(lecture, index, show, pickSlide))) index += direction
+  if (index !== adjacent) reportMissingParts(adjacent, index - direction)
+}
+
+function reportMissingParts(from: number, to = from): void {
+  const parts = from === to ? `Part ${from + 1}` : `Parts ${Math.min(from, to) + 1} to ${Math.max(from, to) + 1}`
+  showToast(`${parts} could not be downloaded. Check your connection.`)
+}
+
+const advanceToResult = async (player: Player): Promise<boolean> =>
+  (await import('./result-playback.ts')).advanceToResult(player)
 
 /** Steps through a run that was opened in between, and returns to the lecture at either end of it. */
 async function stepThroughOtherRun(player: Player, show: ShowWorkspaceCallback, direction: 1 | -1): Promise<void> {
@@ -113,15 +165,16 @@ async function stepThroughOtherRun(player: Player, show: ShowWorkspaceCallback, 
   if (direction === -1 || !(await advanceToResult(player))) await returnToLecture(show)
 }
 
-/** Handles a press that has no slide to go to. In a sandbox, forward then plays or pauses, and back rewinds. */
-function stepBeyondLecture(player: Player, { parts }: Lecture, direction: 1 | -1): void {
-  const isSandbox = isEndlessRun(player.run().plan)
-  if (isSandbox && direction === 1) player.toggle()
-  else if (isSandbox) player.stepStop(-1)
-  if (isSandbox && parts.length === 1) return
+/** Handles a press that has no slide to go to. In a free sandbox, forward then plays or pauses, and back rewinds. */
+function stepBeyondLecture(player: Player, { parts }: Lecture, direction: 1 | -1, isFree: boolean): void {
+  if (!isFree) player.pause()
+  else if (direction === 1) player.toggle()
+  else player.stepStop(-1)
+  if (isFree && parts.length === 1) return
 
-  const edge = direction === 1 ? 'end' : 'beginning'
-  useUiStore.getState().showToast({ text: `This is the ${edge} of the lecture.` })
+  // A toast would cover a slide, whose title row shows the end.
+  const hasTitleRow = globalThis.document?.querySelector('.lecture-position')?.checkVisibility()
+  if (!hasTitleRow) showToast(`This is the ${direction === 1 ? 'end' : 'beginning'} of the lecture.`)
 }
 
 /** Seeks back to the lecture's current slide. `workspace` must hold the scenario that the slide belongs to. */
@@ -139,23 +192,30 @@ export async function returnToLecture(show: ShowWorkspaceCallback): Promise<void
   if (lecture) await goToLecturePart(lecture, part, show, () => slide ?? 0, answers)
 }
 
+/** Returns false if the part could not be downloaded. The current slide then stays. */
 export async function goToLecturePart(
   lecture: Lecture,
   partIndex: number,
   show: ShowWorkspaceCallback,
   pickSlide?: (slides: readonly Slide[]) => number,
   answers?: LecturePosition['answers'],
-): Promise<void> {
-  if (isOpening) return
+): Promise<boolean> {
+  if (isOpening) return true
   isOpening = true
   try {
     const part = lecture.parts[partIndex]
+    if (part && (await download?.(part)) === false) {
+      reportMissingParts(partIndex)
+      return false
+    }
+
     const left = part && !isPresenting() ? leftExercises.get(part) : undefined
     await show(
       left && getLecturePosition(left)?.lecture === lecture
         ? left
         : await openLectureAtSlide(lecture, partIndex, pickSlide, answers),
     )
+    return true
   } finally {
     isOpening = false
   }

@@ -11,7 +11,7 @@ import {
   activateLecturePosition,
 } from '#ui/state/lecture-position.ts'
 import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
-import { isPresentedAlone, syncSlideFromPlayer } from './slide-sync.ts'
+import { isPresentedAlone, loadCurrentSlides, syncSlideFromPlayer } from './slide-sync.ts'
 import * as v from 'valibot'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
@@ -109,6 +109,8 @@ export async function restoreLecturePosition(workspace: Workspace, stored: unkno
   await lecturePositionSync.apply(workspace, output)
   activateLecturePosition(workspace)
   if (output.isAside || output.scene === undefined || isFreeSandbox(workspace, getRunningLecture().part)) return
+  await loadCurrentSlides(workspace)
+
   const { shown } = workspace.player.getState()
   // A student's attempt can be equal to the run with the fix.
   if (getCurrentGoal(workspace)?.isExercise && findEditedAttemptIndex(workspace) === shown) return

@@ -1,4 +1,4 @@
-/** Handles the clicker's forward button in a run that has no next slide, such as after an unplanned fault. */
+/** Leads the clicker to the results of faults: those of a user's demo, and unplanned ones. */
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
@@ -10,12 +10,33 @@ import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
 import { findExplainedEdit, getExplainedPlan } from '#view-model/results/explained-edit.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
+import { addDemoSlides, type ResultTimes } from '#runtime/lecture/demo-slides.ts'
+import type { LecturePart } from '#runtime/lecture/schema.ts'
+import type { Slide } from '#runtime/lecture/slides.ts'
+import type { Run } from '#runtime/run.ts'
+
+/** Returns the slides of a demo, with the results that its caption shows for the edits of `plan`. */
+export async function findDemoSlides(slides: readonly Slide[], run: Run, plan: RunPlan, part: LecturePart) {
+  const edits = getUserScriptEdits(plan).flatMap((edit, index) => {
+    const at = getEditTime(edit)
+    const explained = findExplainedEdit(run, at, undefined, plan)
+    return explained?.index === index ? { at, explained } : []
+  })
+
+  const requests = edits.map(async (edit, index): Promise<ResultTimes> => {
+    const until = edits[index + 1]?.at ?? Infinity
+    const { results = [] } = (await enqueueResultJob(() => requestAnswer(plan, edit.explained))) ?? {}
+    const headlines = results.filter(({ kind, at, since }) => kind !== 'pending' && at === since && at < until)
+    return { times: headlines.map(({ at }) => at), since: edit.at, until }
+  })
+  return addDemoSlides(slides, run, await Promise.all(requests), part)
+}
 
 /**
  * Reveals an open question's answer, plays the shown run to its result or, during playback, jumps there. Returns false
- * if the result is already shown. With `playsScript`, a sandbox without a fault plays its prepared requests.
+ * if the result is already shown.
  */
-export async function advanceToResult(player: Player, playsScript: boolean): Promise<boolean> {
+export async function advanceToResult(player: Player): Promise<boolean> {
   if (skipAdHocQuestion(player)) return true
 
   const { status, stop } = player.getState()
@@ -26,7 +47,7 @@ export async function advanceToResult(player: Player, playsScript: boolean): Pro
 
   // Under manual delivery, the run waits for the user's moves.
   if (player.world().isManual) return false
-  return isEndlessRun(player.run().plan) ? advanceSandbox(player, playsScript) : advanceToEnd(player)
+  return isEndlessRun(player.run().plan) ? advanceSandbox(player) : advanceToEnd(player)
 }
 
 /** Plays a sandbox or, during playback, jumps to the time `at`. */
@@ -50,13 +71,13 @@ function advanceToEnd(player: Player): boolean {
 /** True while a press waits for the time of a result. Further presses are ignored, so that they do not skip it. */
 let isWaiting = false
 
-async function advanceSandbox(player: Player, playsScript: boolean): Promise<boolean> {
+async function advanceSandbox(player: Player): Promise<boolean> {
   if (isWaiting) return true
   const fault = findLastFault(player)
-  if (!fault && !playsScript) return false
+  if (!fault) return false
 
   const { status, at } = player.getState()
-  const isBeforeEffect = status !== 'playing' && at <= (fault?.at ?? 0)
+  const isBeforeEffect = status !== 'playing' && at <= fault.at
   if (!isBeforeEffect) {
     isWaiting = true
     const resultAt = await findResultTime(player).finally(() => (isWaiting = false))
@@ -94,7 +115,7 @@ async function findResultTime(player: Player): Promise<Micros> {
   if (getRunKey(player.run().plan) !== getRunKey(plan)) return findResultTime(player)
 
   const scriptEndsAt = msToMicros(plan.script.at(-1)?.atMs ?? 0) + getQuietPeriodUs(plan)
-  const earliest = fault ? fault.at + 1 : msToMicros(plan.authored.endMs)
+  const earliest = (fault?.at ?? 0) + 1
   return Math.min(Math.max(found ?? scriptEndsAt, earliest), timeline.limitAt)
 }
 

@@ -6,7 +6,7 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
 import { leaveOpeningCrash } from '#features/course/lesson/opening-crash.ts'
-import { getPartSlides, isFreeSandbox } from '../part-workspace.ts'
+import { getPartSlides, isFreeSandbox, loadDemoSlides } from '../part-workspace.ts'
 import {
   activateLecturePosition,
   getLecturePosition,
@@ -22,13 +22,23 @@ import { findPreparedRunIndex, getPreparedRun, rememberPreparedRun } from '../pr
 export function trackCurrentSlide(workspace: Workspace): () => void {
   activateLecturePosition(workspace)
   const presentIfIdle = () => {
-    if (useUiStore.getState().isPresenting && useLecturePosition.getState().slide === null) presentOpenRun(workspace)
+    if (!useUiStore.getState().isPresenting || useLecturePosition.getState().slide !== null) return
+    presentOpenRun(workspace)
+    sync()
+  }
+  let isTracking = true
+  const sync = () => {
+    if (!isTracking || !getLecturePosition(workspace)) return
+    void loadCurrentSlides(workspace)?.then(sync)
+    syncSlideFromPlayer(workspace)
+    pauseAtNextResult(workspace)
   }
   presentIfIdle()
-  syncSlideFromPlayer(workspace)
+  sync()
 
   const unsubscribers = [
-    workspace.player.subscribe(() => syncSlideFromPlayer(workspace)),
+    workspace.player.subscribe(sync),
+    () => (isTracking = false),
     useLecturePosition.subscribe(presentIfIdle),
     useUiStore.subscribe(({ isPresenting }, before) => {
       if (isPresenting) presentIfIdle()
@@ -36,6 +46,16 @@ export function trackCurrentSlide(workspace: Workspace): () => void {
     }),
   ]
   return () => unsubscribers.forEach((unsubscribe) => unsubscribe())
+}
+
+function pauseAtNextResult(workspace: Workspace): void {
+  const { player } = workspace
+  const { status, at, beside } = player.getState()
+  if (status !== 'playing' || beside) return
+
+  const ahead = getCurrentSlides(workspace).slice(Math.ceil(getShownSlidePosition(workspace) ?? Infinity))
+  const next = ahead.filter((slide) => slide.kind === 'result').find((slide) => slide.at > at)
+  if (next) player.pauseAt(next.at)
 }
 
 /** Returns true if the workspace's lecture was made by `presentOpenRun`. */
@@ -49,6 +69,7 @@ export function presentOpenRun(workspace: Workspace): void {
   const { runs, shown, beside } = player.getState()
   const [broken] = (beside && findBrokenAndFixedRuns(runs, shown, workspace)) ?? []
   rememberPreparedRun(workspace, broken?.run ?? player.run())
+  void loadCurrentSlides(workspace)
 
   const slide = Math.max(Math.floor(getShownSlidePosition(workspace, true) ?? 0), 0)
   const position = { lecture: null, part: 0, slide, answers: [...player.session().answers] }
@@ -75,7 +96,9 @@ export function syncSlideFromPlayer(workspace: Workspace): void {
   const slides = getCurrentSlides(workspace)
   const { lecture, part } = getRunningLecture()
   // After the last run has ended, a rewind to its start plays it again.
-  const startsAgain = position === 0 && slides[storedSlide]?.kind === 'end' && part === lecture.parts.at(-1)
+  const isDemoOver = storedSlide === slides.length - 1 && 'at' in (slides[storedSlide] ?? {})
+  const hasEnded = slides[storedSlide]?.kind === 'end' || isDemoOver
+  const startsAgain = position === 0 && hasEnded && part === lecture.parts.at(-1)
   const slide = startsAgain ? 0 : getResumeSlide(slides, Math.min(storedSlide, slides.length - 1), position)
   const newAnswers = [...workspace.player.session().answers]
   if (slide === storedSlide && JSON.stringify(newAnswers) === JSON.stringify(answers)) return
@@ -84,6 +107,9 @@ export function syncSlideFromPlayer(workspace: Workspace): void {
 
 export const getCurrentSlides = (workspace: Workspace): readonly Slide[] =>
   getPartSlides(workspace, getRunningLecture().part)
+
+export const loadCurrentSlides = (workspace: Workspace): Promise<void> | undefined =>
+  loadDemoSlides(workspace, getRunningLecture().part)
 
 /** Returns true from when the lecture reaches the part's exercise until it goes to another slide. */
 export const isAtExerciseSlide = (workspace: Workspace): boolean =>
@@ -113,6 +139,7 @@ export function getShownSlidePosition(workspace: Workspace, acceptsEarlyFix = fa
     moment,
     ...(stop?.at === at && stopIndex >= 0 && { stopIndex }),
     isAnswered: stop?.answer !== undefined,
+    isRevealed: stop?.at === at && stop.isRevealed,
     isAtEnd: status === 'ended',
     isFixed: beside !== undefined,
     isPlaying: status === 'playing',

@@ -1,0 +1,95 @@
+// @module-tag slow
+import { afterEach, expect, test } from 'vitest'
+import { msToMicros } from '#core/engine/protocol.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { addPendingTraffic, followWithTraffic } from '#ui/state/actions/traffic.ts'
+import { requestAnswer } from '#ui/state/result-worker.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import { findCaptionEdit, getCaptionPlan } from '#features/course/lesson/result/caption-edit.ts'
+import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { goToLecturePart } from './navigation.ts'
+import { FakeWindow } from './testing/fake-window.ts'
+
+const page = new FakeWindow()
+afterEach(() => page.close())
+
+/** The faults and repairs, by their time in ms. */
+type Script = Readonly<Record<number, UntimedIntervention>>
+
+async function prepare(name: string, script: Script, askedMs: readonly number[]): Promise<Workspace> {
+  const workspace = await openPresetScenario(name)
+  const { player } = workspace
+  player.setNarration('none')
+  for (const [atMs, intervention] of Object.entries(script)) {
+    player.seek(msToMicros(Number(atMs)))
+    player.intervene(intervention)
+    if (workspace.origin.sandbox) await followWithTraffic(player)
+    addPendingTraffic(player)
+  }
+
+  const options = [{ say: 'Yes', right: true as const }, { say: 'No' }]
+  const stops = askedMs.map((when, index) => ({ when, say: '', ask: `Question ${index + 1}?`, options }))
+  if (stops.length > 0) player.annotate({ stops })
+  player.seekToStart()
+  return workspace
+}
+
+/** Names the question, answer or result that the caption shows, or else the player's status. */
+async function readSlide(workspace: Workspace): Promise<string> {
+  const { at, stop, status, beside } = workspace.player.getState()
+  if (beside) return 'fix'
+  if (stop?.at === at) return stop.answer === undefined ? 'question' : 'answer'
+
+  const edit = status === 'paused' && findCaptionEdit(workspace)
+  const answer = edit ? await requestAnswer(getCaptionPlan(workspace), edit) : undefined
+  return answer?.results.findLast((result) => result.at <= at)?.kind ?? status
+}
+
+async function readSlides(): Promise<string> {
+  const slides: string[] = []
+  useUiStore.setState({ toast: null })
+  await page.press()
+  while (page.workspace && !useUiStore.getState().toast && slides.length < 20) {
+    if (page.player.getState().status !== 'playing') slides.push(await readSlide(page.workspace))
+    await page.press()
+  }
+  return slides.join(' ')
+}
+
+const crash = (node: string): UntimedIntervention => ({ do: 'crash', node })
+const restart = (node: string): UntimedIntervention => ({ do: 'restart', node })
+
+test.each<[string, Script, number[], string]>([
+  ['raft', { 220: crash('n2'), 800: restart('n2') }, [220], 'question failover answer recovered recovered'],
+  ['raft', { 220: crash('n2'), 800: restart('n2') }, [], 'failover recovered recovered'],
+  ['raft', { 220: crash('n2'), 800: crash('n1') }, [800, 800], 'failover question question failover answer answer'],
+  ['raft', {}, [50], 'question paused answer'],
+  ['primary-backup', { 100: crash('n1') }, [50], 'question failover answer'],
+  [
+    'two-phase-commit',
+    { 25: crash('n1'), 500: restart('n1') },
+    [25, 500],
+    'question outcome-unknown answer question recovered answer',
+  ],
+  [
+    'paxos-two-proposers',
+    { 5: crash('n2'), 100: restart('n2') },
+    [5],
+    'question pending recovered violation answer ended fix',
+  ],
+])(
+  'a demo of %s with %j and questions at %j shows its results before its answers',
+  async (name, script, askedMs, slides) => {
+    const workspace = await prepare(name, script, askedMs)
+    const run = await createWorkspaceLink(workspace)
+    page.present(workspace)
+    expect(await readSlides()).toBe(slides)
+
+    const backward = await page.walk(-1)
+    expect(await page.walk(1, true)).toEqual(backward.toReversed())
+
+    await goToLecturePart({ lecture: 1, title: '', parts: [{ run }] }, 0, page.show)
+    expect(await readSlides()).toBe(slides)
+  },
+)

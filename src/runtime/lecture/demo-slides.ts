@@ -1,0 +1,92 @@
+/** Completes the slides of a user's demo, whose author has not written a stop for each result. */
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { getReachedPausePoints, isDemoQuestion, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import { findNextQuietMoment, getQuietPeriodUs } from '#runtime/player/stepping.ts'
+import type { Run } from '#runtime/run.ts'
+import type { LecturePart } from './schema.ts'
+import type { Slide } from './slides.ts'
+
+/** The times at which a run shows the results of the fault or repair at `since`, before the next one happens at `until`. */
+export interface ResultTimes {
+  readonly times: readonly Micros[]
+  readonly since: Micros
+  readonly until: Micros
+}
+
+type Stops = readonly LocatedPausePoint[]
+
+/** Adds a slide for each result, and moves the answer to each of the user's questions behind the next fault's results. */
+export function addDemoSlides(
+  slides: readonly Slide[],
+  run: Run,
+  results: readonly ResultTimes[],
+  { from = 1, to = Infinity }: LecturePart,
+): readonly Slide[] {
+  const { plan, timeline } = run
+  const stops = getReachedPausePoints(timeline)
+  const startsAt = from === 1 ? 0 : (stops[from - 1]?.moment.at ?? 0)
+  const endsAt = stops[to]?.moment.at ?? (isEndlessRun(plan) ? timeline.limitAt : plan.endsAt)
+  const isInPart = (at: Micros) => at > startsAt && at < endsAt
+
+  const times = new Set(results.flatMap((result) => placeResults(result, stops)).filter(isInPart))
+  // A fault without a result gets a slide at its last moment, unless the next one follows at once.
+  for (const { times: own, since, until } of results) {
+    const isLasting = until - since > getQuietPeriodUs(plan)
+    if (own.length === 0 && isLasting && isInPart(until)) times.add(until - 1)
+  }
+
+  const lastActionAt = Math.max(msToMicros(plan.script.at(-1)?.atMs ?? 0), stops.at(-1)?.moment.at ?? 0)
+  const closesAt = Math.min(isEndlessRun(plan) ? findQuietTime(run, lastActionAt) : Infinity, endsAt - 1)
+  // A sandbox has no end, so it closes when its last action has taken effect.
+  if (isEndlessRun(plan) && !stops[to] && Math.max(...times) <= lastActionAt) times.add(closesAt)
+
+  const findRevealTime = (askedAt: Micros): Micros => {
+    const result = results.find((candidate) => candidate.times.some((at) => at >= askedAt))
+    const resultAt = result && placeResults(result, stops).findLast(isInPart)
+    const caption = stops.slice(0, to).find(({ stop, moment }) => stop.ask === undefined && moment.at > askedAt)
+    return resultAt ?? caption?.moment.at ?? Math.max(closesAt, askedAt)
+  }
+
+  const moved = slides.map((slide): Slide => {
+    if (slide.kind !== 'answer' || slide.isFixed) return slide
+    const question = stops[slide.stopIndex]
+    if (!question || !isDemoQuestion(plan, question.stop)) return slide
+    return { kind: 'reveal', at: findRevealTime(question.moment.at), questionIndex: slide.stopIndex, isFixed: false }
+  })
+
+  // An answer follows a slide that shows the same moment without it.
+  const reveals = moved.filter((slide) => slide.kind === 'reveal')
+  for (const { at } of reveals) times.add(at)
+  for (const { moment } of stops) times.delete(moment.at)
+
+  const added = [...times].map((at): Slide => ({ kind: 'result', at, isFixed: false }))
+  const others = moved.filter(({ kind }) => kind !== 'reveal')
+  return [...others, ...added, ...reveals].toSorted((a, b) => getSlideTime(a, stops) - getSlideTime(b, stops))
+}
+
+/** Returns the times of the results' slides. A result waits for a question that it could answer, and follows a stop. */
+function placeResults({ times, until }: ResultTimes, stops: Stops): readonly Micros[] {
+  const question = stops.find(({ stop, moment }) => stop.ask !== undefined && moment.at >= (times.at(-1) ?? 0))
+  const askedAt = question?.moment.at ?? Infinity
+  if (times.length > 0 && askedAt + 1 < until) return [askedAt + 1]
+
+  return times.map((at) => (at === 0 || stops.some(({ moment }) => moment.at === at) ? at + 1 : at))
+}
+
+function findQuietTime(run: Run, since: Micros): Micros {
+  const { plan, timeline } = run
+  const now = simulateToTime(timeline, Math.min(since, plan.endsAt))
+  const quiet = findNextQuietMoment(timeline, now)
+  return (quiet?.at ?? since) + getQuietPeriodUs(plan)
+}
+
+/** The end, the fix and the exercise come last, and keep their order. */
+function getSlideTime(slide: Slide, stops: Stops): Micros {
+  if (slide.kind === 'begin') return 0
+  if ('at' in slide) return slide.at
+
+  const stop = 'stopIndex' in slide && !slide.isFixed ? stops[slide.stopIndex] : undefined
+  return stop?.moment.at ?? Number.MAX_SAFE_INTEGER
+}
