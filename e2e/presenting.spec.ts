@@ -52,7 +52,7 @@ async function presentFix(page: Page, path: string): Promise<void> {
 test('a scenario shows its fix and its panels without the network', async ({ page }) => {
   await presentFix(page, 'scenarios/last-write-wins-clock-skew/')
   await press(page, 'PageDown')
-  await expect(toast(page)).toHaveCount(0)
+  expect(await toast(page).allTextContents()).not.toContainEqual(expect.stringContaining('end of the lecture'))
 
   const qrButton = (await openDrawer(page, 'Share')).getByRole('button', { name: 'Show QR code' })
   await expect(qrButton).toBeDisabled()

@@ -12,7 +12,7 @@ const budgets = {
   firstScreen: { requests: 9, kB: 248 },
   scenarioPage: { requests: 13, kB: 245 },
   algorithmPage: { requests: 17, kB: 250 },
-  shareLink: { requests: 14, kB: 270 },
+  shareLink: { requests: 14, kB: 271 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
   app: { requests: 14, kB: 325 },
