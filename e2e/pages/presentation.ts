@@ -59,7 +59,7 @@ export const goToNextSlide = (page: Page): Promise<void> =>
     }
   })
 
-export const endMark = (page: Page): Locator => page.getByRole('status').filter({ hasText: /^End$/ })
+const endMark = (page: Page): Locator => page.getByRole('status').filter({ hasText: /^End$/ })
 
 /** Presses Page Down to the end of the lecture, and calls `onSlide` at each slide. A sandbox alone has no end. */
 export async function walkSlides(page: Page, onSlide: (index: number) => unknown): Promise<void> {
