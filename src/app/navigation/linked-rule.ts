@@ -7,5 +7,5 @@ export async function openRuleCounterexample(name: string): Promise<Workspace> {
   const link = findCounterexampleLink(name)
   if (link === undefined)
     throw new ShareLinkError('The link names a safety rule that does not exist.', COPY_LINK_AGAIN_HINT)
-  return { ...(await openLinkedWorkspace(link)), shareLinkHasCustomText: false, isRevisited: true }
+  return { ...(await openLinkedWorkspace(link)), shareLinkHasCustomText: false }
 }

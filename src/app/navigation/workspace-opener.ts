@@ -17,10 +17,10 @@ export async function loadSimulator(signal?: AbortSignal): Promise<void> {
   await runLongTask('Loading the simulator', () => Promise.race([downloads, aborted]))
 }
 
-/** Opens the run at `url` and marks it as revisited, so that no notice says that someone else shared it. */
+/** Opens the run at `url`, after loading the code that does so. */
 export async function openOwnRun(url: URL): Promise<Workspace> {
   const { openWorkspaceFromUrl } = await import('./url-opener.ts')
-  return { ...(await openWorkspaceFromUrl(url)), isRevisited: true }
+  return openWorkspaceFromUrl(url)
 }
 
 /** Opens a link, file or scenario in place of the open workspace. It asks before losing work. */

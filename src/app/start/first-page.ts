@@ -1,7 +1,7 @@
 import { skipOnboardingFlag } from '#features/course/onboarding/skip-onboarding-flag.ts'
 import { createLinkVerifier, showOpenError } from '#features/share/link/link-checks.ts'
 import { readStartupLink } from '#features/share/saved-work/offline/startup-link.ts'
-import { isFreshVisit, loadTabAutosaveSlot, type StoredPresentation } from '#features/share/saved-work/reload-state.ts'
+import { loadTabAutosaveSlot, type StoredPresentation } from '#features/share/saved-work/reload-state.ts'
 import {
   findPracticeLinkPage,
   isPracticePath,
@@ -108,10 +108,8 @@ function showPathInUrl(path: string): void {
 
 async function openRun(path: string, isReload: boolean): Promise<void> {
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)
-  // After a reload, the link can be newer than the autosave.
-  const isRevisited = !isFreshVisit()
   const { openWorkspaceFromUrl } = await import('../navigation/url-opener.ts')
-  const workspace = { ...(await openWorkspaceFromUrl(url)), isRevisited }
+  const workspace = await openWorkspaceFromUrl(url)
 
   if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
   useWorkspaceStore.setState({ workspace, verifyLink: isReload ? null : createLinkVerifier(workspace) })

@@ -31,8 +31,6 @@ export interface Workspace {
   readonly view?: LinkView | undefined
   /** The run and time as first opened. While both are unchanged, the URL needs no share link fragment. */
   readonly pristine?: { readonly run: Run; readonly at: Micros }
-  /** Whether the link comes from the user's own browser history. */
-  readonly isRevisited?: boolean
   readonly isWelcome?: boolean
   /** Whether this is the previous workspace's run, simulated again with an edited program. */
   readonly isRerun?: boolean

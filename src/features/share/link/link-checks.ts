@@ -8,12 +8,11 @@ export async function showOpenError(error: unknown): Promise<void> {
   reportOpenError(error)
 }
 
-/** Returns a function that tells the user whether a link reproduced the shared run, even if they have edited it since. */
+/** Returns a function that warns the user if a link did not reproduce the shared run, even if they have edited it since. */
 export function createLinkVerifier(workspace: Workspace): () => Promise<void> {
   const opened = workspace.player.run()
   return async () => {
-    if (workspace.shared || workspace.origin.deletedServers)
-      (await loadNotices()).reportChecksumMatch(workspace, opened)
+    if (workspace.shared || workspace.origin.deletedServers) (await loadNotices()).reportLinkMismatch(workspace, opened)
   }
 }
 

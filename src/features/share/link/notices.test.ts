@@ -21,10 +21,8 @@ const reshare = async (link: string) => createWorkspaceLink(await openLinkedWork
 const createLink = (protocolVersion: number) =>
   encodeLinkFormatA({ base: { preset: 'E3' }, edits: {}, protocolVersion, checksum: 'AAAA' })
 
-test("reports whether a link's checksum and protocol version match", async () => {
-  expect(await getNoticeText(await reshare(createLink(4)))).toMatch(
-    /^This run matches the shared run \(checksum \w{4}\)\.$/,
-  )
+test("mentions a link's checksum or protocol version only if the run differs", async () => {
+  expect(await getNoticeText(await reshare(createLink(4)))).toBeUndefined()
   expect(await getNoticeText(createLink(4))).toMatch(/Its checksum is \w{4} instead of AAAA\.$/)
   expect(await getNoticeText(createLink(2))).toMatch(/^This run differs .* created with version 2 of /)
   expect(await getNoticeText(createLink(300))).toMatch(/created with version 300 of /)
@@ -63,7 +61,7 @@ test.each([
   ['vector-clocks-3-events', '#AFkUD5FH31OZYA7yzvdK5xyrJqdvK992_Ow'],
   ['Q1', '#ABtf6SXZAiXC2'],
 ])('a link to %s replays the same run', async (_name, link) => {
-  expect(await getNoticeText(link)).toMatch(/^This run matches the shared run/)
+  expect(await getNoticeText(link)).toBeUndefined()
 })
 
 test.each([

@@ -3,7 +3,6 @@ import type { Run } from '#runtime/run.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
 import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
 import { hasUnsavedChanges } from '#features/share/saved-work/unsaved-changes.ts'
-import { isLectureWorkspace } from '#ui/state/lecture-position.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -40,19 +39,11 @@ export function reportOpenError(error: unknown): void {
   setNotice({ text, actions: isFile ? [] : actions })
 }
 
-/** Tells the user, asynchronously, whether a shared link reproduced the sender's run exactly. */
-export function reportChecksumMatch(workspace: Workspace, opened: Run): void {
+/** Warns the user, asynchronously, if a shared link did not reproduce the sender's run. */
+export function reportLinkMismatch(workspace: Workspace, opened: Run): void {
   setTimeout(() => {
-    const { setNotice, showToast } = useUiStore.getState()
     const mismatch = describeMismatch(workspace, opened) ?? describeDeletedServers(workspace, opened)
-    if (mismatch !== undefined) setNotice({ text: mismatch, actions: [] })
-    else if (
-      workspace.shared &&
-      !workspace.isRevisited &&
-      !workspace.player.getState().canUndo &&
-      !isLectureWorkspace(workspace)
-    )
-      showToast({ text: `This run matches the shared run (checksum ${workspace.shared.checksum}).` })
+    if (mismatch !== undefined) useUiStore.getState().setNotice({ text: mismatch, actions: [] })
   })
 }
 

@@ -15,7 +15,6 @@ import { useShareLink } from '#features/share/link/useShareLink.ts'
 import { LargeQrCode } from './LargeQrCode.tsx'
 import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
 import { fitsInQrCode } from './encoder.ts'
-import { getRunChecksumIfCheap } from '#features/share/link/workspace-link.ts'
 import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** Keys that close the dialog: the shortcut that opens it, and the keys of a presentation clicker. */
@@ -83,25 +82,15 @@ function RunQrCode({ workspace, children }: { workspace: Workspace; children: Re
   const [shortened, setShortened] = useState<ShortenedRun>()
   const shown = shortened?.workspace ?? workspace
   const result = useShareLink(shown)
-  const { timeline, plan } = shown.player.run()
+  const { plan } = shown.player.run()
   return (
     <LargeQrCode
       title={getRunTitle(plan)}
       result={result}
-      description={
-        shortened?.description ??
-        'Scan to open the run at this point. Your phone should show the same four-character checksum as this screen.'
-      }
+      description={shortened?.description ?? 'Scan to open the run at this point.'}
       fallbackDrawer="share"
       shortenOptions={<ShortenOptions workspace={workspace} onChoose={setShortened} />}
-      details={
-        <>
-          <p className="text-20">{`Paused at ${formatTime(shown.player.getState().at, plan)}`}</p>
-          <output aria-label="Run checksum" className="qr-checksum">
-            {getRunChecksumIfCheap(timeline)}
-          </output>
-        </>
-      }
+      details={<p className="text-20">{`Paused at ${formatTime(shown.player.getState().at, plan)}`}</p>}
     >
       {children}
     </LargeQrCode>

@@ -37,7 +37,7 @@ export function savePresentationState(lecturePosition: unknown): void {
 }
 
 /** Returns false after a reload, Back or Forward. Call it before the app writes its history entry. */
-export function isFreshVisit(): boolean {
+function isFreshVisit(): boolean {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   // A tab restored after a crash may also report `navigate`, but it has a history state.
   return navigation?.type === 'navigate' && history.state === null
