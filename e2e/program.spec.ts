@@ -21,7 +21,7 @@ test('loads the interpreter lazily, and stops an endless loop at its line', asyn
   expect(requested.filter((url) => url.endsWith('.wasm'))).toEqual([])
   await openApp(page, endlessLoopLink)
   await expect(heading(page)).toContainText('A loop without end')
-  await expect(page.getByText('Third-party program from a shared link').filter({ visible: true })).toBeVisible()
+  await expect(page.getByText('Third-party program').filter({ visible: true })).toBeVisible()
   await seekToEnd(page)
   await expect(
     page.getByText(/S1 stopped with a runtime error on line 7: an event took too long/).first(),

@@ -58,7 +58,7 @@ export function SimulatorPlaceholder({
             </div>
           )}
         </section>
-        {kind === 'sandbox' && <div className="page-task laptop:hidden!" />}
+        {kind === 'sandbox' && <div className="page-task min-h-15! laptop:hidden!" />}
         {kind !== 'other' && <div className="page-side bg-panel" />}
         <output className="page-timeline loading-note">Loading …</output>
       </main>

@@ -9,6 +9,8 @@ export interface RunAreas {
   readonly header?: ReactNode
   /** Before the figure: a program's editor, or Explore's state graph. */
   readonly beforeFigure?: ReactNode
+  /** The strip at the top of the figure, which marks user-created content. */
+  readonly badge?: ReactNode
   readonly figure: ReactNode
   /** The strip at the bottom of the figure. */
   readonly label?: ReactNode
@@ -41,6 +43,7 @@ export const RunLayout = ({ className, attributes, isLive, children, ...areas }:
     <main className="contents">
       {areas.beforeFigure}
       <div className="page-figure">
+        {areas.badge}
         <div className="page-stage" aria-live={isLive ? 'polite' : undefined}>
           {areas.figure}
         </div>

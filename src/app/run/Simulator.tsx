@@ -18,6 +18,9 @@ import { useFigures } from './useFigures.ts'
 import { useRunPage } from './useRunPage.ts'
 import { useIsComparing, useIsExploring, useRunTitle } from './run-state.ts'
 import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
+import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
@@ -69,10 +72,12 @@ function PageView({ page }: { page: RunPage }) {
   const attributes = { ...useLayoutAttributes(figures), ...page.attributes }
   const isComparing = useIsComparing()
   const label = useIsCodeChanged() ? <ChangeBar /> : <RulesLabel />
+  // A wide screen has the badge in the title bar.
+  const badge = !useMediaQuery(WIDE_SCREEN_QUERY) && <ThirdPartyWarning isAlone />
   const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
   return (
     <FiguresContext value={figures}>
-      <RunLayout {...page} className="page-lab" attributes={attributes} label={!isComparing && label}>
+      <RunLayout {...page} className="page-lab" attributes={attributes} badge={badge} label={!isComparing && label}>
         {isLecturer && <VotingStatus />}
       </RunLayout>
     </FiguresContext>

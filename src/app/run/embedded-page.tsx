@@ -141,7 +141,6 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
 
   const figure = (
     <>
-      <ThirdPartyWarning />
       {isComparing ? <CompareView /> : <EmbeddedFigure showsGraph={showsGraph} />}
       <NoticeBar />
     </>
@@ -169,6 +168,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
       <RunLayout
         className="page-embedded"
         beforeFigure={<h1 className="sr-only">{title}</h1>}
+        badge={<ThirdPartyWarning />}
         figure={figure}
         label={!isComparing && <RulesLabel />}
         controls={!isComparing && verdicts}

@@ -1,5 +1,4 @@
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { NarrowScreenWarning } from '../parts/Figure.tsx'
 import type { RunPage } from '../run-page.ts'
 
 const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
@@ -7,12 +6,7 @@ const CompareView = lazyComponent(() => import('#features/simulator/runs/compare
 /** Turns any page into one that shows two runs side by side. Each run has its own caption. */
 export const toComparisonPage = (page: RunPage): RunPage => ({
   ...page,
-  figure: (
-    <>
-      <NarrowScreenWarning />
-      <CompareView />
-    </>
-  ),
+  figure: <CompareView />,
   controls: null,
   caption: null,
   side: null,

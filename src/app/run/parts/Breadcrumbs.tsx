@@ -31,12 +31,13 @@ export function Breadcrumbs({ title, subtitle, parent, children }: TitleBarFrame
           /
         </span>
       </Link>
-      <hgroup className="min-w-0 items-center gap-x-4 laptop:flex">
-        <h1 className="font-bold laptop:truncate laptop:text-20 max-laptop:line-clamp-2 max-laptop:text-15 max-laptop:leading-[1.1] max-[560px]:line-clamp-3">
-          {title}
+      {/* A subtitle without room wraps to a second row, which is hidden. */}
+      <hgroup className="min-w-0 flex-wrap items-center gap-x-4 laptop:flex laptop:h-12 laptop:overflow-clip">
+        <h1 className="flex items-center text-15 leading-[1.1] font-bold wrap-anywhere laptop:h-full laptop:text-20">
+          <span className="line-clamp-2 max-[560px]:line-clamp-3">{title}</span>
         </h1>
         {subtitle && (
-          <p className="title-subtitle line-clamp-1 shrink-[10000] text-13 leading-[1.15] text-muted laptop:line-clamp-2 laptop:text-14">
+          <p className="title-subtitle max-laptop:line-clamp-1 text-13 leading-[1.15] text-muted laptop:text-14">
             {subtitle}
           </p>
         )}

@@ -2,11 +2,8 @@ import { use, type ReactNode } from 'react'
 import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '#ui/stage/Stage.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
@@ -39,7 +36,6 @@ export function Figure({ settings, card, overlay }: FigureProps) {
   const logOrder = useLogOrder()
   return (
     <>
-      <NarrowScreenWarning />
       {settings}
       {logOrder === null ? (
         <>
@@ -60,9 +56,6 @@ export function Figure({ settings, card, overlay }: FigureProps) {
     </>
   )
 }
-
-/** The warning about third-party text. A wide screen has it in the title bar. */
-export const NarrowScreenWarning = () => !useMediaQuery(WIDE_SCREEN_QUERY) && <ThirdPartyWarning isAlone />
 
 function Diagram({ isSmall }: { isSmall: boolean }) {
   const { player, origin } = useWorkspace()

@@ -14,9 +14,7 @@ export function AlgorithmMenu({ title }: { title: string }) {
   if (isOutage || getFamilyMembers(slug).length < 2) return title
   return (
     <MenuButton Menu={FamilyMenu} variant="bare" className="gap-1! px-0! text-start -outline-offset-2 hover:text-muted">
-      <span className="laptop:truncate max-laptop:line-clamp-3 max-[560px]:text-13 max-[560px]:leading-[1.1]">
-        {title}
-      </span>
+      <span className="line-clamp-2 max-[560px]:line-clamp-3 max-[560px]:text-13">{title}</span>
       <Icon name="chevron" size={16} className="shrink-0" />
     </MenuButton>
   )

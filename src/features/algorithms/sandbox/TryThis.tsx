@@ -24,15 +24,18 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   const showsLimits = useShowsLimits()
   // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
   const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
+  const isSharedDemo = useWorkspace().shareLinkHasCustomText === true
   const isWritingDemo = usePausePointDrafts().length > 0
 
   // The tasks and limits describe the original, and the code needs their space.
   const isChanged = useIsCodeChanged()
   const isEditing = useIsCodeEditorShown()
 
-  if (!sandbox || isChanged || (isEditing && !showsLimits)) return null
+  // An empty element keeps the row's height while the tasks load.
+  if (!sandbox) return <div />
+  if (isChanged || (isEditing && !showsLimits)) return null
   if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
-  return !isDemo && !isWritingDemo && <TaskList key={key} {...{ sandbox, isCompact }} />
+  return !isDemo && !isSharedDemo && !isWritingDemo && <TaskList key={key} {...{ sandbox, isCompact }} />
 }
 
 function TaskList({ sandbox, isCompact }: TaskListProps) {

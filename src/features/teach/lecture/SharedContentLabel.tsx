@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
@@ -13,38 +12,15 @@ type ExternalContent = 'run' | 'lecture'
 export function SharedContentLabel({ only }: { only?: ExternalContent }) {
   const external = useExternalContent()
   const { protocol, origin } = useWorkspace()
-  const programText = origin.challenge
-    ? 'Third-party challenge, not part of Faultline'
-    : 'Third-party program from a shared link, not part of Faultline'
-  const text =
-    external === 'run' && protocol.source
-      ? programText
-      : 'User-created content from a shared link, not part of Faultline'
-  const isGoal = useExerciseKind() === 'goal'
   if (external === undefined || external !== (only ?? external)) return null
-  // Anyone can add a goal to a link, so its shorter label must also say that the text is not Faultline's.
+
+  const programText = origin.challenge ? 'Third-party challenge' : 'Third-party program'
   return (
-    <p ref={reserveHeight} className="shared-label">
-      {isGoal ? 'Shared exercise, not part of Faultline' : text}
+    <p className="shared-label" title="This content is from a shared link or file. It is not part of Faultline.">
+      {external === 'run' && protocol.source ? programText : 'User-created'}
+      <span className="laptop:sr-only">, not part of Faultline</span>
     </p>
   )
-}
-
-/** Sets `--label-height` on the label's parent. The figures are positioned absolutely, so the label cannot push them down. */
-function reserveHeight(label: HTMLParagraphElement): () => void {
-  const style = label.parentElement?.style
-  const measure = () => style?.setProperty('--label-height', `${label.offsetTop + label.offsetHeight}px`)
-  // Resizing the figures inside the observer's callback would report a loop error.
-  let frame = 0
-  const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)))
-  observer.observe(label)
-  measure()
-
-  return () => {
-    observer.disconnect()
-    cancelAnimationFrame(frame)
-    style?.removeProperty('--label-height')
-  }
 }
 
 /** Returns the kind of content that came from a link and has not been saved in this browser. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import { getLinkAreas, placeNodeCaption } from '#view-model/scene/layout/annotations/node-captions.ts'
+import { getCrackAreas, getLinkAreas, placeNodeCaption } from '#view-model/scene/layout/annotations/node-captions.ts'
 import { getStageBounds, NODE_RIM_WIDTH } from '#view-model/scene/layout/nodes/extents.ts'
 import {
   isStageRectUnoccupied,
@@ -308,7 +308,8 @@ class NodeRenderer {
     const above = Math.max(rim, ...[...this.occupancy, ...this.clientBadge].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
     const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
-    const placed = placeNodeCaption(lines, { x, y, beside: rim, above, below }, occupied, layout, textWidth, links)
+    const extent = { x, y, beside: rim, above, below }
+    const placed = placeNodeCaption(lines, extent, occupied, layout, textWidth, links, getCrackAreas(layout))
     this.labels.draw(model, placed, sizes, false)
     return placed && getTextSlotRect(placed.slot, sizes)
   }

@@ -5,6 +5,7 @@ import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer }
 import type { StageLayout } from '../stage-layout.ts'
 import { getTextSlotRect } from '../nodes/reserved-space.ts'
 import { LABEL_LINE_HEIGHT_EM, type TextLabelSlot } from '../label-slots.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 
 export interface NodeCaptionLine {
   readonly kind: string
@@ -27,7 +28,7 @@ const PADDING = 3
 
 /**
  * Places a node's caption below it, or else beside or above it, wrapping or shortening lines if needed. Drops the last
- * lines if not all fit, and returns `undefined` if none does. It covers the `avoided` areas only if it must.
+ * lines if not all fit, and returns `undefined` if none does. It covers `links` only if it must, and `cracks` last.
  */
 export function placeNodeCaption(
   wanted: readonly NodeCaptionLine[],
@@ -35,7 +36,8 @@ export function placeNodeCaption(
   occupied: readonly OccupiedStageArea[],
   { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
   measure: TextWidthMeasurer,
-  avoided: readonly OccupiedStageArea[] = [],
+  links: readonly OccupiedStageArea[] = [],
+  cracks: readonly OccupiedStageArea[] = [],
 ): NodeCaption | undefined {
   const { small } = sizes
   const bounds = getStageBounds(box)
@@ -50,7 +52,11 @@ export function placeNodeCaption(
     const y = side === 'below' ? node.y + node.below + half : node.y - node.above - half - height
     return { ...block, x, y, anchor: 'middle' }
   }
-  const obstacles = avoided.length > 0 ? [[...occupied, ...avoided], occupied] : [occupied]
+
+  const obstacles = [occupied]
+  if (cracks.length > 0) obstacles.unshift([...occupied, ...cracks])
+  if (links.length > 0) obstacles.unshift([...occupied, ...cracks, ...links])
+
   for (let count = wanted.length; count > 0; count--) {
     const full = wanted.slice(0, count)
     const brief = full.map((line) => ({ ...line, text: stripTermNumberSuffix(line.text) }))
@@ -82,6 +88,17 @@ export function getLinkAreas(
       .map((fraction) => rectAround(lerpPoint(node, neighbor, fraction), small / 8, small / 8)),
   )
 }
+
+/** Returns small squares along the cracks of a partition. A caption that crosses one seems to belong to both sides. */
+export const getCrackAreas = memoizeWeak(({ cracks, sizes }: Pick<StageLayout, 'cracks' | 'sizes'>) =>
+  cracks.flatMap((crack) =>
+    crack.flatMap((from, index) => {
+      const to = crack[index + 1] ?? from
+      const length = Math.ceil(distance(from, to) / sizes.small)
+      return Array.from({ length }, (_, i) => rectAround(lerpPoint(from, to, i / length), PADDING, PADDING))
+    }),
+  ),
+)
 
 const SIDES = ['below', 'right', 'left', 'above'] as const
 
