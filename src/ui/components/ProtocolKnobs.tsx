@@ -16,11 +16,11 @@ export function KnobRow({ knob, value, onChange, children }: KnobRowProps & { ch
   const id = useId()
   return (
     <div className="border-b border-line py-2">
-      <div className="flex items-center justify-between gap-3">
+      <div className="flex items-center justify-between gap-x-3 gap-y-1 has-[select]:flex-wrap">
         <label htmlFor={id} className="min-w-0 text-14 wrap-break-word">
           {knob.label}
         </label>
-        <span className="flex items-center gap-1.5 text-13 text-muted">
+        <span className="flex max-w-full items-center gap-1.5 text-13 text-muted">
           <KnobInput id={id} knob={knob} value={value} onChange={onChange} />
           {knob.unit}
         </span>
@@ -47,7 +47,7 @@ function KnobInput({ id, knob, value, onChange }: KnobRowProps & { id: string })
       return (
         <select
           id={id}
-          className={`${inputClass} max-w-48`}
+          className={`${inputClass} min-w-0 text-start! font-sans!`}
           value={String(value)}
           onChange={(event) => onChange(event.target.value)}
         >

@@ -20,7 +20,7 @@ export const SiteRouter = (props: { ssrPath?: string; children: ReactNode }) => 
 /** The site's sections. `paths` matches the pages that belong to each. */
 const sections = [
   { href: '/course/', title: 'Course', icon: 'book', paths: /^\/(course|notes|scenarios)\// },
-  { href: '/outages/', title: 'Outages', icon: 'book', paths: /^\/outages\// },
+  { href: '/outages/', title: 'Outages', icon: 'crack', paths: /^\/outages\// },
   {
     href: '/algorithms/',
     title: 'Algorithms',

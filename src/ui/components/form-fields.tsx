@@ -1,9 +1,8 @@
 import { useId, useState } from 'react'
 import { KnobRow } from './ProtocolKnobs.tsx'
 
-const inputClass =
-  'h-11 w-full min-w-0 max-w-[calc(14*var(--text-14))] rounded-cell border-[1.5px] border-border bg-bg px-3 text-14'
-const rowClass = 'flex items-center justify-between gap-3 border-b border-line py-2 text-14'
+const inputClass = 'h-11 min-w-0 max-w-full grow rounded-cell border-[1.5px] border-border bg-bg px-3 text-14'
+const rowClass = 'flex flex-wrap items-center justify-between gap-x-3 gap-y-1 border-b border-line py-2 text-14'
 
 interface FieldProps {
   readonly label: string

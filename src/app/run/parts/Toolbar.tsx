@@ -8,6 +8,7 @@ import { FaultToolbar } from '#ui/stage/tools/FaultToolbar.tsx'
 import { NextRoundButton } from '#ui/timeline/stepping/NextRoundButton.tsx'
 import { FiguresContext } from '../run-page.ts'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
+import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 
 interface ToolbarProps {
   /** The last button on a narrow screen. On a wide screen, the last button opens the state table. */
@@ -31,11 +32,13 @@ export function Toolbar({ narrowButton, children }: ToolbarProps) {
 }
 
 function StateTableToggle({ isOpen }: { isOpen: boolean }) {
+  // If the table is a part of the figure, State is the side panel's tab with all variables.
+  const label = useIsTableInFigure() ? 'Table' : 'State'
   const toggle = () => useUiStore.setState({ isStateTableOpen: !isOpen })
   return (
     <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
       <Icon name="table" size={28} />
-      State
+      {label}
     </button>
   )
 }

@@ -83,6 +83,19 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
       className="rounded-card border-[1.5px] border-lost bg-bg p-3 text-14 outline-none"
     >
       <p className="font-bold">{headline}</p>
+      {/* The buttons come first, because the steps can be longer than a phone's panel. */}
+      <div className="my-2 flex flex-wrap gap-2">
+        <Button variant="filled" onClick={() => open(scenario, failure)}>
+          Play the counterexample
+        </Button>
+        {request.underTest && (
+          <Button variant="outline" onClick={() => open(scenario, failure, true)}>
+            {request.underTest.current.rule === undefined
+              ? 'Compare with the original setting'
+              : 'Compare with the rule on'}
+          </Button>
+        )}
+      </div>
       <ol className="my-2 grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 empty:hidden">
         {steps.map(({ index, time, summary }) => (
           <li key={index} className="col-span-2 grid grid-cols-subgrid">
@@ -96,18 +109,6 @@ export function CounterexampleCard({ found, request, takesFocus }: Counterexampl
       <p className="font-semibold text-lost">
         <Prose text={why} />
       </p>
-      <div className="my-2 flex flex-wrap gap-2">
-        <Button variant="filled" onClick={() => open(scenario, failure)}>
-          Play the counterexample
-        </Button>
-        {request.underTest && (
-          <Button variant="outline" onClick={() => open(scenario, failure, true)}>
-            {request.underTest.current.rule === undefined
-              ? 'Compare with the original setting'
-              : 'Compare with the rule on'}
-          </Button>
-        )}
-      </div>
       {remarks.map((remark) => (
         <p key={remark} className="mt-1 text-13 text-muted">
           {remark}

@@ -75,16 +75,16 @@ export function Inspector() {
   return (
     <Tabs selectedKey={tab} onSelectionChange={(key) => openTab(key as TabId)} className="flex min-h-0 flex-1 flex-col">
       {isManual && isQueueAbove && <ManualDeliveryPanel isAboveTabs />}
-      <div className="flex shrink-0 items-center gap-1 px-2 py-2 laptop:px-6 laptop:pt-5 laptop:pb-3">
+      <div className="flex shrink-0 items-center gap-1 px-2 py-2 laptop:px-3 laptop:pt-5 laptop:pb-3">
         <TabList
           aria-label="Guarantees and details"
-          className="flex flex-1 flex-wrap overflow-hidden rounded-card border border-line bg-bg"
+          className="flex flex-1 flex-wrap gap-px overflow-hidden rounded-card border border-line bg-line"
         >
           {tabs.map(([id, title]) => (
             <Tab
               key={id}
               id={id}
-              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center px-0.5 text-14 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
+              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center bg-bg px-1 text-13 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
             >
               {title}
               {id === 'evidence' && <ChecksMark />}
@@ -132,7 +132,7 @@ function ChecksMark() {
       aria-hidden="true"
       data-mark={mark?.sign}
       title={mark?.title}
-      className={`-me-1 w-[1.15em] text-end group-aria-selected/tab:text-bg after:content-[attr(data-mark)] ${mark?.color ?? ''}`}
+      className={`w-[1.15em] text-end group-aria-selected/tab:text-bg after:content-[attr(data-mark)] ${mark?.color ?? ''}`}
     />
   )
 }

@@ -141,6 +141,7 @@ const Handler = memo(function Handler({
       ) : (
         <p translate="no" className="pseudocode-summary">
           {lines[0]?.text}
+          {lines.length > 1 && '\u00A0…'}
         </p>
       )}
     </div>

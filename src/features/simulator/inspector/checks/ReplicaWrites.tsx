@@ -97,7 +97,7 @@ function SpanCell({
       aria-pressed={isSelected}
       aria-label={label}
       onClick={() => select(isSelected ? null : { kind: 'op', id: op })}
-      className={`cell cell-${state} ${isBad ? 'cell-at-risk' : ''} flex w-full items-center justify-start aria-pressed:outline-2 aria-pressed:outline-ink`}
+      className={`cell cell-${state} ${isBad ? 'cell-at-risk' : ''} flex w-full items-center justify-start px-1! font-sans! text-13! aria-pressed:outline-2 aria-pressed:outline-ink`}
     >
       <span>
         <Prose text={text} />
