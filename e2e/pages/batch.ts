@@ -10,7 +10,7 @@ export const batchProgress = (page: Page): Locator =>
   batchPanel(page).getByRole('progressbar', { name: 'Runs completed' })
 /** The row of a guarantee that some runs violate. Clicking it opens the first such run. */
 export const violationButton = (page: Page, guarantee: string): Locator =>
-  batchPanel(page).getByRole('button', { name: new RegExp(`^${guarantee}.*current setup: violated in`) })
+  batchPanel(page).getByRole('button', { name: new RegExp(`^${guarantee}.*current setup.* violated in`, 'i') })
 
 export async function runBatch(page: Page, count: '100' | '1,000', { isVaried = false } = {}): Promise<void> {
   if (!(await batchPanel(page).isVisible())) await openDrawer(page, 'Many runs')

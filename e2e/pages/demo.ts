@@ -63,7 +63,7 @@ export async function prepareDemo(page: Page): Promise<void> {
   })
   await seek(page, 0.6)
   await addStop(page, { say: 'This is what is left.' })
-  await stopActionButton(page, 'Swap pause point 2 with the previous one').click()
+  await stopActionButton(page, 'Move pause point 2 earlier').click()
   await inspector(page).getByLabel('Title').fill(demoTitle)
   await page.keyboard.press('Enter')
 }

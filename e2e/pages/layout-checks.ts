@@ -3,14 +3,11 @@ import axe from 'axe-core'
 
 /** Layout and accessibility checks that work on any screen. */
 
-/** A node or a card is named by its title, and not by all of its text. `docs/accessibility.md` lists this gap. */
-const knownGaps = { 'label-content-name-mismatch': { enabled: false } }
-
 /** Runs axe on `scope` with the given rules (default: all). Returns lines like `color-contrast: <span …>`. */
 export async function findAxeViolations(page: Page, scope = 'html', rules?: string[]): Promise<readonly string[]> {
   // axe is 500 kB, so inject it only once per page load.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
-  const options: axe.RunOptions = { resultTypes: ['violations'], rules: knownGaps, ...(rules && { runOnly: rules }) }
+  const options: axe.RunOptions = { resultTypes: ['violations'], ...(rules && { runOnly: rules }) }
   const results = await page.evaluate(
     ([selector, runOptions]) => (window as unknown as { axe: typeof axe }).axe.run(selector, runOptions),
     [scope, options] as const,

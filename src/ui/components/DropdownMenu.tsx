@@ -13,6 +13,7 @@ interface PopoverMenuProps extends MenuProps {
 /** The open menu of a `MenuButton`. Its children are `DropdownMenuItem`s. */
 export const PopoverMenu = ({ label, placement = 'bottom end', button, onClose, children }: PopoverMenuProps) => (
   <Popover
+    aria-label={label}
     triggerRef={button}
     isOpen
     onOpenChange={(isOpen) => !isOpen && onClose()}

@@ -51,10 +51,13 @@ function StepRow({ step, isCurrent, isDone }: { step: Step; isCurrent: boolean; 
       <Link
         href={isCurrent ? getResumePage(step) : path}
         aria-current={isCurrent ? 'step' : undefined}
-        aria-label={isCurrent ? `Continue ${actionLabels[action]} · ${title}` : undefined}
+        aria-label={
+          isCurrent ? `Continue ${actionLabels[action]} · ${label}${label === title ? '' : ` (${title})`}` : undefined
+        }
         className={`flex min-h-11 items-center gap-3 rounded-card px-3 leading-tight ${isCurrent ? 'bg-accent-soft py-2 font-bold' : 'py-1 hover:bg-panel pointer-fine:min-h-9'}`}
         onClick={() => chapter && !isOptional && savePosition(path)}
       >
+        {isCurrent && <span className="progress-mark site-action order-last">Continue</span>}{' '}
         <span className="progress-mark grid w-4 shrink-0 place-items-center">
           {isDone ? (
             <Icon name="check" size={16} className="text-committed" />
@@ -71,11 +74,7 @@ function StepRow({ step, isCurrent, isDone }: { step: Step; isCurrent: boolean; 
           </span>{' '}
           {label}
         </span>{' '}
-        {isCurrent ? (
-          <span className="progress-mark site-action">Continue</span>
-        ) : (
-          <span className="shrink-0 text-14 text-muted">{formatMinutes(minutes)}</span>
-        )}
+        {!isCurrent && <span className="shrink-0 text-14 text-muted">{formatMinutes(minutes)}</span>}
       </Link>
     </li>
   )

@@ -113,7 +113,7 @@ function PercentileButtons({ sample, summary: { min, median, p95, max }, onOpen 
               aria-label={`${name} ${describeValueOrLowerBound(amount)}: open seed ${seed}`}
               onClick={() => onOpen(seed)}
             >
-              <span className="text-13 text-muted">{name}</span>
+              <span className="text-13 text-muted">{name}</span>{' '}
               <span className="text-16 font-semibold tabular-nums">
                 {isCensoredNumber(amount) ? 'unfinished' : formatNumber(amount)}
               </span>

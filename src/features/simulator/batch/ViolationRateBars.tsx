@@ -161,12 +161,13 @@ function Bar({ workspace, series, row, counts, isOnlySeries }: BarProps) {
   return (
     <button
       type="button"
-      className={`${className} rate-row-button`}
-      aria-label={`${row.title}, ${series.inlineTitle}: ${text}. Open seed ${seed}`}
+      className={`${className} rate-row-button relative`}
       title={`Open seed ${seed}`}
       onClick={() => openBatchRun(workspace, series, seed, row.id)}
     >
+      <span className="sr-only">{isOnlySeries ? `${row.title}, ${series.inlineTitle}:` : `${row.title},`}</span>
       {content}
+      <span className="sr-only">{`Open seed ${seed}`}</span>
     </button>
   )
 }

@@ -40,23 +40,22 @@ export function WitnessRow({ title, remark, color, onPlay, isAlwaysOpen = false,
       <button
         type="button"
         className="explore-title"
-        aria-label={onPlay && `Play: ${title}${remark ? ` (${remark})` : ''}`}
+        aria-label={onPlay && `Play: ${title}${remark ? `, ${remark}` : ''}`}
         aria-expanded={children ? isOpen : undefined}
         disabled={!onPlay && !children}
         onClick={select}
       >
+        {onPlay && (
+          <b className="order-last">
+            <Icon name="play" size={14} />
+            Play
+          </b>
+        )}{' '}
         {color && <i style={{ background: color }} />}
         <span>
           <Prose text={title} /> {remark && <small>{remark}</small>}
         </span>
-        {onPlay ? (
-          <b>
-            <Icon name="play" size={14} />
-            Play
-          </b>
-        ) : (
-          children && <Icon name="chevron" size={16} className={isOpen ? 'rotate-180' : ''} />
-        )}
+        {!onPlay && children && <Icon name="chevron" size={16} className={isOpen ? 'rotate-180' : ''} />}
       </button>
       {isOpen && children && <div className="explore-row-details">{children}</div>}
     </li>

@@ -19,6 +19,7 @@ import type { ManualDeliveryChoice } from '#view-model/scene/network/delivery-ch
 import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
+import { withShownText } from '#ui/browser/accessible-name.ts'
 import './manual-delivery.css'
 
 const MAX_MESSAGES = 100
@@ -201,6 +202,8 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
   const due = leftUs > 0 ? `due in ${formatDuration(leftUs, plan.protocol)}` : 'overdue'
   const action = messageId ? `Deliver ${text} from ${from} to ${to}` : `Fire ${to}’s ${text} timer, ${due}`
   const label = [action, ...describeAdvice(choice)].join('. ')
+  const keyText = advice === 'forbidden' ? '×' : shortcut
+  const isDue = !messageId && leftUs <= 0
   const openMessageMenu = (event: MouseEvent) => {
     if (!messageId) return
     event.preventDefault()
@@ -213,7 +216,7 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
         type="button"
         className="delivery-pick"
         title={label}
-        aria-label={label}
+        aria-label={withShownText(label, [keyText, messageId && from, text, isDue && due])}
         aria-keyshortcuts={shortcut}
         aria-disabled={advice === 'forbidden'}
         onClick={() => applyManualDeliveries(player, [move])}
@@ -223,12 +226,12 @@ function ChoiceItem({ choice, shortcut }: { choice: ManualDeliveryChoice; shortc
         onFocus={() => pointAt(id)}
         onBlur={() => pointAt()}
       >
-        <kbd translate="no">{advice === 'forbidden' ? '×' : shortcut}</kbd>
-        {messageId ? <span className="text-muted">{from}:</span> : <Icon name="timer" size={15} />}
+        <kbd translate="no">{keyText}</kbd>{' '}
+        {messageId ? <span className="text-muted">{from}:</span> : <Icon name="timer" size={15} />}{' '}
         <span>
           <Prose text={text} />
-        </span>
-        {!messageId && leftUs <= 0 && <span className="font-normal text-muted">{due}</span>}
+        </span>{' '}
+        {isDue && <span className="font-normal text-muted">{due}</span>}
       </button>
     </li>
   )

@@ -133,13 +133,13 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
       label: `Go to pause point ${number}`,
       onClick: moment && (() => showPausePoint(player, number)),
     },
-    { text: 'Move here', label: `Move pause point ${number} to the current time`, onClick: move },
+    { text: 'Move here', label: `Move here: pause point ${number}`, onClick: move },
   ]
   const actions = [
     { text: 'Edit', label: `Edit pause point ${number}`, onClick: () => openPausePointForm(player, listed) },
     ...(isStandalone ? [] : stageActions),
-    { text: 'Earlier', label: `Swap pause point ${number} with the previous one`, onClick: onEarlier },
-    { text: 'Later', label: `Swap pause point ${number} with the next one`, onClick: onLater },
+    { text: 'Earlier', label: `Move pause point ${number} earlier`, onClick: onEarlier },
+    { text: 'Later', label: `Move pause point ${number} later`, onClick: onLater },
     { text: 'Delete', label: `Delete pause point ${number}`, onClick: remove },
   ]
   return (

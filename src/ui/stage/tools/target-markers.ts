@@ -6,6 +6,7 @@ import { getElementStageTarget } from '../input/element-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
+import { addShownTextToLabel } from '../draw/aria-labels.ts'
 
 const BADGE_OVERHANG_PX = 8
 /** Maximum number of numbered targets: one for each of the keys 1 to 9. */
@@ -29,9 +30,11 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
       const target = getElementStageTarget(element)
       return tool && target && canApplyFaultTool(tool, target, world, player.run().plan) ? [[element, target]] : []
     })
+    const previous = marked
     marked = found.map(([element]) => element)
     for (const element of marked) element.setAttribute('data-target', 'true')
     numbers = marked.slice(0, MAX_NUMBERED).map((element, index) => addNumberBadge(element, index + 1, svg))
+    for (const element of new Set([...previous, ...marked])) addShownTextToLabel(element)
     useUiStore.setState({ toolTargets: found.map(([, target]) => target) })
   }
 

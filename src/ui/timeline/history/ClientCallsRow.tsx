@@ -11,6 +11,7 @@ import {
 } from './layout.ts'
 import { getCounterexampleRole, type LinearizationPoint, type CounterexampleRole } from './linearization-points.ts'
 import { formatTimeSpan } from '../pane/FaultBands.tsx'
+import { withShownText } from '#ui/browser/accessible-name.ts'
 
 interface CallRowProps {
   readonly clientName: string
@@ -90,7 +91,7 @@ const CallBar = memo(function CallBar(props: CallBarProps) {
     <button
       type="button"
       data-stop={call.id}
-      aria-label={ariaLabel}
+      aria-label={withShownText(ariaLabel, [text, statusText])}
       aria-pressed={isSelected}
       tabIndex={isTabStop ? 0 : -1}
       onClick={() => onPick(call)}
@@ -100,8 +101,7 @@ const CallBar = memo(function CallBar(props: CallBarProps) {
       {(isSelected || labelWidth > MIN_LABEL_PX) && (
         <span className="call-label" style={isSelected ? undefined : { maxWidth: labelWidth - 3 }}>
           {variant === 'broken' && <Icon name="octagon" size={13} />}
-          <span className="call-request">{text}</span>
-          {statusText && <span className="call-status">{statusText}</span>}
+          <span className="call-request">{text}</span> {statusText && <span className="call-status">{statusText}</span>}
         </span>
       )}
       <span className="call-bar" style={{ width }} />

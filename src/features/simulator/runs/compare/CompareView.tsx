@@ -119,7 +119,7 @@ function DivergenceNote({ isDetailed }: { isDetailed: boolean }) {
       <Button
         variant="link"
         className={isDetailed ? 'text-16' : 'compare-aside text-14'}
-        aria-label={`Go to ${time}, where the runs diverge`}
+        title={`Go to ${time}, where the runs diverge`}
         onClick={() => seekToDivergence(player, divergence)}
       >
         {time === formatTime(0, plan) ? 'The runs differ from the start.' : `The runs are identical until ${time}.`}

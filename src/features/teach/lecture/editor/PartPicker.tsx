@@ -145,7 +145,7 @@ function Card({ card: { id, title, question, minutes = 0, picture = id } }: { ca
   const number = useLectureEditor(({ items }) => items.findIndex(({ part }) => getPartScenarioId(part) === id) + 1)
   const dragged: DraggedPart = { part: { scenario: id }, title }
   return (
-    <li>
+    <li className="relative">
       <button
         type="button"
         draggable
@@ -156,16 +156,16 @@ function Card({ card: { id, title, question, minutes = 0, picture = id } }: { ca
       >
         <span className="relative block">
           <ScenarioThumbnail id={picture} className="group-hover:border-ink [&_text]:hidden" />
-          {number > 0 && <PartNumberBadge number={number} />}
           <span className="absolute end-1.5 bottom-1.5 flex size-9 items-center justify-center rounded-pill border-[1.5px] border-border bg-bg text-ink group-hover:border-ink group-hover:bg-ink group-hover:text-bg">
             <Icon name="plus" size={18} />
           </span>
         </span>
         <span className="mt-1.5 block text-15 leading-tight font-bold">{title}</span>
-        <span className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
-          {`${minutes} min`} · {question}
-        </span>
       </button>
+      {number > 0 && <PartNumberBadge number={number} />}
+      <p className="mt-0.5 line-clamp-3 text-14 leading-snug text-muted">
+        {`${minutes} min`} · {question}
+      </p>
     </li>
   )
 }
@@ -181,12 +181,12 @@ function OpenWorkspacePicker() {
       <h3 className="text-18 font-bold">Your work</h3>
       <button
         type="button"
-        aria-label={`Add ${title}`}
+        aria-label={`Add ${title}, currently open`}
         className="my-3 flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
         onClick={() => void add().catch(showOpenError)}
       >
         <span className="min-w-0">
-          <span className="block truncate text-15 font-bold">{title}</span>
+          <span className="block truncate text-15 font-bold">{title}</span>{' '}
           <span className="block text-14 text-muted">Currently open</span>
         </span>
         <Icon name="plus" size={18} />

@@ -113,11 +113,11 @@ export function PartRow({ item, number, isLast }: PartRowProps) {
             <button
               key={question}
               type="button"
-              aria-label={`Edit question: ${question}`}
+              aria-label={`${question} Edit question`}
               className="group flex min-h-11 w-full items-center gap-3 rounded-cell px-2 text-start text-15 hover:bg-panel"
               onClick={() => void expandPart(item, true)}
             >
-              <span className="min-w-0 flex-1 py-1">{question}</span>
+              <span className="min-w-0 flex-1 py-1">{question}</span>{' '}
               <span className="shrink-0 text-14 text-muted underline underline-offset-4 group-hover:text-ink">
                 Edit
               </span>

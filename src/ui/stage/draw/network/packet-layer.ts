@@ -9,7 +9,7 @@ import { KeyedJoin } from '../svg/keyed-join.ts'
 import { pauseGlyph, hourglassGlyph } from '#view-model/drawing/glyphs.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
-import { getAriaLabel } from '../aria-labels.ts'
+import { addShownTextToLabel, getAriaLabel } from '../aria-labels.ts'
 
 export class PacketLayer {
   private readonly renderers: KeyedJoin<LabeledPacket, PacketRenderer>
@@ -88,6 +88,8 @@ export class PacketRenderer {
   private readonly text = this.group.add('text', 'pill')
   private readonly pauseIcon = this.group.addLazy('path', 'hold-icon')
   private readonly number = this.group.addLazy('text', 'number')
+  /** The texts from which the accessible name was last completed. */
+  private labelKey = ''
   private sizes: StageElementSizes | undefined
   size = { width: 0, height: 0 }
   private readonly animator: Animator
@@ -133,6 +135,10 @@ export class PacketRenderer {
     this.number.show(numberOffset !== undefined)
     if (numberOffset)
       this.number.setTextAt(String(model.order), numberOffset.x, numberOffset.y + sizes.small * 0.34, sizes.small)
+
+    const labelKey = `${model.title} ${model.waitsFor} ${text} ${numberOffset && model.order}`
+    if (labelKey !== this.labelKey) addShownTextToLabel(this.element)
+    this.labelKey = labelKey
   }
 
   /** Draws the tail behind the packet along its link, no longer than the distance travelled. */

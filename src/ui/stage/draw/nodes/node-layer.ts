@@ -30,7 +30,7 @@ import { getOccupiedAreas, type CellsLayout } from './collection-renderer.ts'
 import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsRenderer } from './collections.ts'
 import { NodeTimerArc } from './indicators.ts'
 import { ArrivalPulse } from '../animations/arrival-pulse.ts'
-import { getAriaLabel } from '../aria-labels.ts'
+import { addShownTextToLabel, getAriaLabel } from '../aria-labels.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 
 const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
@@ -168,6 +168,7 @@ class NodeRenderer {
   /** The areas covered by the node and its collections, relative to its centre. */
   private occupancy: readonly OccupiedStageArea[] = []
   private clientBadge: readonly Rect[] = []
+  private badgeText = ''
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => Animator) {
     this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
@@ -261,6 +262,7 @@ class NodeRenderer {
           .flatMap((collection) => getOccupiedAreas(collection, sizes))
           .map((area) => ({ ...area, nodeId: model.id })),
       ]
+      addShownTextToLabel(this.element)
       this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
     }
     // Ring layouts place labels in fixed slots, so they do not need the covered areas.
@@ -274,6 +276,8 @@ class NodeRenderer {
     const isFree = (rect: Rect) => isStageRectUnoccupied(translateOccupiedArea(rect, node), occupied, layout.box)
     const bounds = getBoundsAround(layout.positions.get(node.model.id) ?? node, layout)
     this.clientBadge = shape.drawBadge(node.model.badge, layout.sizes, bounds, isFree)
+    if (node.model.badge !== this.badgeText) addShownTextToLabel(this.element)
+    this.badgeText = node.model.badge
     return layout.sizes.crowded ? [] : this.clientBadge.map((area) => translateOccupiedArea(area, node))
   }
 

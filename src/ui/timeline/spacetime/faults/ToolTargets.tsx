@@ -20,6 +20,7 @@ import { describeArrow } from './handles.ts'
 import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import { placeArrowBadges, placeArrowRings } from '#view-model/drag/arrow-badges.ts'
 import { getToolWorld } from '#runtime/player/edit-rules.ts'
+import { withShownText } from '#ui/browser/accessible-name.ts'
 
 interface ToolTargetsProps {
   readonly tool: FaultTool
@@ -134,7 +135,7 @@ function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
             key={arrow.id}
             type="button"
             className="message-target"
-            aria-label={label}
+            aria-label={withShownText(label, [key])}
             aria-keyshortcuts={key}
             data-shown={arrow.id === pointed || undefined}
             data-in-flight={isInFlight(arrow.messageId) || undefined}
