@@ -15,7 +15,7 @@ const autosaveSchema = v.object({
   savedAt: v.number(),
   /** True if the workspace has changes that would otherwise be lost. */
   isUnsaved: v.boolean(),
-  /** True once the user has been offered this autosave for restoring. The offer is made only once. */
+  /** True once the user has been offered this autosave for restoring, or if it is not worth an offer. */
   isOffered: v.boolean(),
   /** Unsaved drafts of pause points. */
   drafts: v.array(v.unknown()),

@@ -22,12 +22,14 @@ export function dismissAutosaveOffer(): void {
 
 /** Offers the unsaved work that a closed tab left, once. */
 export async function offerEarlierWork(opener: WorkspaceOpener): Promise<void> {
+  const { path } = useNavigation.getState()
   // The course page has its own offer to continue.
-  const hasOwnOffer = useNavigation.getState().path.startsWith('/course/') && readLastVisitedScenario() !== undefined
-  if (hasOwnOffer || useUiStore.getState().isPresenting) return
+  const hasOwnOffer = path.startsWith('/course/') && readLastVisitedScenario() !== undefined
+  // Nothing in a series of questions would dismiss the offer, so it waits for another page.
+  if (hasOwnOffer || path.startsWith('/practice/') || useUiStore.getState().isPresenting) return
 
   const slot = await findOrphanedAutosave()
-  if (!slot || slot.isOffered) return
+  if (!slot) return
   await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
 
   const ago = formatTimeAgo(slot.savedAt, Date.now())
@@ -44,10 +46,10 @@ function queueNotice(notice: PageNotice): void {
   })
 }
 
-/** Returns the latest autosave that a closed tab left with unsaved changes. */
+/** Returns the latest autosave that a closed tab left with unsaved changes, and that is still to be offered. */
 async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
   const [slots, active] = await Promise.all([workspaceDb.getAll('autosaves').catch(ignoreError), getLockedSlots()])
-  return parseAutosaveRecords(slots).find(({ id, isUnsaved }) => isUnsaved && !active.has(id))
+  return parseAutosaveRecords(slots).find(({ id, isUnsaved, isOffered }) => isUnsaved && !isOffered && !active.has(id))
 }
 
 /** Treats a storage error as an empty result. Errors matter only once there is something to save. */

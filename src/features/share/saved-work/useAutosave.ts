@@ -16,6 +16,7 @@ import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers, type WorkspaceFile } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
+import { hasOwnWork } from './own-work.ts'
 
 /** Autosaves the open workspace, and offers to reopen it if a link or a file replaces it. */
 export function useAutosave(): void {
@@ -79,7 +80,7 @@ async function writeAutosave(id: string, workspace: Workspace): Promise<Autosave
     title: getWorkspaceTitle(workspace),
     savedAt: Date.now(),
     isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
-    isOffered: false,
+    isOffered: !hasOwnWork(workspace),
     drafts: [...getPausePointDrafts(player)],
     hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
     workspace: withLearnerAnswers(file, workspace),
