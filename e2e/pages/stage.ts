@@ -40,7 +40,8 @@ export async function chooseNodeAction(page: Page, name: string, action: RegExp)
   await nodeCircle(page, name).click({ button: 'right' })
   await menuItem(page, action).click()
 }
-export const killNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Crash(?! while)/)
+export const killNode = (page: Page, name: string): Promise<void> =>
+  chooseNodeAction(page, name, /^Kill|^Crash(?! while)/)
 export const restartNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Restart/)
 export const pauseNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Pause/)
 export const isolateNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Isolate/)

@@ -39,7 +39,7 @@ test('leads from the partition to split brain', () => {
       "The network is partitioned. No data lost so far. S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.",
       "The network is partitioned. Now there are two primaries. Ana got an OK for three writes that S2 does not have. What happens when the network heals?",
       "The network has healed. S2 won the latest election, so the other servers must copy its log.",
-      "Four writes are lost. This is split brain. S1 and S2 were primary at the same time. Ana got an OK for these writes, but the new primary did not have them.",
+      "Four writes are lost. This is split brain. S1 and S2 were primary at the same time. Ana got an OK for three before the network healed, and for one more after. The new primary did not have them.",
     ]
   `)
 })
@@ -58,10 +58,10 @@ test('explains other faults and suggests what to try next', () => {
     [
       "You cut a link. No data lost so far. S1 can still reach S2. Now cut S1 off from both replicas.",
       "The network is partitioned. No data lost so far. Ana cannot reach S1, so her new writes time out. S1 can still reach S2 and S3. Start over and draw along the dotted line.",
-      "You crashed S1. No data lost so far. Ana cannot reach S1, so her new writes time out. S2 is the new primary and has every acknowledged write. Start over and draw along the dotted line.",
+      "You killed S1. No data lost so far. Ana cannot reach S1, so her new writes time out. S2 is the new primary and has every acknowledged write. Start over and draw along the dotted line.",
       "The network is partitioned. No data lost so far. S1 cannot replicate to any server. The others cannot form a majority to elect a new primary. Start over and draw along the dotted line.",
-      "You crashed S3. Some data is unavailable. Ana cannot reach S1, so her new writes time out. No server is primary. Start over and draw along the dotted line.",
-      "You crashed S1. S2 is the new primary. Ana got an OK for two writes that S2 does not have. What happens when all servers are back online?",
+      "You killed S3. Some data is unavailable. Ana cannot reach S1, so her new writes time out. No server is primary. Start over and draw along the dotted line.",
+      "You killed S1. S2 is the new primary. Ana got an OK for two writes that S2 does not have. What happens when all servers are back online?",
       "Two writes are lost. Ana got an OK for these writes, but the new primary did not have them.",
     ]
   `)
@@ -135,7 +135,7 @@ function findFalseClaims(run: Run, atMs: number): readonly string[] {
     [/S(\d) cannot replicate/, (id) => !servers.some((peer) => reaches(id, peer))],
     [/no heartbeats/, () => !reaches('n1', 'n2') && !reaches('n1', 'n3') && servers.every(isUp)],
     [/Ana cannot reach S1/, () => !reaches('c1', 'n1')],
-    [/You crashed S(\d)/, (id) => !isUp(id)],
+    [/You killed S(\d)/, (id) => !isUp(id)],
     [/All servers are back/, () => servers.every(isUp)],
     [/network has healed/, () => world.sides.length + world.links.length === 0],
     [/is partitioned/, () => world.sides.length > 1],

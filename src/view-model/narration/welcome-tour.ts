@@ -12,6 +12,7 @@ import type { Run } from '#runtime/run.ts'
 import { capitalize, plural } from '#lib/format-text.ts'
 import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './visible-state.ts'
 import { spellOutSmallCount } from './phrases.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
 export const welcomeTourPartition = {
@@ -60,10 +61,8 @@ export function getWelcomeTourMessage(run: Run, moment: RunMoment): WelcomeTourM
   const { plan } = run
   const statuses = run.writeStatusesAt(moment)
   // At the end of a run, the checker also predicts the loss of writes that a crashed server still stores.
-  const count = getWritesWithDurability('lost', run, moment).filter(
-    ({ op }) => !statuses.get(op.id)?.isOutOfReach,
-  ).length
-  if (count > 0) return describeLoss(run, moment, count)
+  const lost = getWritesWithDurability('lost', run, moment).filter(({ op }) => !statuses.get(op.id)?.isOutOfReach)
+  if (lost.length > 0) return describeLoss(run, moment, lost)
 
   const last = plan.script.findLast(({ atMs }) => msToMicros(atMs) <= moment.at)
   if (plan.scenario.knobs?.['ack'] === 'majority') {
@@ -99,7 +98,7 @@ function describeRolledBackWrites({ plan, timeline }: Run, moment: RunMoment): s
 function describeAction(action: Intervention, plan: RunPlan): string {
   switch (action.do) {
     case 'crash':
-      return `You crashed ${getNodeName(plan, action.node)}.`
+      return `You killed ${getNodeName(plan, action.node)}.`
     case 'restart':
       return `You restarted ${getNodeName(plan, action.node)}.`
     case 'drop':
@@ -178,16 +177,28 @@ function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTo
     : explain(reaches, startOver)
 }
 
-function describeLoss(run: Run, moment: RunMoment, count: number): WelcomeTourMessage {
+function describeLoss(run: Run, moment: RunMoment, writes: readonly OperationRecord[]): WelcomeTourMessage {
+  const count = writes.length
   const lost = plural(count, 'One write is lost.', `${capitalize(spellOutSmallCount(count))} writes are lost.`)
   const interval = getLeadershipIntervalsUpTo(run, moment).findLast(({ leaders }) => leaders.length > 1)
   const primaries = interval?.leaders.map((id) => getNodeName(run.plan, id))
-  const why = plural(
-    count,
-    'Ana got an OK for this write, but the new primary did not have it.',
-    'Ana got an OK for these writes, but the new primary did not have them.',
-  )
+  const why = describeAcknowledgements(run, moment, writes)
   if (!primaries) return message('lost', [lost], [why], count)
   const overlap = `${formatList(primaries)} were primary at the same time.`
   return message('splitBrain', [lost, 'This is split brain.'], [overlap, why], count)
+}
+
+/** The old primary acknowledges writes until it steps down, so more can be lost than the question named. */
+function describeAcknowledgements({ plan }: Run, moment: RunMoment, writes: readonly OperationRecord[]): string {
+  const heal = plan.script.findLast((entry) => entry.do === 'heal' && msToMicros(entry.atMs) <= moment.at)
+  const after = heal ? writes.filter(({ returnedAt = 0 }) => returnedAt > msToMicros(heal.atMs)).length : 0
+  const before = writes.length - after
+
+  if (before > 0 && after > 0)
+    return `Ana got an OK for ${spellOutSmallCount(before)} before the network healed, and for ${spellOutSmallCount(after)} more after. The new primary did not have them.`
+  return plural(
+    writes.length,
+    'Ana got an OK for this write, but the new primary did not have it.',
+    'Ana got an OK for these writes, but the new primary did not have them.',
+  )
 }

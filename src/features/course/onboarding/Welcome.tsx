@@ -135,8 +135,8 @@ export function WelcomeCaption() {
     safe: [courseLink, renderButton('Experiment freely', 'outline', experiment)],
   }
   const gestures = isTouch
-    ? 'Draw a line to partition the network, or tap a server and choose Crash.'
-    : 'Draw a line to partition the network, or click a server and choose Crash.'
+    ? 'Draw a line to partition the network, or tap a server and choose Kill.'
+    : 'Draw a line to partition the network, or click a server and choose Kill.'
   return (
     <section ref={section} tabIndex={-1} aria-label="Welcome" className="page-caption welcome" data-step={step}>
       <output>

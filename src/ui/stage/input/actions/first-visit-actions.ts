@@ -6,7 +6,6 @@ import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { getMenuActions } from './target-actions.ts'
 import { buildLinkCutOrHeal, buildPartitionIntervention } from '../interventions.ts'
 import type { InterventionMenuAction } from './menu-action.ts'
-import { capitalize } from '#lib/format-text.ts'
 
 /** Returns the short menu that first-time visitors get for a node, link or message: one or two actions. */
 export function getFirstVisitActions(
@@ -31,7 +30,9 @@ export function getFirstVisitActions(
     actions.find(({ id }) => id === 'cutOff')?.intervention ?? buildPartitionIntervention([target.id], world)
   return [
     ...actions.flatMap(({ id, intervention }) =>
-      id === 'crash' || id === 'restart' ? { id, label: `${capitalize(id)} ${node}`, intervention } : [],
+      id === 'crash' || id === 'restart'
+        ? { id, label: `${id === 'crash' ? 'Kill' : 'Restart'} ${node}`, intervention }
+        : [],
     ),
     isIsolated
       ? { id: 'heal', label: 'Heal network', intervention: { do: 'heal' } }
