@@ -37,7 +37,7 @@ export function Breadcrumbs({ title, subtitle, parent, children }: TitleBarFrame
           <span className="line-clamp-2 max-[560px]:line-clamp-3">{title}</span>
         </h1>
         {subtitle && (
-          <p className="title-subtitle max-laptop:line-clamp-1 text-13 leading-[1.15] text-muted laptop:text-14">
+          <p className="title-subtitle line-clamp-1 max-w-max grow basis-72 laptop:line-clamp-3 text-13 leading-[1.15] text-muted laptop:text-14">
             {subtitle}
           </p>
         )}

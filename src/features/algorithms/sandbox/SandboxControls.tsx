@@ -20,7 +20,7 @@ export function SandboxSubtitle() {
   const { subtitle } = useWorkspace().origin
   const algorithm = useAlgorithm()
   const isChanged = useIsCodeChanged()
-  return !isChanged && <span className="max-laptop:hidden">{subtitle ?? algorithm?.summary}</span>
+  return !isChanged && <span className={subtitle ? 'max-tablet:hidden' : 'max-laptop:hidden'}>{subtitle ?? algorithm?.summary}</span>
 }
 
 /** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */

@@ -8,7 +8,7 @@ import {
   type LabeledPacket,
 } from './packet-labels.ts'
 import { NO_BEND } from './link-curve.ts'
-import { getLinkAreas, placeNodeCaption } from '../layout/annotations/node-captions.ts'
+import { getCrackAreas, getLinkAreas, placeNodeCaption } from '../layout/annotations/node-captions.ts'
 import { getTextSlotRect } from '../layout/nodes/reserved-space.ts'
 import { rectAround } from '../layout/geometry.ts'
 import { circularOccupiedArea, overlapsOccupiedArea, type OccupiedStageArea } from '../layout/occupied-areas.ts'
@@ -131,4 +131,12 @@ test('keeps a node’s caption off its links', () => {
     return caption && arrows.some((area) => overlapsOccupiedArea(getTextSlotRect(caption.slot, laptop.sizes), area))
   }
   expect([hidesArrow([]), hidesArrow(arrows)]).toEqual([true, false])
+})
+
+test('keeps a node’s caption on its side of a partition', () => {
+  const node = { x: 300, y: 200, beside: 20, above: 20, below: 20 }
+  const crack = [0, 400].map((y) => ({ x: 325, y }))
+  const areas = getCrackAreas({ cracks: [crack], sizes: laptop.sizes })
+  const caption = placeNodeCaption([{ kind: 'role', text: 'non-participant' }], node, [], laptop, measure, [], areas)
+  expect(getTextSlotRect(caption!.slot, laptop.sizes).right).toBeLessThan(325)
 })
