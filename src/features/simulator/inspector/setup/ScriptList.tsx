@@ -136,15 +136,14 @@ function InterventionRow({ intervention, description, status, access, onMove, on
   )
 }
 
+/** Says why an action has had no effect although its time has come. */
 function describeStatus(status: InterventionStatus | undefined, formatReason: (text: string) => string): string {
   switch (status?.state) {
-    case 'applied':
-      return 'applied'
     case 'armed':
       return 'waiting for a matching message'
     case 'skipped':
       return `not applied: ${formatReason(status.reason)}`
     default:
-      return 'scheduled'
+      return ''
   }
 }

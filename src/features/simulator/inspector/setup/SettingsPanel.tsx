@@ -27,8 +27,8 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
   const hasLiveSettings = part === 'settings' ? knobs.some(([, { isFixed }]) => !isFixed) : rules.length > 0
   const timingHint =
     at === 0
-      ? 'Changes made at the start of the run become part of the scenario.'
-      : 'A change made now is recorded as an action at the current time, unless the setting says otherwise. To change the scenario itself, go back to the start.'
+      ? 'A change applies from the start of the run.'
+      : 'A change applies from now on, unless the setting says otherwise.'
   const hint = getEditRules(player)?.set ? 'For this goal, a change applies from the start of the run.' : timingHint
   const noRulesHint = plan.protocol.isChanged
     ? 'Changed code has no switches. To remove a safety rule, edit the code.'
