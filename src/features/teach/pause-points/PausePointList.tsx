@@ -130,7 +130,7 @@ function StopRow({ listed, number, isStandalone, draft, onEarlier, onLater }: St
   const stageActions = [
     {
       text: 'Go there',
-      label: `Go to pause point ${number}`,
+      label: `Go there: pause point ${number}`,
       onClick: moment && (() => showPausePoint(player, number)),
     },
     { text: 'Move here', label: `Move here: pause point ${number}`, onClick: move },

@@ -54,10 +54,10 @@ export function PresentationLayer() {
 }
 
 const TitleRow = () => (
-  <div className="lecture-position flex min-h-11 items-center gap-3">
+  <section aria-label="Current part" className="lecture-position flex min-h-11 items-center gap-3">
     <MainWindowLectureMenu showsPartTitle />
     <ThirdPartyWarning />
-  </div>
+  </section>
 )
 
 const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
