@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { startGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
 import { openPresetScenario } from '#ui/state/workspace.ts'
 import { hasOwnWork } from './own-work.ts'
 
@@ -20,7 +19,7 @@ test('a fork is work, but one fault or the introduction is not', async () => {
 test('attempts at a goal are work only once the user names one', async () => {
   const workspace = await openPresetScenario('E3')
   const { player } = workspace
-  startGoalAttempt(workspace)
+  player.addRun(player.run(), { kind: 'attempt' })
   player.seek(500_000)
   player.seek(100_000)
   player.intervene({ do: 'crash', node: 'n1' })
