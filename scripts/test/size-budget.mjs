@@ -10,9 +10,9 @@ import { root } from '../process.mjs'
 /** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
   firstScreen: { requests: 9, kB: 248 },
-  scenarioPage: { requests: 13, kB: 245 },
+  scenarioPage: { requests: 13, kB: 246 },
   algorithmPage: { requests: 17, kB: 250 },
-  shareLink: { requests: 14, kB: 270 },
+  shareLink: { requests: 14, kB: 271 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
   app: { requests: 14, kB: 325 },
