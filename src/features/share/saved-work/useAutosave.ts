@@ -16,6 +16,7 @@ import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
+import { hasOwnWork } from './own-work.ts'
 
 /** Autosaves the open workspace, and offers to reopen it if a link or a file replaces it. */
 export function useAutosave(): void {
@@ -82,7 +83,7 @@ function createAutosave(id: string, workspace: Workspace, loaded: Serializer): A
     title: getWorkspaceTitle(workspace),
     savedAt: Date.now(),
     isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
-    isOffered: false,
+    isOffered: !hasOwnWork(workspace),
     drafts: [...getPausePointDrafts(player)],
     hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
     workspace: withLearnerAnswers(file, workspace),

@@ -55,11 +55,11 @@ export function PresentationLayer() {
 }
 
 const TitleRow = ({ download }: { download: DownloadStatus | undefined }) => (
-  <div className="lecture-position flex min-h-11 items-center gap-3">
+  <section aria-label="Current part" className="lecture-position flex min-h-11 items-center gap-3">
     <MainWindowLectureMenu showsPartTitle />
     <ThirdPartyWarning />
     <PresentationStatus download={download} />
-  </div>
+  </section>
 )
 
 const endBlackout = () => presentationStore.setState({ isBlackedOut: false })
