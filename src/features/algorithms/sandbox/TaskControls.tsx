@@ -1,4 +1,4 @@
-import { useEffect, useState, type MouseEvent } from 'react'
+import { useEffect, useLayoutEffect, useState, type MouseEvent } from 'react'
 import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
@@ -71,7 +71,8 @@ const PATIENCE_SECONDS = 10
 /** Lets a clicker reach a limit's answer at `dueAt`, and fast-forwards if that keeps the user waiting. */
 function useLimitPacing(dueAt: Micros | undefined, lastActionAt: Micros = 0): void {
   const player = usePlayer()
-  useEffect(() => (dueAt === undefined ? undefined : recordLimitTime(player, dueAt)), [player, dueAt])
+  // The user may press the clicker as soon as the status is painted.
+  useLayoutEffect(() => (dueAt === undefined ? undefined : recordLimitTime(player, dueAt)), [player, dueAt])
 
   const patientUntil = lastActionAt + msToMicros(PATIENCE_SECONDS * player.run().plan.pace)
   const isLate = usePlayerSelector(() => dueAt !== undefined && player.getState().at > patientUntil)
