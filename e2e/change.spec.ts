@@ -68,6 +68,7 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await waitUntilReady(other)
     await expect(heading(other)).toHaveText('Paxos')
 
+    await other.goto('about:blank')
     await other.goto(new URL(link, page.url()).href)
     await button(consent, 'Run the change').click()
     await waitUntilReady(other)

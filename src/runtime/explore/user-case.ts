@@ -60,7 +60,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const small = resolveInitialConfig(setup(exploration.size), protocol)
 
   const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard[name]))
-  const keepsRequests = choices.without === undefined && (await hasOwnRequests(own))
+  const keepsRequests = choices.without === undefined && !choices.variant && (await hasOwnRequests(own))
   const changes = {
     knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
     rulesOff: choices.without === undefined ? (own.rulesOff ?? []) : [choices.without],
@@ -101,11 +101,16 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   return { ...request, scenario: { ...scenario, clients, workload } }
 }
 
-/** Returns the sandbox's other cases with the user's changes. There are none if the user has chosen the requests. */
+/**
+ * Returns the sandbox's other cases with the user's changes. There are none if the user has chosen the requests,
+ * except for a changed algorithm, whose answer is about the code and not about those requests.
+ */
 export async function loadUserVariants(user: RunPlan, servers?: number): Promise<readonly ProblemRequest[]> {
-  if (await hasOwnRequests(user.scenario)) return []
+  const hasChosenRequests = await hasOwnRequests(user.scenario)
+  if (hasChosenRequests && !user.protocol.isChanged) return []
 
-  const variants = await listVariants(user.scenario.sandbox ?? '')
+  // The empty variant is the sandbox's first case, which the user's requests have replaced.
+  const variants = [...(hasChosenRequests ? [{}] : []), ...(await listVariants(user.scenario.sandbox ?? ''))]
   const cases = await Promise.all(variants.map((variant) => loadUserCase(user, { servers, variant })))
   return cases.flatMap((request) => request ?? [])
 }

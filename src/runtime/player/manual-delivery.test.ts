@@ -95,9 +95,9 @@ describe('playback under manual delivery', () => {
     const delivery = player.run().timeline.trace.find(({ kind }) => kind === 'deliver')!
 
     player.seek(delivery.at - 1)
-    player.step(1, 'event')
+    player.step(1, 'significant')
     expect(player.getState().moment.step).toBe(delivery.step)
-    player.step(-1, 'event')
+    player.step(-1, 'significant')
     expect(player.getState().at).toBeLessThan(delivery.at)
   })
 

@@ -3,7 +3,7 @@ import type { Problem } from '#runtime/explore/problem.ts'
 import { Run } from '#runtime/run.ts'
 import { getEventCaption, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 
-const MAX_EVENTS = 2
+const MAX_EVENTS = 3
 
 /** Says what happens last before the executions of a case begin. Returns undefined if they begin at the start. */
 export function describeOpening({ scenario, protocol, fromMs }: Problem): string | undefined {

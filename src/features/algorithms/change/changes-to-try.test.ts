@@ -71,3 +71,9 @@ describe.each(Object.entries(changesToTry))('%s', (id, changes) => {
     }).toEqual({ isUnsafe: isExpectedUnsafe, isOriginalUnsafe: false, stalls: change.answer === 'stalls' })
   })
 })
+
+test('a change is also explored with the sandbox’s requests if the user’s run has others', async () => {
+  const text = makeChange(await loadCode({ protocol: 'paxos' }), changesToTry['paxos']![0]!)
+  const { scenario, protocol } = await loadWithCode({ ...(await loadScenario('paxos')), workload: [] }, text)
+  expect(await explore(scenario, protocol, true)).toBeDefined()
+})

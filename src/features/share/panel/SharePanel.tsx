@@ -12,6 +12,7 @@ import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { QrCodeButton, ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
+import { describeOpenDraft } from '#features/teach/pause-points/store.ts'
 import { HistoryExportSection } from './HistoryExportSection.tsx'
 import { downloadScenario } from './scenario-download.ts'
 import { OMITTED_IMAGES_NOTE } from '#features/share/link/link-warnings.ts'
@@ -82,8 +83,10 @@ export function SharePanel() {
 function DemoSection() {
   const { player } = useWorkspace()
   const isDemo = getUserPausePoints(player.run().plan).length > 0
+  const warning = describeOpenDraft(player)
   return (
     <TitledSection title="Demo for a class">
+      {warning && <p className="mb-2 text-14 font-semibold">{warning}</p>}
       {isDemo && <p className="mb-2 text-14">The link below opens at this moment, and skips any earlier question.</p>}
       <Button variant="outline" onClick={() => prepareDemo(player)}>
         {isDemo ? 'Edit, or share from the start' : 'Add a title and a question'}

@@ -21,6 +21,9 @@ export const saveTabAutosaveSlot = (slot: string | undefined, earlierUrlKey = ge
 
 /** Returns the id of the autosave to restore after a reload, or `undefined` if the URL has changed since. */
 export function loadTabAutosaveSlot(): string | undefined {
+  // The autosave can be newer than the URL, so a link that the user opens again must show its own run.
+  if (location.hash && isFreshVisit()) return undefined
+
   const [slot, ...urlKeys] = lastSlot.read()?.split(' ') ?? []
   return urlKeys.includes(getUrlKey()) ? slot : undefined
 }

@@ -59,7 +59,9 @@ export function Conditions({ explored, report }: { explored: Case; report: Guara
     off.length > 0 &&
       `${plural(off.length, 'The rule', 'The rules')} ${joinWithAnd(off)} ${plural(off.length, 'is', 'are')} off.`,
     ...conditions.map((text) => withNodeDisplayNames(text, plan)),
-    requests && (describeRequests(requests, plan) || (problem.fromMs !== undefined && 'No new request is made.')),
+    requests &&
+      (describeRequests(requests, plan) ||
+        ((problem.fromMs !== undefined || plan.protocol.isChanged) && 'No new request is made.')),
     ...(report?.warnings ?? []).map((text) => withNodeDisplayNames(text, plan)),
   ]
   return (

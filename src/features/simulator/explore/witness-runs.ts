@@ -5,7 +5,7 @@ import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
 import { STEP_PLAYBACK_SECONDS, type Witness } from '#runtime/explore/witness.ts'
 import { addRunToSession, showRunWithNewSetup } from '#runtime/player/edits.ts'
 import type { Player } from '#runtime/player/player.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
+import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
 import { seekToTime } from '#runtime/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -49,10 +49,16 @@ export function findShownStepMs(player: Player, { scenario, steps }: Witness): n
   return steps.findLast(({ atMs }) => msToMicros(atMs) <= player.getState().at)?.atMs
 }
 
+const WITNESS_TITLE = 'explored'
+
+/** After a reload, only the title marks a witness. */
+const isWitnessEntry = ({ run, title }: RunListEntry): boolean =>
+  origins.has(run.plan.config) || title === WITNESS_TITLE
+
 /** Returns the newest of the user's own runs if a witness is shown instead. */
 export function findOwnRun(player: Player): RunListEntry | undefined {
-  const isOwn = ({ run, isHidden }: RunListEntry) => !isHidden && !origins.has(run.plan.config)
-  return getWitnessOrigin(player) && player.getState().runs.findLast(isOwn)
+  if (!isWitnessEntry(getShownRunEntry(player.session()))) return undefined
+  return player.getState().runs.findLast((entry) => !entry.isHidden && !isWitnessEntry(entry))
 }
 
 /** Shows a witness paused at `at`, as one undo step. It replaces an earlier witness that the user has not changed. */
@@ -64,7 +70,7 @@ function showWitness(player: Player, { scenario }: Witness, at: Micros): void {
   origins.set(run.plan.config, { sandbox, moment, found: scenario, scenario: run.plan.scenario })
   const session = replaces
     ? showRunWithNewSetup(player.session(), run)
-    : addRunToSession(player.session(), run, { title: 'explored' })
+    : addRunToSession(player.session(), run, { title: WITNESS_TITLE })
   useUiStore.setState({ tool: null, menu: null, selection: null })
   player.setSession(seekToTime({ ...session, loop: null }, at), false)
 }

@@ -116,3 +116,9 @@ export function annotateRunOrToast(player: Player, annotations: RunAnnotations, 
   const error = annotateRun(player, annotations, message)
   if (error) useUiStore.getState().showToast({ text: error.message })
 }
+
+/** Returns a warning if a form has text that is not a part of the run yet. */
+export function describeOpenDraft(player: Player): string | undefined {
+  const hasText = getPausePointDrafts(player).some(({ say, ask }) => say !== '' || ask !== '')
+  return hasText ? 'A pause point is still open in Setup. Add or save it there to include your text.' : undefined
+}

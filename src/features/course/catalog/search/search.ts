@@ -268,7 +268,7 @@ function findExact(index: SiteIndex, query: string): readonly SiteSearchHit[] {
   )
 }
 
-/** The parts of hyphenated terms, as in "non-FIFO" and "lock-free", that say nothing about the subject by themselves. */
+/** The parts of hyphenated terms, as in "non-FIFO" and "lock-free", that say nothing about the subject. */
 const AFFIXES = /\b(?:non|anti|semi|multi|pre|post|self|re|co)-|-(?:free|based|only|less)\b/gi
 
 /** A longer query is a question or a list of keywords. */

@@ -44,7 +44,7 @@ const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: st
   },
   kill: {
     task: 'Select a point on a server’s line to crash it.',
-    detail: 'Then drag the crash. Just after a broadcast, it crashes while sending. After a crash, it restarts.',
+    detail: 'Then drag the crash. Just after a broadcast, it crashes while sending. A later click restarts it.',
   },
   skew: { task: 'Select a node to skew its clock.', detail: 'Select its name or its line.' },
 }

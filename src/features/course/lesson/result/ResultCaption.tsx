@@ -1,6 +1,11 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getAddedInterventions, getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import {
+  getAddedInterventions,
+  getUserScriptEdits,
+  isUneditedRun,
+  type UserScriptEdit,
+} from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -33,13 +38,16 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const { player, sharedScript } = workspace
   const { answer, isStale } = useFaultAnswer(explained)
   const getEdit = () => getUserScriptEdits(getCaptionPlan(workspace))[explained.index]
+  const isPrepared = ({ intervention, isRemoved }: UserScriptEdit) => {
+    const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
+    return isAuthored || sharedScript?.includes(intervention) === true
+  }
   const model = usePlayerSelector((): ResultCaptionModel => {
     const edit = getEdit()
     if (!edit) return getPlayerCaption(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
 
-    const isAuthored = !edit.isRemoved && !getAddedInterventions(player.run().plan).includes(edit.intervention)
-    return buildResultCaption(player, edit, answer, isAuthored || sharedScript?.includes(edit.intervention) === true)
+    return buildResultCaption(player, edit, answer, isPrepared(edit))
   })
   const { heading, text, result, hidesContrast } = model
 
@@ -52,8 +60,8 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isSandbox = isEndlessRun(plan)
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
   const isMain = result?.line === 'text'
-  const hasUndoLink = isSandbox && (isMain || isStale) && hasChangedFaults(player)
   const edit = isMain || isStale ? getEdit() : undefined
+  const hasUndoLink = isSandbox && edit !== undefined && !isPrepared(edit) && hasChangedFaults(player)
   const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
   const kind = isStale ? answer?.results.at(-1)?.kind : result?.kind

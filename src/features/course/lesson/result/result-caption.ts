@@ -1,3 +1,4 @@
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
@@ -52,10 +53,15 @@ export function buildResultCaption(
     return { ...withHeading, detail: `${earlier}. ${text}`, result: { kind, line: 'detail' } }
   }
 
+  // A later request may block the node that has recovered.
+  const isLaterRequest = (entry: Intervention) =>
+    entry.do === 'op' && msToMicros(entry.atMs) > result.at && msToMicros(entry.atMs) <= at
+  const isPast = (isOld && kind !== 'pending') || (kind === 'recovered' && plan.script.some(isLaterRequest))
+
   const hidesContrast = result.contrast !== '' && hasOpenQuestion(player)
   const detail = join(result.detail, !hidesContrast && result.contrast, limit)
   return {
-    ...toCaption(kind, join(heading, isOld && kind !== 'pending' && `${earlier}:`), text, detail),
+    ...toCaption(kind, join(heading, isPast && `${earlier}:`), text, detail),
     result: { kind, line: 'text' },
     hidesContrast,
   }

@@ -107,7 +107,7 @@ function InterventionRow({ intervention, description, status, access, onMove, on
   const player = usePlayer()
   return (
     <li className="grid grid-cols-[auto_1fr_auto] items-center gap-x-3 border-b border-line py-1">
-      <span className="flex items-center gap-1 text-13 text-muted">
+      <span className="flex items-center gap-1 text-13 text-muted *:px-1! *:font-sans! [&_::-webkit-inner-spin-button]:hidden">
         {!access || access === 'alter' ? (
           intervention.atMs
         ) : (

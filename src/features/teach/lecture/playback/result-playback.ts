@@ -27,9 +27,18 @@ export async function findDemoSlides(slides: readonly Slide[], run: Run, plan: R
     const until = edits[index + 1]?.at ?? Infinity
     const { results = [] } = (await enqueueResultJob(() => requestAnswer(plan, edit.explained))) ?? {}
     const headlines = results.filter(({ kind, at, since }) => kind !== 'pending' && at === since && at < until)
-    return { times: headlines.map(({ at }) => at), since: edit.at, until }
+    const isImmediate = headlines.at(-1)?.at === edit.at
+    const times = isImmediate ? [findVisibleTime(plan, edit.at)] : headlines.map(({ at }) => at)
+    return { times, since: edit.at, until }
   })
   return addDemoSlides(slides, run, await Promise.all(requests), part)
+}
+
+/** A result can be certain at the moment of its fault. The figure shows it only once the messages in flight have arrived. */
+function findVisibleTime(plan: RunPlan, faultAt: Micros): Micros {
+  const next = plan.script.find(({ atMs }) => msToMicros(atMs) > faultAt)
+  const limit = next ? msToMicros(next.atMs) : plan.endsAt
+  return Math.min(faultAt + getQuietPeriodUs(plan), limit - 1)
 }
 
 /**
