@@ -2,6 +2,7 @@ import { expect, test, type Locator, type Page } from '@playwright/test'
 import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { getShareLink } from './pages/share.ts'
+import { expectDown, expectUp, killByKey } from './pages/stage.ts'
 
 /** Changing an algorithm's code in its sandbox. */
 
@@ -85,8 +86,10 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
   })
 
   await test.step('Reset keeps the change', async () => {
-    await expect(changeBar(page)).toContainText('The original algorithm')
+    await killByKey(page, 'S2')
+    await expectDown(page, 'S2')
     await button(page, 'Reset').click()
-    await expect(changeBar(page)).toContainText('The code is changed')
+    await expectUp(page, 'S2')
+    await expect(heading(page)).toHaveText('Paxos, changed')
   })
 })

@@ -53,6 +53,6 @@ for (const [instruction, follow] of Object.entries(instructions)) {
 
     await openApp(page, path)
     await follow(page)
-    await expect(page.locator('[data-result]')).toContainText(`${result}:`)
+    await expect(page.locator('.caption-text[data-result]')).toContainText(`${result}:`)
   })
 }

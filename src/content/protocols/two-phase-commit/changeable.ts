@@ -115,9 +115,10 @@ const durability: Omit<Invariant<Acknowledgements, State>, 'id' | 'title'> = {
     const started = transfers.length > previous.transfers.length && getVoting(after.context)?.id
     if (started) attempts = { ...attempts, [started]: [...(attempts[started] ?? []), transfers.length - 1] }
 
-    for (const { message } of getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')) {
-      if (message.outcome === 'ok' && attempts[message.id]) ackedBy = { [message.id]: after.id, ...ackedBy }
-    }
+    const acks = getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')
+      .filter(({ message }) => message.outcome === 'ok' && attempts[message.id])
+      .map(({ message }) => [message.id, after.id])
+    if (acks.length > 0) ackedBy = { ...Object.fromEntries(acks), ...ackedBy }
 
     const state = { transfers, attempts, ackedBy }
     const violation = (transfers !== previous.transfers || ackedBy !== previous.ackedBy) && findLostTransfer(state)

@@ -12,19 +12,20 @@ export const unloadAutosave = webStorageItem('sessionStorage', 'faultline.unload
 /** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
 export const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`
 
+/** Marks an autosave without work, which only corrects an outdated URL. Following that link again must show its own run. */
+const ONLY_FOR_RELOAD = 'reload'
+
 /**
  * Remembers the id of this tab's autosave and the current URL, so that a reload can restore the work. A reload opens the
  * URL at which it began, `earlierUrlKey`, even if the page has updated its URL since.
  */
-export const saveTabAutosaveSlot = (slot: string | undefined, earlierUrlKey = getUrlKey()): void =>
-  void lastSlot.write(slot && `${slot} ${earlierUrlKey} ${getUrlKey()}`)
+export const saveTabAutosaveSlot = (slot: string | undefined, earlierUrlKey = getUrlKey(), hasWork = true): void =>
+  void lastSlot.write(slot && `${slot} ${hasWork ? '' : ONLY_FOR_RELOAD} ${earlierUrlKey} ${getUrlKey()}`)
 
 /** Returns the id of the autosave to restore after a reload, or `undefined` if the URL has changed since. */
 export function loadTabAutosaveSlot(): string | undefined {
-  // The autosave can be newer than the URL, so a link that the user opens again must show its own run.
-  if (location.hash && isFreshVisit()) return undefined
-
   const [slot, ...urlKeys] = lastSlot.read()?.split(' ') ?? []
+  if (urlKeys.includes(ONLY_FOR_RELOAD) && isFreshVisit()) return undefined
   return urlKeys.includes(getUrlKey()) ? slot : undefined
 }
 

@@ -178,7 +178,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     const isUrlOutdated = isPending() && (future.length > 0 || movedNodes.length > 0)
     const id = shouldSave() || isUrlOutdated ? (slot ?? autosaveId ?? generateId()) : undefined
 
-    saveTabAutosaveSlot(id, urlKeyBeforeUnload)
+    saveTabAutosaveSlot(id, urlKeyBeforeUnload, shouldSave())
     if (id && serializer) unloadAutosave.write(JSON.stringify(createAutosave(id, workspace, serializer)))
     void tryWrite()
   }
