@@ -8,23 +8,11 @@ export async function findAxeViolations(page: Page, scope = 'html', rules?: stri
   // axe is 500 kB, so inject it only once per page load.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
   const options: axe.RunOptions = { resultTypes: ['violations'], ...(rules && { runOnly: rules }) }
-  const results = await page.evaluate(runAxeOnOneFrame, [scope, options] as const)
-  return results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join('\n')}`)
-}
-
-/** Holds the page's animation while axe runs. axe would otherwise compare a name from one frame with the text of another. */
-async function runAxeOnOneFrame([selector, options]: readonly [string, axe.RunOptions]): Promise<axe.AxeResults> {
-  const requestFrame = window.requestAnimationFrame.bind(window)
-  const results = new Promise(requestFrame).then(() =>
-    (window as unknown as { axe: typeof axe }).axe.run(selector, options),
+  const results = await page.evaluate(
+    ([selector, runOptions]) => (window as unknown as { axe: typeof axe }).axe.run(selector, runOptions),
+    [scope, options] as const,
   )
-
-  window.requestAnimationFrame = (draw) => requestFrame(() => void results.finally(() => requestFrame(draw)))
-  try {
-    return await results
-  } finally {
-    window.requestAnimationFrame = requestFrame
-  }
+  return results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join('\n')}`)
 }
 
 /** Asserts that the page does not overflow the viewport and that touch targets are at least 44 px. */
