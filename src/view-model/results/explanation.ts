@@ -58,7 +58,7 @@ export function explain(finding: Finding, context: Context): FoundResult | undef
 function findProtocolResults(context: Context): readonly FoundResult[] {
   const { rules, baseline, action, isOtherEdit } = context
   const found = isOtherEdit ? [] : (rules?.find?.(context) ?? [])
-  const faults = baseline.run.plan.script.filter(isFault)
+  const faults = baseline.source.plan.script.filter(isFault)
   const other = faults.findLast(({ atMs }) => atMs <= action.atMs) ?? faults[0]
   if (!other || found.every(({ kind }) => MILD_KINDS.has(kind))) return found
 

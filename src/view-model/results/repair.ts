@@ -33,7 +33,7 @@ export function withRepairedFault(own: readonly FoundResult[], context: Context)
   if (fault === action) return own
 
   const last = own.findLast(({ kind }) => kind !== 'unchanged')
-  const whole = compareFromFault(run.run, context)
+  const whole = compareFromFault(run.source, context)
   const result = findLastResult(whole)
   if (hasLaterRequest(context))
     return last && result && UNSAFE_KINDS.has(result.kind) ? withEarlierHarm(own, last, result, context) : own
@@ -59,7 +59,7 @@ const isUnusedPartition = ({ action, run }: Context): boolean =>
 function isNeedlessHeal(context: Context): boolean {
   const { run, action, from } = context
   if (action.do !== 'heal' || getGaps(run, from).length > 0) return false
-  const unhealed = compareFromFault(withoutEntries(run.run, [action]), context)
+  const unhealed = compareFromFault(withoutEntries(run.source, [action]), context)
   return !isHarm(findLastResult(unhealed))
 }
 

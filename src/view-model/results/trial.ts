@@ -32,7 +32,7 @@ export function tryFault(base: Run, fault: Intervention, rules: ResultRules | un
     if (!answer || !result) return undefined
 
     const end = observeRun(run, answer.until, answer.until)
-    const input = end.run.checkInputAt(end.momentAt(answer.until))
+    const input = end.source.checkInputAt(end.momentAt(answer.until))
     return { result, isOutsideModel: describeBrokenAssumption(input) !== undefined }
   })
 }

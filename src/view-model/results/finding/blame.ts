@@ -45,9 +45,9 @@ export function findBlame(
   comparison: Comparison,
 ): readonly Intervention[] | undefined {
   const { run, baseline, second } = comparison
-  const { script } = run.run.plan
+  const { script } = run.source.plan
   // An action that is not needed stays in every run, because it may decide which other faults are.
-  const suspects = isAnyway ? script.filter((entry) => baseline.run.plan.script.includes(entry)) : script
+  const suspects = isAnyway ? script.filter((entry) => baseline.source.plan.script.includes(entry)) : script
   const earlier = suspects.filter((entry) => msToMicros(entry.atMs) <= at)
   const faults = earlier.filter(isBlamable)
   const to = Math.min(run.to, at + GRACE_SECONDS * second)
@@ -65,7 +65,7 @@ export function findBlame(
       : isSameViolation(getVerdict(other, check, to))
   const laterFaults = script.filter((entry) => isFault(entry) && msToMicros(entry.atMs) > at)
   const survives = (removed: readonly Intervention[]) =>
-    ignoreScenarioError(() => hasHarm(observeRun(withoutEntries(run.run, [...removed, ...laterFaults]), to, to))) ??
+    ignoreScenarioError(() => hasHarm(observeRun(withoutEntries(run.source, [...removed, ...laterFaults]), to, to))) ??
     false
 
   const needed = findNeededFaults(faults, (kept) => survives(faults.filter((fault) => !kept.includes(fault))))

@@ -97,8 +97,8 @@ export function createComparison(
   const [fault = action] = repaired
 
   const latest = actions.filter(({ atMs }) => atMs === action.atMs)
-  const previous = observe(isOtherEdit ? withoutEdit(run.run, edit) : withoutEntries(run.run, latest))
-  const baseline = repaired.length > 0 ? observe(withoutEntries(run.run, [...repaired, ...latest])) : previous
+  const previous = observe(isOtherEdit ? withoutEdit(run.source, edit) : withoutEntries(run.source, latest))
+  const baseline = repaired.length > 0 ? observe(withoutEntries(run.source, [...repaired, ...latest])) : previous
   const firstAt = msToMicros(plan.script.find(isFault)?.atMs ?? Infinity)
 
   return {
@@ -113,7 +113,7 @@ export function createComparison(
     run,
     baseline,
     previous,
-    history: firstAt < from ? observeRun(run.run, firstAt, to) : run,
+    history: firstAt < from ? observeRun(run.source, firstAt, to) : run,
     delayed: findDelayedMessage(run, action),
     dueAt,
     second: msToMicros(plan.pace),
@@ -121,14 +121,14 @@ export function createComparison(
 }
 
 export const hasOtherOwnFault = ({ plan, baseline }: Comparison): boolean =>
-  getOwnedActions(plan).some((entry) => isFault(entry) && baseline.run.plan.script.includes(entry))
+  getOwnedActions(plan).some((entry) => isFault(entry) && baseline.source.plan.script.includes(entry))
 
 /** Compares the run with the run without any of the user's faults. Returns `undefined` if the baseline is that run. */
 export function compareWithoutFaults(comparison: Comparison): Comparison | undefined {
   if (!hasOtherOwnFault(comparison)) return undefined
 
   const { run, plan, from } = comparison
-  return { ...comparison, baseline: observeRun(withoutEntries(run.run, getOwnedActions(plan)), from, run.to) }
+  return { ...comparison, baseline: observeRun(withoutEntries(run.source, getOwnedActions(plan)), from, run.to) }
 }
 
 /** Simulates the observed time after `from`. Returns its end, and the deadline for work. */

@@ -20,7 +20,7 @@ interface ReachedMilestone {
 /** Returns the milestones of a run after the fault. After a repair, that includes those since the fault. */
 export function getMilestones(side: Observation, { rules, since, from }: Comparison): readonly ReachedMilestone[] {
   const declared = rules?.milestones ?? {}
-  const { notes } = since < from ? observeRun(side.run, since, side.to) : side
+  const { notes } = since < from ? observeRun(side.source, since, side.to) : side
   const counts = new Map<string, number>()
   return notes(...Object.keys(declared)).flatMap((note) => {
     const milestone = declared[note.note]

@@ -6,15 +6,15 @@ import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { Run } from '#runtime/run.ts'
 
 export interface Observation extends ObservedRun {
-  readonly run: Run
+  readonly source: Run
   readonly from: Micros
   readonly momentAt: (at: Micros) => RunMoment
 }
 
 /** Simulates a run up to `to`, and returns what happens from `from` on. */
 export function observeRun(start: Run, from: Micros, to: Micros): Observation {
-  const run = start.extendPast(to)
-  const { timeline } = run
+  const source = start.extendPast(to)
+  const { timeline } = source
   timeline.advanceTo(to)
 
   const momentAt = (at: Micros) => timeline.momentAt(Math.min(at, to))
@@ -31,7 +31,7 @@ export function observeRun(start: Run, from: Micros, to: Micros): Observation {
   const isQueued = ({ why, message, to: receiver }: UndeliveredMessage) =>
     why === 'waiting' && running.some(({ state, inbox }) => state.id === receiver && inbox.includes(message))
   const undelivered = findUndelivered([...earlierSends, ...events], from, to).filter((lost) => !isQueued(lost))
-  return { run, from, to, events, undelivered, momentAt, worldAt, serversAt, notes }
+  return { source, from, to, events, undelivered, momentAt, worldAt, serversAt, notes }
 }
 
 /** Returns the messages that never arrive, in the order in which that shows. */
@@ -57,14 +57,14 @@ function findUndelivered(events: readonly TraceEvent[], from: Micros, to: Micros
 
 /** Returns the message that `action` has held for some time, if it arrives. */
 export function findDelayedMessage(
-  { run, events }: Observation,
+  { source, events }: Observation,
   action: Intervention,
 ): Omit<DelayedMessage, 'name'> | undefined {
   if (action.do !== 'hold' || action.forMs === undefined) return undefined
   const { from, to, type, sentAtMs, forMs } = action
 
   for (const event of events) {
-    const send = event.kind === 'deliver' ? run.timeline.trace[event.send] : undefined
+    const send = event.kind === 'deliver' ? source.timeline.trace[event.send] : undefined
     if (send?.kind !== 'send' || send.node !== from || send.messageId.to !== to) continue
     const isMatch = (type ?? send.message.type) === send.message.type
     const isSentThen = sentAtMs === undefined || msToMicros(sentAtMs) === send.at
@@ -75,12 +75,12 @@ export function findDelayedMessage(
 }
 
 /** Returns the event that has led to `event`. For an arrival, that is the send. */
-export const getCause = ({ run }: Observation, event: TraceEvent): TraceEvent | undefined =>
-  run.timeline.trace[event.kind === 'deliver' ? event.send : event.cause]
+export const getCause = ({ source }: Observation, event: TraceEvent): TraceEvent | undefined =>
+  source.timeline.trace[event.kind === 'deliver' ? event.send : event.cause]
 
 /** Returns the undelivered messages that the event `root` caused, directly or not. */
-export function getUndeliveredAfter({ run, undelivered, momentAt, to }: Observation, root: number) {
-  const { timeline } = run
+export function getUndeliveredAfter({ source, undelivered, momentAt, to }: Observation, root: number) {
+  const { timeline } = source
   const caused = new Set([root])
   for (const event of timeline.trace.slice(root, timeline.traceCount(momentAt(to)))) {
     if (caused.has(event.cause) || (event.kind === 'deliver' && caused.has(event.send))) caused.add(event.id)
@@ -104,7 +104,10 @@ export function getUndeliveredBefore(now: Observation, baseline: Observation, ev
 }
 
 /** Returns a time from which `holds` is true, by bisection. It must be true at the end of the observed time. */
-export function findFirstTime({ run: { timeline }, from, to, momentAt }: Observation, holds: (at: Micros) => boolean) {
+export function findFirstTime(
+  { source: { timeline }, from, to, momentAt }: Observation,
+  holds: (at: Micros) => boolean,
+) {
   if (holds(from)) return from
   let low = momentAt(from).step
   let high = momentAt(to).step + 1

@@ -8,7 +8,7 @@ import { findFirstTime, type Observation } from './observed-run.ts'
 /** The results about leaders, and about what the replicas store. */
 
 export const findFailover: Finder = ({ run, baseline, from }) => {
-  const getIntervals = (side: Observation) => getLeadershipIntervalsUpTo(side.run, side.momentAt(side.to))
+  const getIntervals = (side: Observation) => getLeadershipIntervalsUpTo(side.source, side.momentAt(side.to))
   const intervals = getIntervals(run)
   const formerLeaders = intervals.findLast((interval) => interval.from < from && interval.leaders.length > 0)?.leaders
   if (!formerLeaders) return []
@@ -26,11 +26,11 @@ export const findFailover: Finder = ({ run, baseline, from }) => {
   })
 }
 
-export const getGaps = ({ run, serversAt }: Observation, at: Micros): readonly Gap[] =>
-  findReplicaGaps(serversAt(at), run.plan.protocol)
+export const getGaps = ({ source, serversAt }: Observation, at: Micros): readonly Gap[] =>
+  findReplicaGaps(serversAt(at), source.plan.protocol)
 
-const storesWrite = ({ run, serversAt }: Observation, id: NodeId, op: string | undefined, at: Micros): boolean =>
-  serversAt(at).some((state) => state.id === id && run.plan.protocol.replica(state).some((entry) => entry.op === op))
+const storesWrite = ({ source, serversAt }: Observation, id: NodeId, op: string | undefined, at: Micros): boolean =>
+  serversAt(at).some((state) => state.id === id && source.plan.protocol.replica(state).some((entry) => entry.op === op))
 
 const toKey = ({ copy }: Gap): string => JSON.stringify(copy.op ?? copy)
 

@@ -37,7 +37,7 @@ function getUndeliveredOfRequest(request: OperationRecord, { run, history, from 
   // A message that was sent with the response, or after it, is not its cause.
   const responseStep = findResponseStep(request, run)
   const messages = [...earlier, ...later].filter(
-    ({ at, send }) => at <= returnedAt && (run.run.timeline.trace[send]?.step ?? 0) < responseStep,
+    ({ at, send }) => at <= returnedAt && (run.source.timeline.trace[send]?.step ?? 0) < responseStep,
   )
   return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
 }
@@ -82,7 +82,7 @@ export const hasLaterRequest = ({ plan, action }: Comparison): boolean =>
 
 /** Returns the one of `requests` that has led to the delayed message. */
 export function findRequestOfDelayed(requests: readonly OperationRecord[], { run, delayed }: Comparison) {
-  let event: TraceEvent | undefined = delayed && run.run.timeline.trace[delayed.send]
+  let event: TraceEvent | undefined = delayed && run.source.timeline.trace[delayed.send]
   while (event && event.kind !== 'call') event = getCause(run, event)
   return requests.find(({ callId }) => callId === event?.id)
 }

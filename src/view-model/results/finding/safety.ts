@@ -12,14 +12,14 @@ import { findFirstTime, type Observation } from './observed-run.ts'
 
 /** The results that only a checker may report. Those that the baseline has too are marked, and not left out. */
 
-export const getVerdict = ({ run, momentAt }: Observation, check: string, at: Micros): Verdict | undefined =>
-  verdictsAt(run, momentAt(at)).find((verdict) => verdict.check === check)
+export const getVerdict = ({ source, momentAt }: Observation, check: string, at: Micros): Verdict | undefined =>
+  verdictsAt(source, momentAt(at)).find((verdict) => verdict.check === check)
 
-export const getLostWrites = ({ run, momentAt }: Observation, at: Micros) =>
-  getWritesWithDurability('lost', run, momentAt(at))
+export const getLostWrites = ({ source, momentAt }: Observation, at: Micros) =>
+  getWritesWithDurability('lost', source, momentAt(at))
 
-export const getUnavailableWrites = ({ run, momentAt }: Observation, at: Micros) =>
-  getWritesWithDurability('outOfReach', run, momentAt(at))
+export const getUnavailableWrites = ({ source, momentAt }: Observation, at: Micros) =>
+  getWritesWithDurability('outOfReach', source, momentAt(at))
 
 const getIds = (writes: readonly OperationRecord[]): ReadonlySet<string> => new Set(writes.map(({ op }) => op.id))
 
@@ -61,7 +61,7 @@ export const findUnavailableWrites: Finder = ({ run, baseline }) => {
   if (all.length === 0) return []
 
   // The newest write of an endless workload may be in flight to a server that is running.
-  const statuses = run.run.writeStatusesAt(run.momentAt(run.to))
+  const statuses = run.source.writeStatusesAt(run.momentAt(run.to))
   const crashed = run.serversAt(run.to).flatMap(({ id, up }) => (up === 'down' ? id : []))
   const getHolders = ({ op }: OperationRecord) => crashed.filter((id) => statuses.get(op.id)?.inactiveOn.includes(id))
   const writes = all.filter((write) => getHolders(write).length > 0)
@@ -82,8 +82,8 @@ export const findUnavailableWrites: Finder = ({ run, baseline }) => {
   return [{ kind: 'unavailable-write', at, nodes: leader === undefined ? holders : [leader], request, fact, isAnyway }]
 }
 
-function getOnlyLeader({ run, momentAt }: Observation, at: Micros): NodeId | undefined {
-  const { leaders = [], byGroup } = getLeadershipIntervalsUpTo(run, momentAt(at)).at(-1) ?? {}
+function getOnlyLeader({ source, momentAt }: Observation, at: Micros): NodeId | undefined {
+  const { leaders = [], byGroup } = getLeadershipIntervalsUpTo(source, momentAt(at)).at(-1) ?? {}
   return leaders.length === 1 && !byGroup ? leaders[0] : undefined
 }
 
@@ -105,7 +105,7 @@ export function isViolatedAfter(verdict: Verdict | undefined, { from, isRepair }
 export const findViolations: Finder = (comparison) => {
   const { run, baseline, from, plan, second } = comparison
 
-  return verdictsAt(run.run, run.momentAt(run.to)).flatMap((last): readonly Finding[] => {
+  return verdictsAt(run.source, run.momentAt(run.to)).flatMap((last): readonly Finding[] => {
     const { check, until } = last
     if (check === DURABILITY_CHECK || !isViolatedAfter(last, comparison)) return []
 

@@ -36,7 +36,7 @@ export function findNoOp(edit: UserScriptEdit, { run, baseline, from, plan }: Co
   if (!isHealedLater && entries.every(isSeparated)) return create({ is: 'separated' })
 
   const { setsState } = getInterventionTraits(edit.intervention.do)
-  return setsState && entries.every((entry) => wasInEffect(run.run, entry)) ? create({ is: 'redundant' }) : undefined
+  return setsState && entries.every((entry) => wasInEffect(run.source, entry)) ? create({ is: 'redundant' }) : undefined
 }
 
 /** Finds that a dropped message was going to a crashed node, or across a partition. */

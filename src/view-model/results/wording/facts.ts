@@ -77,7 +77,7 @@ export function describeFact(finding: Finding, context: Context): string {
     case 'unneeded':
       return 'no request depends on it'
     case 'reaction':
-      return note ? toClause(narrateEvent(note, { plan, trace: run.run.timeline.trace })) : ''
+      return note ? toClause(narrateEvent(note, { plan, trace: run.source.timeline.trace })) : ''
   }
 }
 

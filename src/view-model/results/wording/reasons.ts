@@ -46,7 +46,7 @@ function withReason(fact: string, finding: Finding, context: Context): string {
   if (finding.fact.is === 'unneeded') return describeUnneeded(finding, context)
 
   if (finding.fact.is === 'lostWrites' && finding.fact.isFirstLoss) {
-    const cause = toClause(describeLossCause(run.run, run.momentAt(at)))
+    const cause = toClause(describeLossCause(run.source, run.momentAt(at)))
     return cause === '' ? fact : `${fact}. ${cause}`
   }
 
