@@ -1,4 +1,4 @@
-import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
 import type { FoundResult } from './explanation.ts'
 import type { Comparison } from './finding/comparison.ts'
 import { getVerdict } from './finding/safety.ts'
@@ -7,7 +7,37 @@ import { formatResult } from './wording/remarks.ts'
 
 /** Selects the results that the page shows. */
 
-const KINDS = Object.keys(resultLabels) as readonly ResultKind[]
+/** Most severe first. A result has the rank of its kind, unless `getRankName` gives it one of the others. */
+const RANKS = [
+  'lost-write',
+  'split-brain',
+  'violation',
+  // A protocol lists its most important invariant first, so that violation replaces an earlier one of another.
+  'auxiliary-violation',
+  'unavailable-write',
+  'failover',
+  'blocked',
+  'rejected',
+  'outcome-unknown',
+  'declared-dead',
+  'diverged',
+  // That a client reaches no server says little about the algorithm.
+  'cut-off-client',
+  // That the replicas diverge says more than that they lack a consistency which they never guaranteed.
+  'expected-violation',
+  // Until a leader serves without the write, a request that waits for it says more.
+  'offline-write',
+  'different-result',
+  'prevented',
+  'delayed',
+  'recovered',
+  'tolerated',
+  'same-outcome',
+  'unchanged',
+  'pending',
+] as const
+
+type RankName = (typeof RANKS)[number]
 
 /** These are worth a second sentence beside a result that is not about clients. */
 const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
@@ -15,28 +45,27 @@ const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'o
 const isOnlyOffline = ({ kind, isServedWithout }: FoundResult): boolean =>
   kind === 'unavailable-write' && !isServedWithout
 
-/** Returns a number that is lower for a more severe result. */
-function getRank(result: FoundResult, { run, plan }: Comparison): number {
-  const { kind, check, at, request, undelivered = [] } = result
+const isClientCutOff = ({ kind, request, undelivered = [] }: FoundResult): boolean =>
+  kind === 'blocked' &&
+  undelivered.length > 0 &&
+  undelivered.every(({ from, message }) => from === request?.client && message.type === 'request')
 
-  // Until a leader serves without the write, a request that waits for it says more.
-  if (isOnlyOffline(result)) return KINDS.indexOf('diverged') + 0.75
+function getViolationRank({ check, at, isNamed }: FoundResult, { run, plan }: Comparison): RankName {
+  const isExpected = check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
+  if (isExpected && !isNamed) return 'expected-violation'
 
-  // That a client reaches no server says least about the algorithm.
-  const isCutOff =
-    kind === 'blocked' &&
-    undelivered.length > 0 &&
-    undelivered.every(({ from, message }) => from === request?.client && message.type === 'request')
-  if (isCutOff) return KINDS.indexOf('diverged') + 0.25
-
-  // That the replicas diverge says more than that they lack a consistency which they never promised.
-  const isExpected = kind === 'violation' && check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
-  if (isExpected && !result.isNamed) return KINDS.indexOf('diverged') + 0.5
-
-  // A protocol lists its most important invariant first, so that violation replaces an earlier one of another.
-  const isAuxiliary = kind === 'violation' && plan.protocol.invariants.slice(1).some(({ id }) => id === check)
-  return KINDS.indexOf(kind) + (isAuxiliary ? 0.5 : 0)
+  const isAuxiliary = plan.protocol.invariants.slice(1).some(({ id }) => id === check)
+  return isAuxiliary ? 'auxiliary-violation' : 'violation'
 }
+
+function getRankName(result: FoundResult, comparison: Comparison): RankName {
+  if (isOnlyOffline(result)) return 'offline-write'
+  if (isClientCutOff(result)) return 'cut-off-client'
+  return result.kind === 'violation' ? getViolationRank(result, comparison) : result.kind
+}
+
+/** Returns a number that is lower for a more severe result. */
+const getRank = (result: FoundResult, comparison: Comparison): number => RANKS.indexOf(getRankName(result, comparison))
 
 /**
  * Returns the results that the page shows in turn: each is more severe than the one before, or updates it.
