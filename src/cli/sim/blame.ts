@@ -4,7 +4,7 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { omit } from '#lib/omit.ts'
 import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
-import { findNeededFaults, isBlamable } from '#view-model/results/finding/blame.ts'
+import { findNeededFaults, isBlamable } from '#view-model/results/blame.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 
 /** Finds the faults that a violation needs, by running the scenario again without the others. */

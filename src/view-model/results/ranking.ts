@@ -2,7 +2,7 @@ import type { ResultKind } from '#core/engine/protocol/results.ts'
 import type { FoundResult } from './explanation.ts'
 import type { Comparison } from './finding/comparison.ts'
 import { getVerdict } from './finding/safety.ts'
-import { MILD_KINDS } from './shown-result.ts'
+import { MILD_KINDS } from './result.ts'
 import { formatResult } from './wording/remarks.ts'
 
 /** Selects the results that the page shows. */

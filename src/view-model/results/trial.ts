@@ -8,7 +8,7 @@ import type { Run } from '#runtime/run.ts'
 import { findAnswer } from './answer.ts'
 import { findExplainedEdit } from './explained-edit.ts'
 import { observeRun } from './finding/observed-run.ts'
-import type { ShownResult } from './shown-result.ts'
+import type { ShownResult } from './result.ts'
 
 /** How a run ends with one more fault. */
 export interface FaultTrial {

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { ShownResult } from '../shown-result.ts'
+import type { ShownResult } from '../result.ts'
 import { checkAnswer, findFalseClaims } from './claim-checks.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 

@@ -5,7 +5,7 @@ import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario
 import { lazy } from '#lib/memoize.ts'
 import type { Run } from '#runtime/run.ts'
 import { RunOracle } from '#view-model/narration/testing/run-oracle.ts'
-import type { FaultAnswer } from '../shown-result.ts'
+import type { FaultAnswer } from '../result.ts'
 import { dataChecks, type Evidence } from './data-checks.ts'
 import type { SandboxUser } from './sandbox-faults.ts'
 import { textChecks } from './text-checks.ts'

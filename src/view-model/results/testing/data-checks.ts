@@ -6,7 +6,7 @@ import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import type { RunOracle, TestOracleClientCall } from '#view-model/narration/testing/run-oracle.ts'
 import { getHarmBeyondThreshold, getImpactMetricAt } from '#view-model/narration/visible-state.ts'
-import type { ShownResult } from '../shown-result.ts'
+import type { ShownResult } from '../result.ts'
 
 /** Checks the fields of a result, and not its sentences. */
 

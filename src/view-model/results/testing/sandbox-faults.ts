@@ -16,7 +16,7 @@ import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { findAnswer } from '../answer.ts'
-import type { FaultAnswer, ShownResult } from '../shown-result.ts'
+import type { FaultAnswer, ShownResult } from '../result.ts'
 
 const NO_TRAFFIC: TrafficSource = { requests: [] }
 

@@ -3,7 +3,7 @@ import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type { Run } from '#runtime/run.ts'
 import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
-import type { ShownResult } from '../shown-result.ts'
+import type { ShownResult } from '../result.ts'
 import type { Evidence, ResultCheck } from './data-checks.ts'
 
 /** A protocol gives its reasons as free text, so these checks have to read the sentences. */

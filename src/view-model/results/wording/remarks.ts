@@ -5,7 +5,7 @@ import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import { toSentence } from '#view-model/scene/text/event-sentences.ts'
 import { formatList, formatTime } from '#view-model/scene/text/format.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { UNSAFE_KINDS } from '../shown-result.ts'
+import { UNSAFE_KINDS } from '../result.ts'
 import type { Context } from './context.ts'
 
 /** Turns results into whole sentences, for the headline and for the second line. */

@@ -2,7 +2,7 @@ import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-wor
 import { getFigureCaption } from '#view-model/essay/captions/caption.ts'
 import type { FigureRunAtMoment } from '#view-model/essay/figure/metrics.ts'
 import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
-import type { FaultAnswer } from '#view-model/results/shown-result.ts'
+import type { FaultAnswer } from '#view-model/results/result.ts'
 
 interface AnswerRequest {
   /** Identifies the run and the edit. */

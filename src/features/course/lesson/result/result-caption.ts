@@ -10,7 +10,7 @@ import { getTrafficLog } from '#runtime/traffic/log.ts'
 import type { StageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from '#view-model/results/shown-result.ts'
+import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 
 /** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */

@@ -8,7 +8,7 @@ import { runInWorker } from '#ui/browser/workers.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import type { FaultAnswer, ShownResult } from '#view-model/results/shown-result.ts'
+import type { FaultAnswer, ShownResult } from '#view-model/results/result.ts'
 import { getCaptionPlan } from './caption-edit.ts'
 
 /** Identifies the edits that can have a result. */

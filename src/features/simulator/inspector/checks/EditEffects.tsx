@@ -7,7 +7,7 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { enqueueResultJob, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import type { FaultAnswer } from '#view-model/results/shown-result.ts'
+import type { FaultAnswer } from '#view-model/results/result.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
 
 /** In a paused scenario with several user edits, shows the result of each by comparing with the run without it. */

@@ -1,14 +1,14 @@
 import type { Run } from '#runtime/run.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
-import { findResults, type FoundResult } from './explanation.ts'
-import { createComparison, withoutEntries } from './finding/comparison.ts'
-import { getGaps } from './finding/replicas.ts'
-import { hasLaterRequest } from './finding/requests.ts'
-import { selectResults } from './ranking.ts'
-import { MILD_KINDS, UNSAFE_KINDS } from './shown-result.ts'
-import { createContext, type Context } from './wording/context.ts'
-import { describeUndelivered } from './wording/reasons.ts'
-import { formatResult } from './wording/remarks.ts'
+import { findResults, type FoundResult } from '../explanation.ts'
+import { createComparison, withoutEntries } from '../finding/comparison.ts'
+import { getGaps } from '../finding/replicas.ts'
+import { hasLaterRequest } from '../finding/requests.ts'
+import { selectResults } from '../ranking.ts'
+import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
+import { createContext, type Context } from '../wording/context.ts'
+import { describeUndelivered } from '../wording/reasons.ts'
+import { formatResult } from '../wording/remarks.ts'
 
 /**
  * The result of a repair also depends on what its fault has done. That matters most if no request follows the repair,

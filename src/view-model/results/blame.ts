@@ -3,10 +3,10 @@ import { isFault, isRepair, type Intervention } from '#core/engine/faults/interv
 import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { findSmallestSubset } from '#lib/smallest-subset.ts'
-import { withoutEntries, type Comparison } from './comparison.ts'
-import type { Finding } from './finding.ts'
-import { observeRun, type Observation } from './observed-run.ts'
-import { getLostWrites, getVerdict, getViolators, isViolatedAfter } from './safety.ts'
+import { withoutEntries, type Comparison } from './finding/comparison.ts'
+import type { Finding } from './finding/finding.ts'
+import { observeRun, type Observation } from './finding/observed-run.ts'
+import { getLostWrites, getVerdict, getViolators, isViolatedAfter } from './finding/safety.ts'
 
 /** Finds the faults that some harm needs, by running again without the others. */
 

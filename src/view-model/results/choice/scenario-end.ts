@@ -3,10 +3,10 @@ import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
 import { getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
-import { findEndings, type Ending } from './finding/ending.ts'
-import { MILD_KINDS, type FaultAnswer, type ShownResult } from './shown-result.ts'
-import { describeEnding } from './wording/ending.ts'
-import { formatResult, joinSentences } from './wording/remarks.ts'
+import { findEndings, type Ending } from '../finding/ending.ts'
+import { MILD_KINDS, type FaultAnswer, type ShownResult } from '../result.ts'
+import { describeEnding } from '../wording/ending.ts'
+import { formatResult, joinSentences } from '../wording/remarks.ts'
 
 /** Cuts an answer off at the end of a scenario, and adds what the edit has done to its stakes. Throws `ScenarioError`. */
 export function endWithScenario({ results, until }: FaultAnswer, run: Run, edit: UserScriptEdit): FaultAnswer {
