@@ -8,14 +8,15 @@ import { paintColumns } from './columns.ts'
 import { paintCuts, paintRollbacks, paintViolation, reserveViolationSign } from './cuts.ts'
 import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
-import { labelPartitionSides, paintPartitions } from './partitions.ts'
+import { getCracks, labelPartitionSides, paintPartitions } from './partitions.ts'
 import { lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { shrinkFont, type PaintInput } from './input.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): void {
   const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
-  const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, getAvoidedArrows(input), input.textWidth)
+  const avoided = [...getAvoidedArrows(input), ...getCracks(input.model.partitions, input.coords, input.now)]
+  const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, avoided, input.textWidth)
   reserveViolationSign(input, labels)
   reserveCrashMap(input, labels)
   if (columns) paintColumns(pen, input, columns, labels)

@@ -1,5 +1,6 @@
 import { formatPartitionSideName } from '#view-model/scene/text/format.ts'
 import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import { listZigzagCorners } from '#view-model/scene/layout/partition/zigzag.ts'
 import { getNowX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
@@ -7,8 +8,10 @@ import { rectToPolygon, lineSegment, type DrawingBackend } from '#view-model/dra
 import type { PaintInput } from './input.ts'
 
 const HATCH_PX = 8
+const TOOTH_WIDTH_PX = 14
+const MAX_TOOTH_HEIGHT_PX = 7
 
-/** Hatches the lanes of each partition side in alternating directions. A cut link gets no background fill. */
+/** Hatches the lanes of each partition side in alternating directions. A cut link gets no fill and no crack. */
 export function paintPartitions(pen: DrawingBackend, input: PaintInput): void {
   const { model, coords, now, palette, dirtyX } = input
   for (const partition of model.partitions) {
@@ -32,19 +35,57 @@ export function paintPartitions(pen: DrawingBackend, input: PaintInput): void {
     const lines = edges.map((x) => lineSegment(x, top, x, bottom))
     if (boxes.length > 0) pen.lines(lines, { color: palette.border, widthPx: 1.5 })
   }
+
+  const cracks = getCracks(model.partitions, coords, now)
+  if (cracks.length > 0) pen.lines(cracks, { color: palette.ink, widthPx: Math.max(2, input.fontSize / 6) })
 }
+
+/** A lane, and the index of its side of a partition. */
+interface SideLane {
+  readonly y: number
+  readonly side: number
+}
+
+/** Returns the first lane of each block of neighboring lanes on one side. A side may have several blocks. */
+function getBlockStarts({ sides }: PartitionInterval, coords: SpaceTimeCoordinates): readonly SideLane[] {
+  const lanes = coords.lanes
+    .map((node) => ({ y: getLaneY(coords, node) ?? 0, side: sides.findIndex((side) => side.includes(node)) }))
+    .filter(({ side }) => side >= 0)
+  return lanes.filter(({ side }, index) => side !== lanes[index - 1]?.side)
+}
+
+/** Returns the graph's crack between all neighboring lanes that a partition separates. */
+export function getCracks(partitions: readonly PartitionInterval[], coords: SpaceTimeCoordinates, now: number) {
+  const amplitudePx = Math.min(MAX_TOOTH_HEIGHT_PX, coords.laneSpacing / 8)
+
+  return partitions
+    .filter(({ isCut, from }) => !isCut && from <= now)
+    .flatMap((partition) =>
+      getBlockStarts(partition, coords)
+        .slice(1)
+        .map(({ y }) => getLaneRect(partition, coords, now, y)),
+    )
+    .filter(({ left, right }) => left < right)
+    .map((box) => buildCrack(box, amplitudePx))
+}
+
+/** Returns a zigzag along the top of a box. Its corners are aligned to time 0, so that incremental repaints line up. */
+const buildCrack = ({ left, right, top }: Rect, amplitudePx: number): readonly Point[] =>
+  listZigzagCorners(left / TOOTH_WIDTH_PX, right / TOOTH_WIDTH_PX).map(({ position, shift }) => ({
+    x: position * TOOTH_WIDTH_PX,
+    y: top + shift * amplitudePx,
+  }))
 
 /** Labels each side of a partition as the stage does. Both ends of a cut link are labeled "cut". */
 export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, palette, fontSize, now } = input
-  for (const { from, to, sides, isCut } of model.partitions) {
+  for (const partition of model.partitions) {
+    const { from, to, isCut } = partition
     const x = getTimeX(coords, from) + 5
     const isShort = Math.min(getTimeX(coords, to), getNowX(coords, now)) - x < fontSize * 5
     if (isShort || from > now || x < coords.left - fontSize * 5 || x > coords.right) continue
-    for (const [i, [node = '']] of sides.entries()) {
-      const y = getLaneY(coords, node)
-      if (y === undefined) continue
-      const text = isCut ? 'link cut' : formatPartitionSideName(i)
+    for (const { y, side } of getBlockStarts(partition, coords)) {
+      const text = isCut ? 'link cut' : formatPartitionSideName(side)
       const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
       labels.place(text, [{ x, y: y + fontSize + 2 }], style)
     }

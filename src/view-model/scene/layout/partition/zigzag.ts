@@ -25,18 +25,23 @@ export function buildZigzag(
 ): PartitionZigzagLine {
   const toothWidth = Math.max(40 * unit, 26)
   const amplitude = getZigzagAmplitude(unit)
-  const shift = (position: number): number => {
-    const before = Math.floor(position)
-    const after = Math.ceil(position)
-    return getZigzagOffset(before) + (getZigzagOffset(after) - getZigzagOffset(before)) * (position - before)
-  }
-  const positions = [from / toothWidth]
-  for (let i = Math.floor(from / toothWidth) + 1; i < to / toothWidth; i++) positions.push(i)
-  positions.push(to / toothWidth)
-  return positions.map((position) => {
-    const across = offset + shift(position) * amplitude
+  return listZigzagCorners(from / toothWidth, to / toothWidth).map(({ position, shift }) => {
+    const across = offset + shift * amplitude
     const along = position * toothWidth
     return { x: normal.x * across - normal.y * along, y: normal.y * across + normal.x * along }
+  })
+}
+
+/** Returns the ends and corners of a zigzag. A `position` is in tooth widths, and its sideways `shift` from -1 to 1. */
+export function listZigzagCorners(from: number, to: number) {
+  const positions = [from]
+  for (let i = Math.floor(from) + 1; i < to; i++) positions.push(i)
+  positions.push(to)
+
+  return positions.map((position) => {
+    const before = getZigzagOffset(Math.floor(position))
+    const after = getZigzagOffset(Math.ceil(position))
+    return { position, shift: before + (after - before) * (position - Math.floor(position)) }
   })
 }
 
