@@ -11,6 +11,8 @@ async function finishDemo(hasCrash: boolean) {
   player.seek(1_000_000)
   if (hasCrash) player.intervene({ do: 'crash', node: 'n2' })
   player.annotate({ stops: [{ when: 1000, say: 'Watch S2.' }] })
+  // On a slow machine, the page would spread this simulation over several turns.
+  player.run().timeline.advanceTo(player.run().plan.endsAt)
   player.seek(player.run().plan.endsAt)
 
   const explained = findCaptionEdit(workspace)
