@@ -33,7 +33,7 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await expectDown(page, 'S2')
   await expect(narration(page)).toContainText('You killed S2. The run is paused.')
   await seekToEnd(page)
-  await expect(narration(page)).toContainText('Rejected: Ana’s x = 82 fails, because only the primary accepts requests')
+  await expect(narration(page)).toContainText('Failover: S1 lost and regained its role as primary')
   await expect(narration(page)).toContainText('no acknowledged write is lost')
   await expect(narration(page)).toContainText('What would happen without that?')
   await narration(page).getByRole('button', { name: 'Just show me' }).click()
@@ -49,8 +49,8 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await killNode(page, 'S3')
   await seekToEnd(page)
   await expect(userEditEffects(page)).toHaveText([
-    /You killed S3\. Blocked: S1 stepped down, because .+ majority/,
-    /You killed S2\. Blocked: S1 stepped down, because .+ majority/,
+    /You killed S3\. Blocked: S1 stepped down without replies from a majority/,
+    /You killed S2\. Blocked: S1 stepped down without replies from a majority/,
   ])
 })
 
@@ -115,7 +115,9 @@ test('Write concern: the narration reflects a crash of S1 at the question', asyn
   await killNode(page, 'S1')
   await expect(narration(page)).toContainText('You killed S1.')
   await seekToEnd(page)
-  await expect(narration(page)).toContainText('Unavailable write: Ana’s x = 52 got an OK, but S2 is primary without it')
+  await expect(narration(page)).toContainText(
+    'Unavailable write: Ana’s x = 52 got an OK, but only S1, which has crashed, stores it, and S2 is primary without it',
+  )
   await expect(narration(page)).toContainText('By the end, one acknowledged write is lost.')
   await revealOutcome(page)
   await expect(narration(page)).toContainText('Without this change, ten acknowledged writes are lost.')

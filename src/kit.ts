@@ -223,48 +223,58 @@ export type { Tree, TreeVertex } from '#core/engine/protocol/figures/tree.ts'
 
 // The results of faults, for `results.ts`
 export type {
-  ComparedResult,
   DelayedMessage,
-  Result,
+  Finding,
+  ObservedRun,
+  OwnFinding,
   ResultContext,
   ResultRules,
+  Revision,
+  Statement,
   UndeliveredMessage,
+  Wording,
 } from '#core/engine/protocol/results.ts'
-export { explainRuleOff, findNewHarm } from '#core/protocol-kit/results/anyway.ts'
+export { findNewHarm } from '#core/protocol-kit/results/anyway.ts'
 export {
-  describeActiveObstacle,
-  describeDelay,
+  because,
+  describeAmnesia,
   describeLoss,
   describeLossCause,
   describeObstacle,
-  describeRestart,
-  describeSlowLink,
   describeStopped,
-  describeTimeoutCause,
-  describeUnreachable,
-  describeWipe,
-  describeWrongClock,
-  formatSlowLink,
-  getNewLosses,
+  findMissing,
+  getObstacle,
+  listObstacles,
+  type Wait,
 } from '#core/protocol-kit/results/causes.ts'
 export {
   getDriftPpm,
-  getReachableServers,
+  getNextActionTime,
   getRunningServers,
   getServerIds,
   getTarget,
   isClockFault,
 } from '#core/protocol-kit/results/context.ts'
-export { explainWaitingForClock, findDecisionResults } from '#core/protocol-kit/results/decision.ts'
-export { findLasting, findLongestLasting } from '#core/protocol-kit/results/lasting.ts'
+export { findDecisionResult } from '#core/protocol-kit/results/decision.ts'
+export { findLongestLasting, findOnset } from '#core/protocol-kit/results/lasting.ts'
+export { findResponse, getRunningLeaders, type LeaderAlgorithm } from '#core/protocol-kit/results/leader/algorithm.ts'
+export { ifDecided, ifInTime, isRepeated } from '#core/protocol-kit/results/leader/losses.ts'
 export {
   explainOtherValue,
   explainWithLeader,
-  getRunningLeaders,
+  reviewWithLeader,
   withGuarantee,
-  type LeaderAlgorithm,
-} from '#core/protocol-kit/results/leader.ts'
-export { findNextArrival, getDropped, getField } from '#core/protocol-kit/results/messages.ts'
+} from '#core/protocol-kit/results/leader/rules.ts'
+export { findFailingElections } from '#core/protocol-kit/results/leader/stalls.ts'
+export {
+  findNextArrival,
+  getArrivals,
+  getCopy,
+  getDropped,
+  getEvents,
+  getField,
+  getNewLosses,
+} from '#core/protocol-kit/results/messages.ts'
 export {
   findNoteAtArrival,
   findNoteBeforeResult,
@@ -273,27 +283,32 @@ export {
   getNotesUntil,
   getPeers,
   measureLateness,
+  type Note,
 } from '#core/protocol-kit/results/notes.ts'
-export { describeMissingQuorum, describeRemainingQuorum, type Quorum } from '#core/protocol-kit/results/quorum.ts'
+export { describeMissingQuorum, describeQuorum, getRepliers, type Quorum } from '#core/protocol-kit/results/quorum.ts'
 export {
-  explainIdle,
-  explainLostRequest,
-  explainUnsafeStep,
-  findReadAt,
-  findUsualRequest,
-  type UnsafeSteps,
-} from '#core/protocol-kit/results/replication.ts'
-export {
-  explainCutOffClient,
   explainDelay,
+  explainLostRequest,
   explainLostResponse,
-  explainMissingRule,
-  explainNoEffect,
-  explainSlowLink,
-  explainToleratedMessage,
   explainUnmetNeed,
-  explainUnreachableReplica,
+  findUsualRequest,
+  getRequestReceivers,
 } from '#core/protocol-kit/results/requests.ts'
+export { findNoteOnPath, getResponsePath } from '#core/protocol-kit/results/response-path.ts'
+export {
+  describeNoteTiming,
+  describeTimeoutCause,
+  describeTiming,
+  formatTimingFault,
+} from '#core/protocol-kit/results/timing.ts'
+export {
+  explainToleratedMessage,
+  findNoteAtCopy,
+  ifResent,
+  isIdle,
+  type MessageReasons,
+} from '#core/protocol-kit/results/tolerance.ts'
+export { explainRuleOff, explainUnsafeStep, findReadAt, type UnsafeSteps } from '#core/protocol-kit/results/unsafe.ts'
 
 // Lists and text
 export { findCycle, findCycleThroughEdge } from '#lib/cycles.ts'

@@ -216,6 +216,7 @@ const soakSuites = [
     start: (firstSeed) =>
       runUnitTests(['src/view-model/results/answer.fuzz.shared.test.ts'], {
         SEEDS: '30',
+        SEQUENCES: '10',
         FIRST_SEED: `${firstSeed}`,
       }),
   },

@@ -12,7 +12,7 @@ import type { HeadlessRunResult } from '#runtime/verdicts.ts'
 import { findAnswer } from '#view-model/results/answer.ts'
 import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { isBlamable } from '#view-model/results/blame.ts'
-import type { FaultAnswer } from '#view-model/results/result.ts'
+import { joinRemarks, type FaultAnswer } from '#view-model/results/result.ts'
 import { describeInterventionGroup } from '#view-model/scene/text/intervention-labels.ts'
 import type { LoadedScenario } from '../shared/input.ts'
 import { isWorthRerunning, toFaultJson } from './blame.ts'
@@ -53,7 +53,7 @@ function toResultJson({ results, until, isCutShort }: FaultAnswer, edit: UserScr
   const result = results.at(-1)
   if (!result) return undefined
 
-  const { kind, at, nodes, request, check, faults, isAnyway, text, detail, contrast } = result
+  const { kind, at, subject, check, faults, isAnyway, text, remarks } = result
   const change = edit.isRemoved ? 'removed' : edit.replaced ? 'changed' : 'added'
   return {
     edit: {
@@ -63,13 +63,13 @@ function toResultJson({ results, until, isCutShort }: FaultAnswer, edit: UserScr
     } as const,
     kind,
     atMs: microsToMs(at),
-    nodes,
-    request: request ?? null,
+    nodes: subject.nodes,
+    request: subject.request ?? null,
     check: check ?? null,
     faults: faults.map((fault) => toFaultJson(fault, plan)),
     isAnyway,
     text,
-    detail: [detail, contrast].filter(Boolean).join(' '),
+    detail: joinRemarks(remarks),
     observedUntilMs: microsToMs(until),
     isCutShort,
   }

@@ -26,3 +26,9 @@ export const byFaultOrRepair =
   (rounds: { readonly fault: CreateTraffic; readonly repair: CreateTraffic }): TrafficRound =>
   (count, world, action) =>
     (action && isRepair(action) ? rounds.repair : rounds.fault)(count, world, action)
+
+/**
+ * The amount of an added transfer, which the first account always pays. It is small, so that it undoes none of the
+ * user's transfers, which would look like a rollback, and so that the account lasts.
+ */
+export const ADDED_TRANSFER_AMOUNT = 5

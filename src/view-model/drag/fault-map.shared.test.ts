@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import type { MappedFault } from '#content/sandbox-kit/definition.ts'
 import { microsToMs } from '#core/engine/protocol.ts'
+import { joinRemarks } from '#view-model/results/result.ts'
 import type { FaultTrial } from '#view-model/results/trial.ts'
 import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
@@ -14,7 +15,8 @@ import { FaultMove } from './move.ts'
 import { type FaultMap, openMap } from './testing/open-map.ts'
 
 function formatTrial(trial: FaultTrial | undefined): string {
-  const { text = 'No result.', detail = '' } = trial?.result ?? {}
+  const { text = 'No result.', remarks = [] } = trial?.result ?? {}
+  const detail = joinRemarks(remarks)
   return `  ${text}${detail && ` (${detail})`}${trial?.isOutsideModel ? ' [outside the system model]' : ''}`
 }
 

@@ -45,7 +45,11 @@ test('a fault that is moved earlier or later is compared with its original place
   const player = await openAtEnd('E6')
   drag(player, 1, 5400)
   expect(describe(player)).toBe('You moved the heal to 5.40 s.')
-  expect(getAnswer(player).results.at(-1)?.contrast).toMatch(/^With that action at 9\.4\d s, 18 /)
+  expect(
+    getAnswer(player)
+      .results.at(-1)
+      ?.remarks.find(({ kind }) => kind === 'contrast')?.text,
+  ).toMatch(/^With that action at 9\.4\d s, 18 /)
 
   drag(player, 1, 11_400)
   expect(describe(player)).toBe('You moved the heal to 11.40 s.')

@@ -175,7 +175,7 @@ function describeLostWrites(run: Run, moment: RunMoment): string | undefined {
 }
 
 /** Describes the event that caused the first lost write. Uses the protocol's note about that event, if there is one. */
-export function describeLossCause(run: Run, moment: RunMoment): string {
+function describeLossCause(run: Run, moment: RunMoment): string {
   const { timeline, plan } = run
   const { trace } = timeline
   const statuses = run.writeStatusesAt(moment)

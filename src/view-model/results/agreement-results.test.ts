@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { Opening } from './testing/placed-faults.ts'
-import { formatShownResult, SandboxUser } from './testing/sandbox-faults.ts'
+import { formatResult, SandboxUser } from './testing/sandbox-faults.ts'
 
 /** Textbook failures of consensus, atomic commit, elections and broadcasts, each at the moment that shows its lesson. */
 
-const getCaption = ({ answer }: SandboxUser) => answer.results.map(formatShownResult).at(-1)
+const getCaption = ({ answer }: SandboxUser) => answer.results.map(formatResult).at(-1)
 const getHeadline = ({ answer }: SandboxUser) => answer.results.at(-1)?.text
 
 /** Opens a sandbox, and returns the first message of a type in its opening. */
@@ -21,7 +21,7 @@ async function openAt(slug: string, type: string) {
 test('Paxos names the chosen value, and not a proposal that “succeeds”', async () => {
   const user = (await SandboxUser.open('paxos')).wait(20).act({ do: 'crash', node: 'n3' })
   expect(getHeadline(user)).toMatchInlineSnapshot(
-    `"Delayed: X is chosen, and Ben learns X 169 ms later than without this fault, because Ben got no response from S3 in time and had to retry."`,
+    `"Delayed: Ben learns the chosen value, X, 169 ms later, because Ben timed out waiting for S3 and retried."`,
   )
 })
 
@@ -29,7 +29,7 @@ test('a value survives the crash of its proposer', async () => {
   const { opening, send } = await openAt('paxos', 'accept')
   const [crash] = opening.crash('n1', send, 0)
   expect(getHeadline(opening.place([crash]))).toMatchInlineSnapshot(
-    `"Tolerated: X survives S1’s crash and is chosen, because the next proposer, S3, learns it from a promise and adopts it."`,
+    `"Delayed: X survives S1’s crash and is chosen, because the next proposer, S3, learns it from a promise and adopts it."`,
   )
 })
 
@@ -51,7 +51,7 @@ test('a lost DATA is the headline, although another node is already cut off', as
   expect(user.act({ do: 'drop', ...toMessageRef(data.messageId) }).describe()).toMatchInlineSnapshot(`
     [
       "Drop DATA P2 → P3, sent at 2.99 s",
-      "   0.0 s  Blocked: P3 does not deliver “late”, because P2’s DATA to P3 was lost, and no other node relays it. (The algorithm assumes that links eventually deliver every message, and that no node crashes. Still blocked: P1 does not deliver “late”, because a partition separates P1 from P2, and no other node relays it.)",
+      "   0.0 s  Blocked: P3 does not deliver “late”, because P2’s DATA to P3 was lost, and no other node relays it. (The algorithm assumes that links eventually deliver every message, and that no node crashes.)",
     ]
   `)
 })
@@ -76,7 +76,7 @@ test('a partition during PRE-COMMIT splits the decision', async () => {
     ['n3', 'n4', 'c1'],
   ]
   expect(getHeadline(opening.place([{ do: 'partition', atMs, sides }]))).toMatchInlineSnapshot(
-    `"Violation: S2 committed T1, but S3 aborted it, because no participant that S3 reached had seen PRE-COMMIT, and it took the silence of the others for a crash."`,
+    `"Violation: S2 committed T1, but S3 aborted it, because S3 timed out, and no participant that it reached had seen PRE-COMMIT."`,
   )
 })
 
@@ -93,8 +93,9 @@ const WITHOUT_P4 = [['n4'], ['n1', 'n2', 'n3']]
 test.for([61, 63, 75, 300])('cutting off the bully’s coordinator at %i ms is a split brain', async (atMs) => {
   const user = await SandboxUser.open('bully')
   const { results } = user.wait(atMs / user.player.run().plan.pace).cutOff(['n4']).answer
-  expect(results.map(({ kind }) => kind)).toEqual(['pending', 'split-brain'])
-  expect(results.at(-1)?.nodes.toSorted()).toEqual(['n3', 'n4'])
+  // If P4’s COORDINATOR is still in flight, the nodes first diverge.
+  expect(results.map(({ kind }) => kind).filter((kind) => kind !== 'diverged')).toEqual(['pending', 'split-brain'])
+  expect(results.at(-1)?.subject.nodes.toSorted()).toEqual(['n3', 'n4'])
 })
 
 test('two coordinators are a split brain even if no node takes another step', async () => {
@@ -103,7 +104,8 @@ test('two coordinators are a split brain even if no node takes another step', as
     [
       "Partition P4 | P1, P2 and P3",
       "   0.0 s  Do all running nodes agree on one coordinator?",
-      "   1.5 s  Split brain: P3 and P4 are both coordinators, because a coordinator steps down only when a higher id reaches it, and a partition separates P3 from P4. (It is triggered by “Crash P4” at 0.002 s, “Restart P4” at 0.060 s and “Partition P4 | P1, P2 and P3” at 0.063 s. This run is outside the algorithm’s system model: a partition separated P4 from P1, although every message must arrive within 12.5 ms.)",
+      "   0.3 s  Diverged: P1 still follows P3 although P4 has won, because a partition separates P4 from P1.",
+      "   1.5 s  Split brain: P3 and P4 are both coordinators, because a coordinator steps down only when a higher id reaches it, and a partition separates P4 from P3. (This run is outside the algorithm’s system model: a partition separated P4 from P1, although every message must arrive within 12.5 ms. It is triggered by “Crash P4” at 0.002 s, “Restart P4” at 0.060 s and “Partition P4 | P1, P2 and P3” at 0.063 s.)",
     ]
   `)
 })

@@ -9,16 +9,17 @@ import { applyRandomChange, describeEdits } from '#view-model/narration/testing/
 import { findAnswer } from './answer.ts'
 import type { FaultAnswer } from './result.ts'
 import { checkAnswer, findFalseClaims } from './testing/claim-checks.ts'
-import { injectRandomFaults, injectScenarioFaults } from './testing/random-faults.ts'
+import { injectRandomFaults, injectScenarioFaults, injectSequence } from './testing/random-faults.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 1)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
+/** The number of long sequences in each sandbox. Only the soak test plays them. */
+const SEQUENCES = Number(process.env['SEQUENCES'] ?? 0)
 
-async function checkSeed(slug: string, seed: number): Promise<readonly string[]> {
+async function checkSeed(slug: string, seed: number, inject = injectRandomFaults): Promise<readonly string[]> {
   const problems: string[] = []
-  for await (const user of injectRandomFaults(slug, hashId(`${slug} ${seed}`) >>> 0))
-    problems.push(...findFalseClaims(user))
+  for await (const user of inject(slug, hashId(`${slug} ${seed}`) >>> 0)) problems.push(...findFalseClaims(user))
   return problems.map((problem) => `Seed ${seed}: ${problem}`)
 }
 
@@ -26,6 +27,24 @@ test.for(selectedSandboxSlugs)('the results of random faults are true of the run
   const problems: string[] = []
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) problems.push(...(await checkSeed(slug, seed)))
   expect(problems).toEqual([])
+})
+
+const pinnedSequences: readonly { slug: string; seed: number; bug: string }[] = [
+  { slug: 'edge-chasing', seed: 101, bug: 'a checker’s two sentences became the headline' },
+  { slug: 'nakamoto', seed: 101, bug: 'a partition was blamed before it had stopped a block' },
+  { slug: 'ntp', seed: 201, bug: 'a client was named before the partition had stopped its request' },
+  { slug: 'chandy-lamport', seed: 301, bug: 'a request that had timed out was called delayed' },
+  { slug: 'replicated-two-phase-commit', seed: 503, bug: '“Tolerated” hid the election of a wiped leader' },
+  { slug: 'isis', seed: 201, bug: 'the oracle blamed a heal for the wait that a remark names' },
+]
+
+const sequences = selectedSandboxSlugs.flatMap((slug) => [
+  ...pinnedSequences.filter((pinned) => pinned.slug === slug),
+  ...Array.from({ length: SEQUENCES }, (_, i) => ({ slug, seed: FIRST_SEED + i })),
+])
+
+test.for(sequences)('the results of a long sequence are true in $slug, seed $seed', async ({ slug, seed }) => {
+  expect(await checkSeed(slug, seed, injectSequence)).toEqual([])
 })
 
 /** Each seed tests one in `period` scenarios, so that consecutive seeds cover all of them. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { findAnswer } from './answer.ts'
-import { SandboxUser } from './testing/sandbox-faults.ts'
+import { findRemark, SandboxUser } from './testing/sandbox-faults.ts'
 
 const open = async (...args: Parameters<typeof SandboxUser.open>) => (await SandboxUser.open(...args)).wait(25)
 const getKinds = ({ answer }: SandboxUser) => [...new Set(answer.results.map(({ kind }) => kind))]
@@ -12,14 +12,14 @@ describe('Raft', () => {
     const user = (await open('raft')).cutOff(['n1', 'n2', 'c1'])
     expect(getKinds(user)).toEqual(['pending', 'blocked', 'failover'])
     expect(user.answer.results.map(({ text }) => text)).toContain(
-      'Blocked: S2 needs 3 of 5 servers to commit x = 2, and reaches only S1.',
+      'Blocked: S2 needs 3 of 5 servers to commit x = 2, but only S1 replies.',
     )
   })
 
   test('tolerates a crashed follower only once a request has succeeded', async () => {
     const user = (await open('raft')).act({ do: 'crash', node: 'n5' })
     const { at = 0, text } = getLast(user) ?? {}
-    expect(text).toContain('Tolerated: 4 of 5 servers are still a majority')
+    expect(text).toMatch(/^Tolerated: .* 3 of 5 servers are a majority/)
     expect(user.wait((at - user.player.getState().at) / user.toMicros(1)).player.world().operations[1]?.outcome).toBe(
       'ok',
     )
@@ -29,7 +29,7 @@ describe('Raft', () => {
     const user = (await open('raft')).cutOff(['c1']).wait(8).act({ do: 'crash', node: 'n5' })
     expect(getLast(user)).toMatchObject({
       faults: [{ do: 'crash', node: 'n5' }],
-      detail: expect.stringContaining('Still blocked: Ana’s'),
+      remarks: [{ kind: 'lasting', text: expect.stringContaining('Still blocked: Ana’s') }],
     })
     expect(getLast(user)?.kind).not.toBe('blocked')
   })
@@ -49,7 +49,7 @@ test.for([1, 5, 7])(
     const user = await SandboxUser.open('scenarios/paxos-normal-operation')
     user.player.seek(user.player.run().plan.endsAt / 10)
     user.act({ do: 'crash', node: 'n3' }).wait(seconds).act({ do: 'crash', node: 'n2' })
-    expect(getLast(user)?.detail).toMatch(/^Still blocked: Ben’s .* S3 has crashed\.$/)
+    expect(findRemark(user.answer, 'lasting')).toMatch(/^Still blocked: Ben’s .* S3 has crashed\.$/)
   },
 )
 
@@ -98,7 +98,7 @@ test('a skewed clock loses a write under last write wins, and the sentence names
 
 test('a fault that changes nothing says why', async () => {
   const user = (await open('raft')).act({ do: 'restart', node: 'n1' })
-  expect(getLast(user)?.text).toBe('Nothing changes, because at that time S1 is already running.')
+  expect(getLast(user)?.text).toBe('Nothing changes: at that time S1 is already running.')
 })
 
 test('a violation that a disabled rule causes is not hidden behind “tolerated”, and no fault is blamed for it', async () => {
@@ -107,13 +107,14 @@ test('a violation that a disabled rule causes is not hidden behind “tolerated�
     kind: 'violation',
     isAnyway: true,
     faults: [],
-    contrast: expect.stringMatching(/anyway.* safety rule .* is off/),
   })
+  expect(findRemark(user.answer, 'contrast')).toContain('anyway')
+  expect(findRemark(user.answer, 'rule-off')).toMatch(/safety rule .* is off/)
 })
 
 test('a cut inside a partition changes nothing', async () => {
   const user = (await open('paxos')).cutOff(['n3']).wait(5).act({ do: 'cut', from: 'n1', to: 'n3' })
-  expect(getLast(user)?.text).toBe('Nothing changes, because a partition already blocks that link.')
+  expect(getLast(user)?.text).toBe('Nothing changes: a partition already blocks that link.')
 })
 
 describe('in a scenario', { tags: 'slow' }, () => {
@@ -143,16 +144,16 @@ describe('in a scenario', { tags: 'slow' }, () => {
     expect(answer?.results.at(-1)).toMatchObject({
       kind: 'prevented',
       text: 'Prevented: with this change, no acknowledged write is lost.',
-      contrast: 'Without this change, ten acknowledged writes are lost.',
+      remarks: [{ kind: 'contrast', text: 'Without this change, ten acknowledged writes are lost.' }],
     })
   })
 
   test('the end compares the stakes', async () => {
     const answer = await answerEdit('K11', crash('names', 3000))
-    expect(answer?.results.at(-1)).toMatchObject({
-      detail: expect.stringContaining('By the end, 46 visits fail.'),
-      contrast: 'Without this change, 24 visits fail.',
-    })
+    expect(answer?.results.at(-1)?.remarks.slice(-2)).toEqual([
+      { kind: 'stakes', text: 'By the end, 46 visits fail.' },
+      { kind: 'contrast', text: 'Without this change, 24 visits fail.' },
+    ])
   })
 
   test('the crash of a load balancer that was waiting for a server is a new result', async () => {

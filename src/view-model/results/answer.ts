@@ -3,13 +3,15 @@ import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
-import type { ExplainedEdit } from './explained-edit.ts'
-import { createComparison, stopAfter } from './finding/comparison.ts'
+import { withBlame } from './choice/blamed.ts'
+import { chooseHeadlines } from './choice/headlines.ts'
 import { endWithScenario } from './choice/scenario-end.ts'
+import { createContext } from './context.ts'
+import type { ExplainedEdit } from './explained-edit.ts'
+import { findCandidates } from './finding/candidates.ts'
+import { createComparison, stopAfter } from './finding/comparison.ts'
 import type { FaultAnswer } from './result.ts'
-import { createContext } from './wording/context.ts'
-import { findHeadlines, withQuestion } from './choice/headlines.ts'
-import { toShownResult } from './wording/result.ts'
+import { toResult } from './wording/result.ts'
 
 /**
  * Returns what an edit of the user causes, by comparing the run with the same run without that edit. Returns `undefined`
@@ -34,11 +36,14 @@ export function findAnswer(
     const lastMs = Math.max(...edits.slice(0, lastIndex + 1).map(({ intervention }) => intervention.atMs))
     const comparison = createComparison(stopAfter(endless, lastMs), edit, ownRules, isScenario ? plan.endsAt : 0)
     const context = createContext(comparison)
-    const results = withQuestion(findHeadlines(edit, context), context).map((result) => toShownResult(result, context))
 
-    const answer = { results, until: context.run.to, isCutShort: false }
-    return isScenario
-      ? endWithScenario(answer, stopAfter(run, lastMs), getUserScriptEdits(plan)[index] ?? edit)
-      : answer
+    const found = findCandidates(context)
+    const chosen = chooseHeadlines(found, edit, context)
+    const blamed = withBlame(chosen, context)
+    const { shown, isCutShort } = isScenario
+      ? endWithScenario(blamed, stopAfter(run, lastMs), getUserScriptEdits(plan)[index] ?? edit, context)
+      : { shown: blamed, isCutShort: false }
+
+    return { results: shown.map((candidate) => toResult(candidate, context)), until: context.run.to, isCutShort }
   })
 }

@@ -1,12 +1,13 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import { isFault, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
+import type { Finding } from '#core/engine/protocol/results.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { findSmallestSubset } from '#lib/smallest-subset.ts'
+import type { Run } from '#runtime/run.ts'
 import { withoutEntries, type Comparison } from './finding/comparison.ts'
-import type { Finding } from './finding/finding.ts'
 import { observeRun, type Observation } from './finding/observed-run.ts'
-import { getLostWrites, getVerdict, getViolators, isViolatedAfter } from './finding/safety.ts'
+import { getLostWrites, getVerdict, getViolators, isUninterrupted, isViolatedAfter } from './finding/safety.ts'
 
 /** Finds the faults that some harm needs, by running again without the others. */
 
@@ -36,47 +37,85 @@ export function findNeededFaults(
 const involves = (verdict: Verdict | undefined, nodes: readonly NodeId[]): boolean =>
   [verdict?.evidence.nodes, verdict?.again?.nodes].some((others) => nodes.every((id) => others?.includes(id)))
 
+const getDeadline = ({ at }: Finding, { run, second }: Comparison): Micros =>
+  Math.min(run.to, at + GRACE_SECONDS * second)
+
+const losesWrite = (side: Observation, { request }: Finding): boolean =>
+  getLostWrites(side, side.to).some(({ op }) => op.id === request?.op.id)
+
+/** Returns true if another run loses the same write, or violates the same check at `nodes`. Throws `ScenarioError`. */
+function hasHarm(source: Run, finding: Finding, nodes: readonly NodeId[], comparison: Comparison): boolean {
+  const { kind, check = '' } = finding
+  const to = getDeadline(finding, comparison)
+  const other = observeRun(source, to, to)
+  if (kind === 'lost-write') return losesWrite(other, finding)
+
+  const checkedAt = getCheckTime(finding)
+  if (isUninterrupted(getVerdict(other, check, checkedAt), getVerdict(comparison.run, check, checkedAt))) return true
+
+  // If several servers disagree at once, a verdict names any two of them.
+  const beginsWithIt =
+    getVerdict(other, check, checkedAt - 1)?.holds !== false && getVerdict(other, check, checkedAt)?.holds === false
+  if (beginsWithIt && nodes.some((id) => involves(getVerdict(other, check, checkedAt), [id]))) return true
+
+  // A verdict keeps only its first and its latest violation, so the one at the end may have replaced this one.
+  const isSame = (verdict: Verdict | undefined) => isViolatedAfter(verdict, comparison) && involves(verdict, nodes)
+  return [to, checkedAt].some((at) => isSame(getVerdict(other, check, at)))
+}
+
+const getCheckTime = ({ what, at }: Finding): Micros => ('checkedAt' in what ? what.checkedAt : at)
+
+/** Fewer faults may give a violation at other servers, which does not explain this one. */
+const getViolatorsOf = (finding: Finding, { run }: Comparison): readonly NodeId[] =>
+  getViolators(getVerdict(run, finding.check ?? '', getCheckTime(finding)))
+
+/** Returns true if the run without only the action loses the same write, or has the violation at the same servers. */
+export function occursWithoutAction(finding: Finding, comparison: Comparison): boolean {
+  const { previous } = comparison
+  if (finding.kind === 'lost-write') return losesWrite(previous, finding)
+  return hasHarm(previous.source, finding, getViolatorsOf(finding, comparison), comparison)
+}
+
+/** Returns true if a safety rule is off, and the run with that rule on does not have the harm. */
+export function needsRuleOff(rule: string, finding: Finding, comparison: Comparison): boolean {
+  const { source } = comparison.run
+  const { scenario, script, authored } = source.plan
+  const { rulesOff = [] } = scenario
+  const switchesRule = (entry: Intervention) => entry.do === 'set' && entry.rule === rule
+  if (finding.check === undefined || !(rulesOff.includes(rule) || script.some(switchesRule))) return false
+
+  const withRule = {
+    ...scenario,
+    rulesOff: rulesOff.filter((id) => id !== rule),
+    script: scenario.script.filter((entry) => !switchesRule(entry)),
+  }
+  return ignoreScenarioError(() => !hasHarm(source.derive(withRule, authored), finding, [], comparison)) ?? false
+}
+
 /**
  * Returns the faults and repairs, of the user or the scenario, that a lost write or a violated check needs. Returns
  * `undefined` if the run is too long to try.
  */
-export function findBlame(
-  { kind, at, request, check = '', isAnyway }: Pick<Finding, 'kind' | 'at' | 'request' | 'check' | 'isAnyway'>,
-  comparison: Comparison,
-): readonly Intervention[] | undefined {
-  const { run, baseline, second } = comparison
+export function findBlame(finding: Finding, comparison: Comparison): readonly Intervention[] | undefined {
+  const { run } = comparison
   const { script } = run.source.plan
-  // An action that is not needed stays in every run, because it may decide which other faults are.
-  const suspects = isAnyway ? script.filter((entry) => baseline.source.plan.script.includes(entry)) : script
-  const earlier = suspects.filter((entry) => msToMicros(entry.atMs) <= at)
+  const earlier = script.filter((entry) => msToMicros(entry.atMs) <= finding.at)
   const faults = earlier.filter(isBlamable)
-  const to = Math.min(run.to, at + GRACE_SECONDS * second)
-  if (faults.length * run.momentAt(to).step > MAX_WORK) return undefined
+  if (faults.length * run.momentAt(getDeadline(finding, comparison)).step > MAX_WORK) return undefined
 
-  // Fewer faults may give a split brain of other servers, which does not explain this one.
-  const nodes = getViolators(getVerdict(run, check, at))
-  const needsNodes = kind === 'split-brain' && !isAnyway && involves(getVerdict(run, check, to), nodes)
-  const isSameViolation = (other: Verdict | undefined) =>
-    isViolatedAfter(other, comparison) && (!needsNodes || involves(other, nodes))
+  const nodes = getViolatorsOf(finding, comparison)
+  const laterFaults = script.filter((entry) => isFault(entry) && !earlier.includes(entry))
+  const occursWithout = (removed: readonly Intervention[]) =>
+    ignoreScenarioError(() =>
+      hasHarm(withoutEntries(run.source, [...removed, ...laterFaults]), finding, nodes, comparison),
+    ) ?? false
 
-  const hasHarm = (other: Observation) =>
-    kind === 'lost-write'
-      ? getLostWrites(other, to).some(({ op }) => op.id === request?.op.id)
-      : isSameViolation(getVerdict(other, check, to))
-  const laterFaults = script.filter((entry) => isFault(entry) && msToMicros(entry.atMs) > at)
-  const survives = (removed: readonly Intervention[]) =>
-    ignoreScenarioError(() => hasHarm(observeRun(withoutEntries(run.source, [...removed, ...laterFaults]), to, to))) ??
-    false
-
-  const needed = findNeededFaults(faults, (kept) => survives(faults.filter((fault) => !kept.includes(fault))))
-  if (!needed) return undefined
-
-  const actions = script.filter((entry) => isBlamable(entry) && !suspects.includes(entry))
-  if (needed.length === 0 && actions.length > 0 && !survives([...faults, ...actions])) return actions
+  const needed = findNeededFaults(faults, (kept) => occursWithout(faults.filter((fault) => !kept.includes(fault))))
+  if (!needed || needed.length === 0) return needed
 
   const removed = faults.filter((fault) => !needed.includes(fault))
   for (const repair of earlier.filter(isRepair)) {
-    if (needed.length === 0 || survives([...removed, repair])) removed.push(repair)
+    if (occursWithout([...removed, repair])) removed.push(repair)
   }
   return earlier.filter((entry) => (isBlamable(entry) || isRepair(entry)) && !removed.includes(entry))
 }

@@ -33,5 +33,5 @@ test('a restart is not blamed for the end of a later session', async () => {
   const user = (await SandboxUser.open('in-sync-replicas', { minIsr: 2 })).wait(23)
   user.act({ do: 'drift', node: 'ctl', driftPpm: 1_000_000 }).wait(30).act({ do: 'crash', node: 'n1' })
   user.wait(30).act({ do: 'wipe', node: 'n3' })
-  expect(user.describe().join()).toContain('declared S3 dead, because its session expired')
+  expect(user.describe().join()).not.toMatch(/because S3/)
 })

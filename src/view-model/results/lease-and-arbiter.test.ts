@@ -6,14 +6,14 @@ const open = async (slug: string, knobs = {}) => (await SandboxUser.open(slug, k
 const kill = (user: SandboxUser, node: string) => user.wait(12).act({ do: 'crash', node })
 
 function getCaption({ answer }: SandboxUser): string {
-  const { text, detail } = answer.results.at(-1) ?? {}
-  return `${text} ${detail}`
+  const { text, remarks = [] } = answer.results.at(-1) ?? {}
+  return [text, ...remarks.map((remark) => remark.text)].join(' ')
 }
 
 describe('the leader lease', () => {
   test('killing the store blocks writes', async () => {
     expect(getCaption(kill(await open('leader-lease'), 'dcs'))).toMatch(
-      /^Blocked: S1 could not renew its lease and demoted itself, because the lease store has crashed/,
+      /^Blocked: S1 could not renew its lease and demoted itself, because the lease store crashed/,
     )
   })
 
@@ -34,7 +34,7 @@ describe('the leader lease', () => {
 describe('an arbiter', () => {
   test.each(['n1', 'n2'])('killing the data server %s blocks majority writes', async (node) => {
     expect(getCaption(kill(await open('arbiter'), node))).toMatch(
-      /Blocked: S\d needs both data servers .* The arbiter, S3, votes but stores no data/,
+      /Blocked: S\d needs 2 copies .* only S3 replies, an arbiter that votes but stores no data/,
     )
   })
 

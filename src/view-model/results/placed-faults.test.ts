@@ -5,6 +5,7 @@ import { groupBy } from '#lib/lists.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { Opening } from './testing/placed-faults.ts'
+import { formatResult } from './testing/sandbox-faults.ts'
 
 /** One sandbox for each protocol with a diagram, and for each order of broadcasts. */
 const SLUGS = [
@@ -74,8 +75,8 @@ test.for(SLUGS)('faults in the middle of the opening get true results in the san
     const user = opening.place(added, removed)
     const { plan } = user.player.run()
     const labels = added.map((entry) => `${describeIntervention(entry, plan)} at ${Math.round(entry.atMs)} ms`)
-    const { text, detail } = user.answer.results.at(-1) ?? {}
-    blocks.push(`${removed ? 'Moved: ' : ''}${labels.join('; ')}\n  ${text}${detail ? ` (${detail})` : ''}\n`)
+    const [result] = user.answer.results.slice(-1).map(formatResult)
+    blocks.push(`${removed ? 'Moved: ' : ''}${labels.join('; ')}\n  ${result}\n`)
     expect(findFalseClaims(user)).toEqual([])
   }
   await expect(blocks.join('')).toMatchFileSnapshot(`golden/placed/${slug}.txt`)

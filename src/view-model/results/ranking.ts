@@ -1,11 +1,7 @@
-import type { ResultKind } from '#core/engine/protocol/results.ts'
-import type { FoundResult } from './explanation.ts'
-import type { Comparison } from './finding/comparison.ts'
+import { withAside, type Candidate } from './candidate.ts'
 import { getVerdict } from './finding/safety.ts'
-import { MILD_KINDS } from './result.ts'
-import { formatResult } from './wording/remarks.ts'
 
-/** Selects the results that the page shows. */
+/** Ranks the findings, and selects those that the page shows. */
 
 /** Most severe first. A result has the rank of its kind, unless `getRankName` gives it one of the others. */
 const RANKS = [
@@ -30,27 +26,36 @@ const RANKS = [
   'different-result',
   'prevented',
   'delayed',
+  // That a stale leader steps down is how a cluster recovers.
+  'step-down',
   'recovered',
+  'side-effect',
   'tolerated',
-  'same-outcome',
+  // What the servers do on the way matters less than that the work is done.
+  'other-state',
+  // That a message has arrived after all does not show that any work is done.
+  'absorbed',
   'unchanged',
   'pending',
 ] as const
 
 type RankName = (typeof RANKS)[number]
 
-/** These are worth a second sentence beside a result that is not about clients. */
-const CLIENT_KINDS: ReadonlySet<ResultKind> = new Set(['blocked', 'rejected', 'outcome-unknown'])
+/** The first result of these ranks is worth a remark beside a result that outranks it. */
+const COMPANIONS: Partial<Record<RankName, readonly RankName[]>> = {
+  failover: ['blocked', 'rejected', 'outcome-unknown', 'cut-off-client'],
+  'step-down': ['recovered'],
+  tolerated: ['other-state'],
+}
 
-const isOnlyOffline = ({ kind, isServedWithout }: FoundResult): boolean =>
-  kind === 'unavailable-write' && !isServedWithout
+/** A later result of one of these ranks replaces an earlier one, which would no longer be the whole truth. */
+const UPDATED_RANKS: ReadonlySet<RankName> = new Set(['lost-write', 'split-brain', 'failover'])
 
-const isClientCutOff = ({ kind, request, undelivered = [] }: FoundResult): boolean =>
-  kind === 'blocked' &&
+const isClientCutOff = ({ request, undelivered }: Candidate): boolean =>
   undelivered.length > 0 &&
   undelivered.every(({ from, message }) => from === request?.client && message.type === 'request')
 
-function getViolationRank({ check, at, isNamed }: FoundResult, { run, plan }: Comparison): RankName {
+function getViolationRank({ check, at, isNamed, context: { run, plan } }: Candidate): RankName {
   const isExpected = check !== undefined && getVerdict(run, check, at)?.isNotGuaranteed
   if (isExpected && !isNamed) return 'expected-violation'
 
@@ -58,41 +63,96 @@ function getViolationRank({ check, at, isNamed }: FoundResult, { run, plan }: Co
   return isAuxiliary ? 'auxiliary-violation' : 'violation'
 }
 
-function getRankName(result: FoundResult, comparison: Comparison): RankName {
-  if (isOnlyOffline(result)) return 'offline-write'
-  if (isClientCutOff(result)) return 'cut-off-client'
-  return result.kind === 'violation' ? getViolationRank(result, comparison) : result.kind
+function getRankName(candidate: Candidate): RankName {
+  const { kind, what, subject, isNamed } = candidate
+  switch (kind) {
+    case 'violation':
+      return getViolationRank(candidate)
+    case 'unavailable-write':
+      return what.is === 'unavailableWrites' && what.leader !== undefined ? kind : 'offline-write'
+    case 'blocked':
+      return isClientCutOff(candidate) ? 'cut-off-client' : kind
+    case 'recovered':
+      return what.is === 'stepDown' ? 'step-down' : kind
+    case 'side-effect':
+      return subject.type === 'state' && !isNamed ? 'other-state' : kind
+    case 'tolerated':
+      return what.is === 'absorbed' ? 'absorbed' : kind
+    default:
+      return kind
+  }
 }
 
 /** Returns a number that is lower for a more severe result. */
-const getRank = (result: FoundResult, comparison: Comparison): number => RANKS.indexOf(getRankName(result, comparison))
+const getRank = (candidate: Candidate): number => RANKS.indexOf(getRankName(candidate))
 
-/**
- * Returns the results that the page shows in turn: each is more severe than the one before, or updates it.
- * A mild result is never shown before another one.
- */
-export function selectResults(found: readonly FoundResult[], comparison: Comparison): readonly FoundResult[] {
-  const ranked = found.map((result) => ({ result, rank: getRank(result, comparison) }))
-  const worst = Math.min(...ranked.map(({ rank }) => rank))
-  const candidates = ranked
-    .filter(({ result, rank }) => rank === worst || !(MILD_KINDS.has(result.kind) || isOnlyOffline(result)))
-    .toSorted((a, b) => a.result.at - b.result.at || a.rank - b.rank)
+export const outranks = (candidate: Candidate, rank: RankName): boolean => getRank(candidate) < RANKS.indexOf(rank)
 
-  const shown: FoundResult[] = []
-  let main: (typeof ranked)[number] | undefined
-  let client: FoundResult | undefined
-  for (const candidate of candidates) {
-    const { result, rank } = candidate
-    const isUpdate = rank === main?.rank && (result.kind === 'split-brain' || result.kind === 'lost-write')
-    const isMain = !main || rank < main.rank || isUpdate
-    const isFirstForClient = !client && CLIENT_KINDS.has(result.kind)
-    if (isMain) main = candidate
-    if (isFirstForClient) client = result
-    if (!main || !(isMain || (isFirstForClient && main.result.kind === 'failover'))) continue
+/** Such a result says that nothing worse happens, so it is never shown before another one. */
+const isOnlyFinal = (candidate: Candidate): boolean =>
+  !outranks(candidate, 'delayed') || getRankName(candidate) === 'offline-write'
 
-    const detail = main.result.kind === 'failover' && client ? formatResult(client) : main.result.detail
-    if (shown.at(-1)?.at === result.at) shown.pop()
-    shown.push({ ...main.result, at: result.at, ...(detail !== undefined && { detail }) })
+const isUnderWay = ({ request, context }: Candidate): boolean =>
+  request !== undefined && request.calledAt < context.from
+
+/** Among results of one rank, work that was under way comes before an added request, and a protocol knows best. */
+function isPreferred(candidate: Candidate, other: Candidate): boolean {
+  if (candidate.kind !== other.kind || getRank(candidate) !== getRank(other)) return false
+  if (isOnlyFinal(other) && candidate.what.is === 'own' && other.what.is !== 'own') return true
+
+  const isLaterRequest = other.subject.type === 'request' && other.what.is !== 'own' && !isUnderWay(other)
+  return isLaterRequest && isUnderWay(candidate)
+}
+
+function replaces(candidate: Candidate, shown: Candidate): boolean {
+  if (getRank(candidate) !== getRank(shown)) return getRank(candidate) < getRank(shown)
+
+  // A protocol's own account of a failover stays.
+  const isOtherAccount = shown.kind === 'failover' && [candidate, shown].some(({ what }) => what.is === 'own')
+  return UPDATED_RANKS.has(getRankName(candidate)) && !isOtherAccount
+}
+
+/** Returns the results that the page shows in turn: each is more severe than the one before, or updates it. */
+export function selectResults(found: readonly Candidate[]): readonly Candidate[] {
+  const worst = Math.min(...found.map(getRank))
+  const inOrder = found
+    .filter((candidate) => !found.some((other) => isPreferred(other, candidate)))
+    .toSorted((a, b) => a.since - b.since || getRank(a) - getRank(b))
+
+  const selected: Candidate[] = []
+  for (const candidate of inOrder) {
+    const shown = selected.at(-1)
+    if (isOnlyFinal(candidate) && getRank(candidate) > worst) continue
+    if (shown && !replaces(candidate, shown)) continue
+
+    if (shown?.since === candidate.since) selected.pop()
+    selected.push(candidate)
   }
-  return shown
+  return withCompanion(selected, inOrder)
+}
+
+/** A harmless companion that shows more than this many seconds of playback later is not worth the wait. */
+const MAX_COMPANION_SECONDS = 10
+
+/** A wait may have ended before the result that is `shown`, by a later action or because the leader has stepped down. */
+function mayBeOver(wait: Candidate, shown: Candidate, found: readonly Candidate[]): boolean {
+  if (getRankName(wait) !== 'blocked') return false
+
+  const stepDowns = found.filter(({ what }) => what.is === 'stepDown')
+  return [...stepDowns, ...shown.context.run.actions].some(({ at }) => at > wait.since && at <= shown.since)
+}
+
+function withCompanion(selected: readonly Candidate[], found: readonly Candidate[]): readonly Candidate[] {
+  const last = selected.at(-1)
+  const ranks = last && COMPANIONS[getRankName(last)]
+  const other = ranks && found.find((candidate) => ranks.includes(getRankName(candidate)))
+  if (!last || !other) return selected
+
+  // The state in which a node does the work is no news.
+  if (other.subject.type === 'state' && other.nodes.every((id) => last.nodes.includes(id))) return selected
+
+  if (mayBeOver(other, last, found)) return withAside(selected, { is: 'earlier', other })
+
+  const isTooLate = isOnlyFinal(other) && other.since > last.since + MAX_COMPANION_SECONDS * last.context.second
+  return isTooLate ? selected : withAside(selected, { is: 'also', other }, other.since)
 }

@@ -13,13 +13,13 @@ test('a PBFT view change that does not help the waiting request is no failover',
 
 test('a second partition is not blamed for a quorum that the first has prevented', async () => {
   const user = (await open('quorums-4')).cutOff(['n2', 'n3']).wait(3).cutOff(['n1', 'n4'])
-  expect(getLastSentence(user)).toMatch(/^Nothing changes, because the remaining requests do not succeed/)
+  expect(getLastSentence(user)).toMatch(/^Nothing changes: .*without this fault either/)
 })
 
 test('a restarted server of a chain is followed until it has rejoined', async () => {
   const user = (await open('chain-replication')).act({ do: 'crash', node: 'n2' }).wait(11)
   user.act({ do: 'restart', node: 'n2' })
-  expect(getLastSentence(user)).toContain('The chain is now S1 → S3 → S2')
+  expect(getLastSentence(user)).toContain('gives the chain S1 → S3 → S2')
 })
 
 test('a cut between a client and one replica says nothing about later requests', async () => {
@@ -30,4 +30,9 @@ test('a cut between a client and one replica says nothing about later requests',
 test('a wiped process does not claim to lose no event', async () => {
   const user = (await open('checkpointing')).act({ do: 'wipe', node: 'n1' })
   expect(getLastSentence(user)).toContain('P1 loses its events and checkpoints with its disk')
+})
+
+test('healing a link that carries no message is no recovery', async () => {
+  const user = (await open('raft')).act({ do: 'cut', from: 'n4', to: 'n5' }).wait(10).act({ do: 'heal' })
+  expect(getLastSentence(user)).toBe('Nothing changes: the requests succeed without this repair too.')
 })

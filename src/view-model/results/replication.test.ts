@@ -8,7 +8,7 @@ const getLastSentence = ({ answer }: SandboxUser) => answer.results.at(-1)?.text
 describe('primary-backup', () => {
   test('a partition gives a split brain with a write on each side, and a heal loses one', async () => {
     const user = (await open('primary-backup')).cutOff(['n1', 'c1'])
-    expect(getLastSentence(user)).toMatch(/^Split brain: .* S1 acknowledged Ana’s x = 1, and S\d acknowledged Ben’s/)
+    expect(getLastSentence(user)).toMatch(/^Split brain: .* S1 acknowledged Ana’s x = 1 and S\d acknowledged Ben’s/)
 
     user.wait(20).act({ do: 'heal' })
     expect(getLastSentence(user)).toMatch(/^Lost write: Ana’s x = 1 .* S1 replied without waiting for a backup/)
@@ -30,15 +30,15 @@ describe('primary-backup', () => {
 
   test('with synchronous replication, a crashed backup blocks writes', async () => {
     const user = (await open('primary-backup', { ack: 'sync' })).act({ do: 'crash', node: 'n3' })
-    expect(getLastSentence(user)).toBe('Blocked: S1 needs all 3 servers to commit x = 1, and reaches only S2.')
+    expect(getLastSentence(user)).toBe('Blocked: S1 needs all 3 servers to commit x = 1, but only S2 replies.')
   })
 })
 
 describe('quorums', () => {
-  test('a restart that no request needs is no recovery', async () => {
+  test('a restart that no request needs gets no credit for a success', async () => {
     const user = (await SandboxUser.open('quorums')).wait(10.6).act({ do: 'crash', node: 'n4' })
     user.wait(4.5).act({ do: 'restart', node: 'n4' })
-    expect(getLastSentence(user)).toMatch(/^Same outcome: .* = 3 of 5 replicas, and \w+ already reached 4/)
+    expect(getLastSentence(user)).toMatch(/^Recovered: the replicas have converged/)
   })
 
   test('quorums need not overlap if R + W = N', async () => {
@@ -53,7 +53,7 @@ describe('quorums', () => {
     user.player.intervene({ do: 'op', client: 'c1', op: 'write', key: 'x', value: 1 })
     user.wait(10).player.intervene({ do: 'op', client: 'c2', op: 'read', key: 'x' })
     expect(user.describe().join('\n')).toContain(
-      'Ben’s read misses the acknowledged x = 1. With R = 2, W = 2 and N = 4, the quorums need not overlap',
+      'Ben’s read misses the acknowledged x = 1, because with R = 2, W = 2 and N = 4, the quorums need not overlap',
     )
   })
 })
@@ -71,7 +71,7 @@ test.for([
 test('the master repairs the chain, although a client was already cut off', async () => {
   const user = (await open('chain-replication')).cutOff(['c1']).wait(8).act({ do: 'crash', node: 'n2' })
   expect(getLastSentence(user)).toMatch(/master .*S2/)
-  expect(user.answer.results.at(-1)?.detail).toContain('Still blocked: Ana')
+  expect(user.describe().join()).toContain('Still blocked: Ana')
 })
 
 test('in last write wins, a clock that is behind loses the write that it timestamps', async () => {

@@ -1,13 +1,13 @@
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { ResultKind } from '#core/engine/protocol/results.ts'
+import type { ResultKind, Subject } from '#core/engine/protocol/results.ts'
 
 /** These say that nothing worse happens. */
 export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([
   'delayed',
   'recovered',
   'tolerated',
-  'same-outcome',
+  'side-effect',
   'unchanged',
   'pending',
 ])
@@ -15,36 +15,74 @@ export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([
 /** These are failures of safety. No repair undoes them. */
 export const UNSAFE_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'split-brain', 'violation'])
 
+/**
+ * - `detail`: more about the result itself.
+ * - `blame`: the faults that it needs.
+ * - `violated`, `not-guaranteed` and `outside-model`: what the algorithm guarantees.
+ * - `also`, `earlier` and `lasting`: another result of the action, of the fault that it repairs, or of other faults.
+ * - `stakes`: how a scenario ends.
+ * - `contrast` and `rule-off`: what happens without the edit, and which safety rules are off.
+ */
+export type RemarkKind =
+  | 'detail'
+  | 'blame'
+  | 'violated'
+  | 'not-guaranteed'
+  | 'outside-model'
+  | 'also'
+  | 'earlier'
+  | 'lasting'
+  | 'stakes'
+  | 'contrast'
+  | 'rule-off'
+
+export interface Remark {
+  readonly kind: RemarkKind
+  readonly text: string
+}
+
+/** Returns true if a remark could give away the answer to a scenario's question. */
+export const isSpoiler = ({ kind }: Remark): boolean => kind === 'contrast' || kind === 'rule-off'
+
+export const joinRemarks = (remarks: readonly Remark[]): string => remarks.map(({ text }) => text).join(' ')
+
+/** A subject with the nodes and events that a figure can point at. */
+interface ResultSubject extends Subject {
+  readonly nodes: readonly NodeId[]
+  /** The trace ids of the events that show the result, in order. None is later than the result. */
+  readonly events: readonly number[]
+  /** The id of the request that it is about. */
+  readonly request: string | undefined
+}
+
 /** A result as a page shows it. The sentences are only for display: everything else about it is in the other fields. */
-export interface ShownResult {
+export interface Result {
   readonly kind: ResultKind
   /** The time from which it is shown. */
   readonly at: Micros
-  /** The time from which the run shows it. It is before `at` if only the second line is new. */
+  /** The time from which the run shows it. It is before `at` if only a remark is new. */
   readonly since: Micros
   /** After this time, it may no longer describe the run. */
   readonly until: Micros
-  readonly nodes: readonly NodeId[]
-  /** The id of the request that it is about. */
-  readonly request: string | undefined
+  readonly subject: ResultSubject
   /** The id of the violated check. */
   readonly check: string | undefined
   /** The faults and repairs that cause it. */
   readonly faults: readonly Intervention[]
   /** True if the run without the edit has it too. */
   readonly isAnyway: boolean
-  /** The headline. It begins with the result's name, unless the result is pending. */
+  /** One sentence, without the result's name. */
+  readonly sentence: string
+  /** The headline: the name and the sentence. A pending result has only its question. */
   readonly text: string
-  readonly detail: string
-  /** A sentence about the run without the edit. It could give away the answer to a scenario's question. */
-  readonly contrast: string
-  /** A headline that gives nothing away, if `text` does. */
-  readonly neutralText?: string
+  readonly remarks: readonly Remark[]
+  /** True if it compares the ends of a scenario. Its name could then give away the answer to a question. */
+  readonly isEnding: boolean
 }
 
 export interface FaultAnswer {
   /** The results in the order in which they show. Each replaces the previous one. */
-  readonly results: readonly ShownResult[]
+  readonly results: readonly Result[]
   /** The end of the observed time. Nothing is known about what follows. */
   readonly until: Micros
   /** True if a scenario ends before the edit shows its result. */

@@ -8,7 +8,7 @@ const getResult = (user: SandboxUser) => user.answer.results.at(-1)?.text
 test.for([
   ['none', /^Blocked: a retry storm goes on after the repair/],
   ['backoff', /^Blocked: a retry storm goes on after the repair/],
-  ['budget', /^Recovered: .* The retry budget had stopped the retries/],
+  ['budget', /^Recovered: .* the retry budget had stopped the retries/],
   ['breaker', /^Recovered: .* the circuit breaker closed/],
 ] as const)('a partition that heals gets its result with the remedy %s', async ([remedy, expected]) => {
   const user = await open(remedy)
@@ -23,5 +23,5 @@ test('an overload is a retry storm only if the servers could handle the first at
 
 test('an overload names the missing capacity if a wiped balancer no longer calls every server', async () => {
   const user = await open()
-  expect(getResult(user.act({ do: 'wipe', node: 'n1' }))).toContain('with 2 of 3 servers')
+  expect(getResult(user.act({ do: 'wipe', node: 'n1' }))).toContain('S1 and S2 have no spare capacity')
 })

@@ -11,7 +11,7 @@ it.each([10, 10.5, 11])(
     const user = (await open({}, seconds)).cutOff(['n1', 'm1', 'c1'])
     expect(read(user)).toMatch(/ \d\.\d s {2}Split brain: S1 and S2 are both primary/)
     expect(read(user.wait(10).act({ do: 'heal' }))).toMatch(
-      /still both primary.* demoted S1.*Lost write: .* After a monitor demoted it, S1 replaced its data/s,
+      /still both primary.* demoted S1.*Lost write: .* a monitor demoted S1, which then loaded a full copy/s,
     )
   },
 )
@@ -26,14 +26,14 @@ it.each([0, 5])('a restart %d s after the crash erases the replicas, unless pers
 it('does not call it a recovery if the old primary returns without an acknowledged write', async () => {
   const user = (await SandboxUser.open('sentinel-5', { appendOnly: 'on' })).wait(10).act({ do: 'crash', node: 'n1' })
   user.wait(25).act({ do: 'crash', node: 'n2' }).wait(1).act({ do: 'restart', node: 'n1' })
-  expect(read(user)).toMatch(/Unavailable write: Ana’s x = 1 got an OK, but S1 is primary without it: only S2/)
+  expect(read(user)).toMatch(/Unavailable write: Ana’s x = 1 got an OK, but only S2.* S1 is primary without it/)
   expect(read(user)).not.toContain('Recovered')
 })
 
 it('names the missing monitors', async () => {
   const user = await open()
   for (const node of ['m2', 'm3', 'n1']) user.wait(3).act({ do: 'crash', node })
-  expect(read(user)).toContain('M1 needs 2 of 3 monitors for a failover')
+  expect(read(user)).toContain('a failover needs 2 of 3 monitors, but only M1 is running')
 })
 
 it('shows the cost of a minimum of one replica', async () => {

@@ -19,7 +19,7 @@ test('a coordinator crash after the votes blocks two-phase commit until the rest
 test('a participant that misses the decision keeps its lock, and votes no on the next transfer', async () => {
   const user = (await SandboxUser.open('two-phase-commit')).wait(1.7)
   expect(getSentence(user.drop(2))).toMatchInlineSnapshot(
-    `"Delayed: S2 missed the decision on T1, so it held its lock for 853 ms, until S1’s Commit arrived."`,
+    `"Delayed: S2 missed the decision on T1, so it held its lock until S1’s Commit arrived, 620 ms later than without this fault."`,
   )
 })
 
@@ -50,7 +50,7 @@ test('the storage rejects a lock holder that resumes after its lease', async () 
       "Pause Ben",
       "   0.0 s  Can clients take the lock in turn, without losing a write?",
       "   0.5 s  > Ana requests: write 2 to file",
-      "   2.4 s  Tolerated: no release arrives from Ben, but the lock is a lease, so it expires and is free again.",
+      "   2.4 s  Side effect: no release arrives from Ben in time, but the lock is a lease, so it expires.",
     ]
   `)
   expect(user.wait(15).act({ do: 'resume', node: 'c2' }).describe()).toMatchInlineSnapshot(`

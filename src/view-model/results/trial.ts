@@ -8,12 +8,12 @@ import type { Run } from '#runtime/run.ts'
 import { findAnswer } from './answer.ts'
 import { findExplainedEdit } from './explained-edit.ts'
 import { observeRun } from './finding/observed-run.ts'
-import type { ShownResult } from './result.ts'
+import type { Result } from './result.ts'
 
 /** How a run ends with one more fault. */
 export interface FaultTrial {
   /** The result that the caption would show last. */
-  readonly result: ShownResult
+  readonly result: Result
   readonly isOutsideModel: boolean
 }
 

@@ -11,7 +11,7 @@ test('Raft loses a write if the majority that has not synced it is killed', asyn
   user.wait(3).cutOff(['n3', 'n4'])
   for (const node of ['n1', 'n2', 'n5']) user.wait(4).act({ do: 'crash', node })
 
-  expect(getResult(user)).toMatch(/^Lost write: .* S1, S2 and S5 stored x = 2 without fsync, and lost it in a crash/)
+  expect(getResult(user)).toMatch(/^Lost write: .* S1, S2 and S5 stored it without fsync and then crashed/)
 })
 
 test('the result names the one server without fsync, and not the server that deletes the last copy', async () => {
@@ -23,7 +23,7 @@ test('the result names the one server without fsync, and not the server that del
   user.wait(3).act({ do: 'restart', node: 'n3' })
   user.wait(30).act({ do: 'heal' })
 
-  expect(getResult(user)).toMatch(/^Lost write: .*\. S3 stored x = 3 without fsync/)
+  expect(getResult(user)).toMatch(/^Lost write: .*x = 3 .* because S3 stored it without fsync/)
 })
 
 test.each([0, 2])('a disk that is wiped %i s after a crash is not blamed on fsync', async (seconds) => {

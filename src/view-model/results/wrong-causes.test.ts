@@ -1,16 +1,16 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { SandboxUser } from './testing/sandbox-faults.ts'
+import { findRemark, SandboxUser } from './testing/sandbox-faults.ts'
 
 const open = async (id: string, rulesOff: string[] = []) => (await SandboxUser.open(id, {}, rulesOff)).wait(40)
 const getLastText = ({ answer }: SandboxUser) => answer.results.at(-1)?.text
 
 test.for([
-  ['cache-leases', 'n1', /^Violation: .* stale .* fast clock/],
-  ['cache-leases', 'n3', /^Violation: .* stale .* slow clock/],
-  ['chord', 'n2', /^Diverged: .* fast clock/],
-  ['swim', 'n1', /^Declared dead: .* fast clock/],
-  ['two-phase-commit', 'n1', /^Rejected: .* fast clock/],
+  ['cache-leases', 'n1', /^Violation: .* stale .* clock is fast/],
+  ['cache-leases', 'n3', /^Violation: .* stale .* clock is slow/],
+  ['chord', 'n2', /^Diverged: .* clock is fast/],
+  ['swim', 'n1', /^Declared dead: .* clock is fast/],
+  ['two-phase-commit', 'n1', /^Rejected: .* clock is fast/],
 ] as const)('%s names the wrong clock of %s as the cause', async ([id, node, expected]) => {
   expect(getLastText((await open(id)).skew(node))).toMatch(expected)
 })
@@ -46,10 +46,10 @@ const openAt = async (id: string, seconds: number) => (await SandboxUser.open(id
 
 test('dropping a message that cannot arrive changes nothing', async () => {
   const crashed = (await openAt('ben-or', 7.8)).act({ do: 'crash', node: 'n3' }).wait(11.2).drop(7)
-  expect(getLastText(crashed)).toMatch(/^Nothing changes, .* anyway: S3 was down/)
+  expect(getLastText(crashed)).toMatch(/^Nothing changes: .* anyway, because S3 has crashed/)
 
   const cutOff = (await openAt('cristian', 17.9)).cutOff(['n1']).wait(23.5).drop(1)
-  expect(getLastText(cutOff)).toMatch(/^Nothing changes, .* anyway: S2 was cut off from S1/)
+  expect(getLastText(cutOff)).toMatch(/^Nothing changes: .* anyway, because a partition separates S2 from S1/)
 })
 
 test('Berkeley does not correct a clock that is cut off', async () => {
@@ -67,18 +67,18 @@ test.for([
 
 test('the reason for harm that comes anyway is claimed only for this run', async () => {
   const { answer } = (await openAt('J3', 5.4)).cutOff(['n1'])
-  expect(answer.results.at(-1)?.detail).toContain('Blocked without this fault too. In this run: S1 shuts down')
+  expect(findRemark(answer, 'lasting')).toContain('Blocked without this fault too. In this run: S1 shuts down')
 })
 
 test('“anyway” names the violation, and not the result of the fault before it', async () => {
   const { answer } = (await openAt('K6', 15.9)).act({ do: 'crash', node: 'n1' })
-  expect(answer.results.at(-1)?.contrast).toMatch(/^The violation happens anyway/)
+  expect(findRemark(answer, 'contrast')).toMatch(/^The violation happens anyway/)
 })
 
 test('the end of an earlier violation is not the result of a fault', async () => {
   const user = (await openAt('C1', 16)).skew('monitor')
-  expect(getLastText(user)).toMatch(/^Failover: M moves task 1/)
-  expect(user.describe().join('\n')).toContain('M’s fast clock shortens its timeout')
+  expect(getLastText(user)).toMatch(/^Failover: M moved task 1/)
+  expect(user.describe().join('\n')).toContain('the spare is alive, but M’s clock is fast')
 })
 
 test('a split brain is blamed on the faults that give the same rivals', async () => {

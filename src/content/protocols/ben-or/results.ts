@@ -1,42 +1,54 @@
 import {
-  describeObstacle,
-  describeStopped,
-  describeUnreachable,
+  countWithNoun,
   explainRuleOff,
-  findDecisionResults,
-  getReachableNodes,
+  findDecisionResult,
+  findMissing,
+  findNoteAtCopy,
+  getField,
+  isClockFault,
+  listObstacles,
   type Micros,
   type NodeState,
   type ResultContext,
   type ResultRules,
+  type UndeliveredMessage,
+  type Wait,
 } from '#kit'
 import { getPhaseMessages, getQuorumSize, type Config, type State } from './server.ts'
 
 type Context = ResultContext<State, Config>
+type Node = NodeState<State>
+
+const clocks = () => 'Ben-Or’s algorithm is asynchronous, so it uses no clocks or timeouts'
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Do all correct nodes still decide the same value?',
 
-  clocks: () => 'Ben-Or’s algorithm is asynchronous, so it uses no clocks or timeouts',
+  clocks,
 
   find(context) {
     // A node that waits for the user to deliver a message is not blocked.
     if (context.run.worldAt(context.from).isManual) return []
-    return findDecisionResults<State>(
+
+    const found = findDecisionResult<State>(
       {
         notes: ['decides'],
         getDecision: ({ decision }) => decision?.value.toString(),
         explainAgreement: (_nodes, at) => explainAgreement(at, context),
+        explainLateness: (nodes) => explainExtraRounds(nodes, context),
+        getWait: (node, at) => getProgress(node, at, context),
         explainWaiting: (node, at) => explainWaiting(node, at, context),
       },
       context,
     )
+    return [found]
   },
 
-  explain({ kind, check, fact }, context) {
-    if (check === 'termination') return null
-    return kind === 'violation' ? explainRuleOff(fact, RULE_REASONS, context) : undefined
-  },
+  // `find` reports the undecided nodes.
+  review: ({ check }) => (check === 'termination' ? null : undefined),
+
+  explain: (statement, context) =>
+    statement.kind === 'violation' ? explainRuleOff(statement, RULE_REASONS, context) : undefined,
 }
 
 const RULE_REASONS = {
@@ -45,38 +57,63 @@ const RULE_REASONS = {
   'adopt-proposed-value': 'a node flips its coin even if it has seen a proposal',
 }
 
-function explainAgreement(at: Micros, { run, config, action }: Context): string {
+function explainAgreement(at: Micros, context: Context): string {
+  const { run, previous, config, isRepair } = context
+  if (isClockFault(context)) return clocks()
+
   const { length } = run.serversAt(at)
   const quorum = getQuorumSize(length, config)
-  if (action.do === 'heal') return `the delayed messages arrive, so each phase gets the ${quorum} that it needs`
-  if (action.do === 'duplicate') return 'a node counts only one message from each sender in a phase'
+  const isUnblocked = isRepair && previous.notes('decides').length < run.notes('decides').length
+  if (isUnblocked) return `the delayed messages arrive, so each phase gets the ${quorum} that it needs`
+
+  const ignored = findNoteAtCopy(context, 'ignoresMessage')
+  if (ignored && ignored.at <= at) return 'a node counts only one message from each sender in a phase'
   if (quorum === length) return `the messages of all ${length} nodes still arrive in each phase`
   return `each phase waits for only n − f = ${quorum} of ${length} messages, whichever arrive first`
 }
 
-function explainWaiting({ id, context: node }: NodeState<State>, at: Micros, context: Context): string {
-  const { config, names, run } = context
-  const senders = getPhaseMessages(node).map(({ from }) => from)
-  const missing = node.members.filter((member) => !senders.includes(member))
-  const quorum = getQuorumSize(node.members.length, config)
-  const noun = node.awaits === 'propose' ? 'proposals' : 'reports'
-  const need = `${names(id)} needs ${quorum} of ${node.members.length} ${noun} in round ${node.round}`
+function explainExtraRounds(nodes: readonly Node[], { previous }: Context): string | undefined {
+  const getLastRound = (all: readonly Node[]) => Math.max(...all.map(({ context }) => context.decision?.round ?? 0))
+  const usual = previous.serversAt(previous.to).filter(({ id }) => nodes.some((node) => node.id === id))
+  const extra = getLastRound(nodes) - getLastRound(usual)
+  return extra > 0 ? `other messages arrive first, which costs ${countWithNoun(extra, 'more round')}` : undefined
+}
 
-  // Up to f silent nodes do not block a phase, so the sentence names every kind of obstacle.
-  const select = (holds: (other: NodeState<State>) => boolean) =>
-    run.serversAt(at).flatMap((other) => (missing.includes(other.id) && holds(other) ? other.id : []))
-  const crashed = select(({ up }) => up === 'down')
-  const paused = select(({ up }) => up === 'paused')
-  const restarted = select((other) => other.up === 'up' && other.context.hasCrashed)
-  const correct = select((other) => other.up === 'up' && !other.context.hasCrashed)
-  const reachable = getReachableNodes(run.worldAt(at), id, correct)
-  const isQuorumReachable = senders.length + reachable.length >= quorum
+/** Returns the wait for the messages of a node's present phase. */
+function getWait({ id, context: node }: Node, at: Micros): Wait {
+  const senders = getPhaseMessages(node).map(({ from }) => from)
+  const needs = ({ to, message }: UndeliveredMessage) =>
+    to === id && message.type === node.awaits && getField(message, 'round') === node.round
+  return { node: id, peers: node.members.filter((member) => !senders.includes(member)), since: 0, until: at, needs }
+}
+
+function getProgress(node: Node, at: Micros, { history }: Context) {
+  const { round, awaits } = node.context
+  const { peers, needs } = getWait(node, at)
+  return { round, awaits, peers, losses: history.undelivered.filter((lost) => lost.at <= at && needs(lost)).length }
+}
+
+/** Up to f silent nodes do not block a phase, so the sentence names every obstacle, or none if there are more. */
+const MAX_OBSTACLES = 2
+
+function explainWaiting(node: Node, at: Micros, context: Context): string {
+  const { run, config, names } = context
+  const { members, awaits, round } = node.context
+  const noun = awaits === 'propose' ? 'proposals' : 'reports'
+  const need = `${names(node.id)} needs ${getQuorumSize(members.length, config)} of ${members.length} ${noun} in round ${round}`
+
+  const wait = getWait(node, at)
+  const peers = run.serversAt(at).filter(({ id, up }) => up === 'up' && wait.peers.includes(id))
+  const missing = findMissing(wait, context)
+  const silent = peers.filter(({ id }) => missing.every(({ from }) => from !== id))
+  const restarted = silent.flatMap(({ id, context: peer }) => (peer.hasCrashed ? id : []))
+  const others = silent.flatMap(({ id }) => (restarted.includes(id) ? [] : id))
+
   const obstacles = [
-    describeStopped(crashed, at, context),
-    describeStopped(paused, at, context),
+    ...listObstacles(wait, context),
     restarted.length > 0 && `${names(...restarted)} cannot rejoin after a crash`,
-    describeUnreachable(id, correct, at, context),
-    isQuorumReachable && describeObstacle(id, reachable, at, context),
+    others.length > 0 && `none arrives from ${names(...others)}`,
   ].filter(Boolean)
-  return obstacles.length > 0 ? `${need}, but ${obstacles.join(', and ')}` : `${need}, and has only ${senders.length}`
+  if (obstacles.length > MAX_OBSTACLES) return `${need}, but gets none from ${names(...wait.peers)}`
+  return `${need}, but ${obstacles.join(', and ')}`
 }

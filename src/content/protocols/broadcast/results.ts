@@ -1,27 +1,40 @@
 import {
-  describeActiveObstacle,
-  describeRestart,
+  because,
+  describeAmnesia,
+  describeLossCause,
   describeStopped,
-  describeUnreachable,
   explainRuleOff,
-  explainSlowLink,
   findLongestLasting,
+  findNoteAtCopy,
+  getArrivals,
+  getCopy,
+  getDropped,
+  getEvents,
   getField,
   getNewLosses,
   getOtherMembers,
-  getReachableServers,
   getRunningServers,
+  getServerIds,
+  getTarget,
   isClockFault,
+  listObstacles,
   majorityOf,
   measureLateness,
   plural,
-  type ComparedResult,
   type DelayedMessage,
+  type Finding,
   type Micros,
+  type NodeId,
   type NodeState,
-  type Result,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
+  type Wait,
+  type Wording,
 } from '#kit'
 import type { Entry } from './process.ts'
 import type { State } from './protocol.ts'
@@ -31,6 +44,7 @@ import { findSequencer } from './total-order.ts'
 type Context = ResultContext<State, Config>
 type Node = NodeState<State>
 type Broadcast = Pick<Entry, 'id' | 'origin' | 'text'>
+type Sent = Pick<UndeliveredMessage, 'from' | 'to' | 'message'>
 
 const DELIVERY_NOTES = [
   'delivers',
@@ -40,72 +54,58 @@ const DELIVERY_NOTES = [
   'deliversWithPriority',
 ]
 
+const clocks = () => 'these broadcast algorithms use no physical clocks or timeouts'
+
 export const results: ResultRules<State, Config> = {
   milestones: Object.fromEntries(DELIVERY_NOTES.map((note) => [note, { phrase: 'deliver “{text}”' }])),
 
   question: ({ config }) =>
     `Do all correct nodes still deliver every message${config.order === 'none' ? '' : ', and in order'}?`,
 
-  clocks: () => 'these broadcast algorithms use no physical clocks or timeouts',
+  clocks,
 
-  find(context) {
-    const broadcasts = getAffectedBroadcasts(context)
-    const result =
-      findBlocked(broadcasts, context) ??
+  find: (context) => [
+    findBlocked(context) ??
       findHeldBack(context) ??
       findUnsent(context) ??
-      findDelivered(broadcasts, context)
-    return result ? [result] : []
+      findMissingAnyway(context) ??
+      findDelivered(context) ??
+      findUnblocked(context),
+  ],
+
+  review(finding, context) {
+    const { kind, check, what } = finding
+    if (check) return reviewCheck(finding, context)
+    if (kind === 'delayed') return findHeldBack(context)?.kind === 'delayed' ? null : undefined
+    // `find` reports the missing deliveries. A node’s state only says whether it holds back a message.
+    if (what.is === 'noOutput' || 'state' in (what.is === 'shifted' ? what.work : what)) return null
+    // A new partition can free the messages that an earlier one has held back.
+    if (kind === 'different-result') return { describe: (fact) => `${fact}, which does not happen without this change` }
+
+    const isHarmless = kind === 'tolerated' || kind === 'recovered'
+    return isHarmless && getMissing(getAffectedBroadcasts(context), context).length > 0 ? null : undefined
   },
 
-  explain(result, context) {
-    const { kind, check, fact, nodes } = result
-    if (kind === 'delayed') {
-      if (findHeldBack(context)?.kind === 'delayed') return null
-      const isRelayed = result.undelivered.length > 0 && isRelaying(context.config)
-      if (isRelayed) return `${fact}, because a copy is missing and it has to wait for a relayed one`
-      return explainSlowLink(result, 'the algorithm waits without a timeout', context)
-    }
-    if (kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
-    if (check === 'agreement' || check === 'uniform-agreement') return explainDisagreement(result, context) ?? null
-    if (check === 'causal-order' && reordersSenders(context))
-      return { kind: 'violation', text: `${fact}: FIFO order holds only per sender` }
-    if (kind !== 'violation' || !isClaimed(check, context.config)) return null
-    const restart = describeDowntime(nodes, context)
-    return restart ? `${fact}: ${restart}` : explainRuleOff(fact, RULE_REASONS, context)
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.kind === 'delayed') return explainRelayDelay(statement, context)
+    return statement.what.is === 'noDifference' ? explainUnchanged(statement, context) : undefined
   },
 }
 
-const RULE_REASONS = {
-  'discard-duplicates': 'a node does not check whether it has already delivered a message',
-  'next-from-sender': 'a node does not hold back a message until the sender’s earlier ones arrive',
-  'causes-first': 'a node does not hold back a message until its causes arrive',
-  'tie-break': 'nothing breaks a tie between two messages in the same way on every node',
-  'fifo-links': 'a later timestamp can overtake an earlier message',
-  'head-only': 'a node delivers an agreed message before it heads the queue',
-}
+// Broadcasts and deliveries
 
-/** Every order is checked in every run, but an algorithm claims only its own. */
-function isClaimed(check: string | undefined, config: Config): boolean {
-  if (check === 'total-order') return isTotalOrder(config)
-  if (check === 'fifo-order') return ['fifo', 'causal', 'lamport'].includes(config.order)
-  return check !== 'causal-order' || ['causal', 'lamport'].includes(config.order)
-}
-
-/** Returns true if the fault is a delay that can reorder only the messages of different senders. */
-const reordersSenders = ({ config, action }: Context): boolean =>
-  config.order === 'fifo' && config.rules['next-from-sender'] && (action.do === 'hold' || action.do === 'slowLink')
-
-/** A restarted node keeps its deliveries on disk, so what it lacks are the messages of its downtime. */
-function describeDowntime(nodes: readonly string[], context: Context): string | undefined {
-  const { action, names } = context
-  if (action.do !== 'restart') return describeRestart(nodes, context)
-  return nodes.includes(action.node) ? `${names(action.node)} was down, and no node resends what it missed` : undefined
-}
+const toSubject = ({ text }: Pick<Broadcast, 'text'>) => ({ type: 'broadcast', id: text })
 
 const isSame = (a: Broadcast, b: Broadcast) => a.id === b.id && a.text === b.text
 const hasDelivered = ({ context }: Node, broadcast: Broadcast) =>
   context.disk.delivered.some((other) => isSame(other, broadcast))
+
+const isCopyOf = ({ text }: Broadcast, { message }: Pick<Sent, 'message'>) => getField(message, 'text') === text
+const isAbout = (broadcast: Broadcast, sent: Pick<Sent, 'message'>) =>
+  isCopyOf(broadcast, sent) || getField(sent.message, 'id') === broadcast.id
+
+const getNode = (id: NodeId, at: Micros, { run }: Context) => run.serversAt(at).find((node) => node.id === id)
 
 const getKnownBroadcasts = (at: Micros, { run }: Context): readonly Broadcast[] =>
   run.serversAt(at).flatMap(({ up, context }) => [...context.disk.delivered, ...(up === 'down' ? [] : context.queue)])
@@ -127,297 +127,600 @@ function getAffectedBroadcasts(context: Context): readonly Broadcast[] {
     .filter((broadcast) => texts.has(broadcast.text) || wasPending(broadcast))
 }
 
-// A node does not deliver
-
-/** `peers` are the nodes from which the node needs a message. */
-interface Wait {
-  readonly text: string
-  readonly peers: readonly string[]
-}
-
-function getWait({ id, context: node }: Node, entry: Entry, at: Micros, context: Context): Wait | undefined {
-  const { names, config } = context
-  const { members } = node
-  const holds = `${names(id)} holds back “${entry.text}”`
-
-  switch (entry.wait?.condition) {
-    case 'majority':
-      return {
-        text: `${holds} until ${majorityOf(members.length)} of ${members.length} nodes have relayed it`,
-        peers: members.filter((member) => !entry.relayedBy.includes(member)),
-      }
-    case 'next':
-    case 'causes': {
-      const earlier = getKnownBroadcasts(at, context).find((other) => other.id === entry.wait?.missing)
-      const order = config.order === 'fifo' ? 'FIFO' : 'causal'
-      const text = `${holds}, because ${order} order needs ${earlier ? `“${earlier.text}”` : 'an earlier message'} first`
-      return { text, peers: [earlier?.origin ?? entry.origin] }
-    }
-    case 'numbered':
-      return { text: `${holds} until the sequencer’s ORDER arrives`, peers: [findSequencer(config, members) ?? id] }
-    case 'turn':
-      return { text: `${holds}, because total order needs sequence ${entry.wait.missing} first`, peers: [] }
-    case 'later': {
-      const isBehind = (peer: string) => {
-        const latest = node.order === 'lamport' ? node.latest[peer] : undefined
-        return !latest || !entry.stamp || compareTimestamps(latest, entry.stamp) < 0
-      }
-      const text = `${holds} until every other node has sent an equal or later timestamp`
-      return { text, peers: getOtherMembers(node).filter(isBehind) }
-    }
-    case 'agreed':
-      if (entry.origin !== id)
-        return { text: `${holds} until ${names(entry.origin)} sends the agreed priority`, peers: [entry.origin] }
-      return {
-        text: `${holds} until all ${members.length} nodes have proposed a priority`,
-        peers: members.filter((member) => !entry.proposals?.[member]),
-      }
-    default:
-      return undefined
-  }
-}
-
-/** A majority can do without some nodes. So this names every obstacle, unless the network alone removes the majority. */
-function describeMissingRelays(id: string, peers: readonly string[], at: Micros, context: Context): string | undefined {
-  const nodes = context.run.serversAt(at)
-  const select = (up: Node['up']) => peers.filter((peer) => nodes.some((node) => node.id === peer && node.up === up))
-  const running = select('up')
-  const network = describeActiveObstacle(id, running, at, context)
-
-  const reached = getReachableServers(id, at, context)
-  const cutOff = running.filter((peer) => !reached.includes(peer))
-  if (network && nodes.length - cutOff.length < majorityOf(nodes.length)) return network
-
-  const stopped = [select('down'), select('paused')].map((ids) => describeStopped(ids, at, context))
-  return [...stopped, network].filter(Boolean).join(', and ') || undefined
-}
-
-function describeHeld(node: Node, broadcast: Broadcast, at: Micros, needsCause: boolean, context: Context) {
-  const { queue } = node.context
-  const own = queue.find((entry) => isSame(entry, broadcast))
-  // A message behind the head of the queue waits for the same thing as the head.
-  const entry = own?.wait?.condition === 'head' ? queue[0] : own
-  const wait = entry && getWait(node, entry, at, context)
-  if (!wait) return undefined
-
-  const describe = entry?.wait?.condition === 'majority' ? describeMissingRelays : describeActiveObstacle
-  const cause = describe(node.id, wait.peers, at, context) ?? describeDowntime([node.id, ...wait.peers], context)
-  if (cause) return `${wait.text}, but ${cause}`
-  return needsCause ? undefined : `${wait.text}, but a message that it needs has not arrived`
-}
-
-function describeNotReceived(node: Node, { id, origin, text }: Broadcast, at: Micros, context: Context) {
-  const { names, config, run } = context
-  const { queue, disk } = node.context
-  if (queue.some((entry) => entry.id === id)) return undefined
-  if (disk.delivered.some((other) => other.id === id))
-    return `${names(node.id)} discards “${text}” as a duplicate, because ${names(origin)} lost its disk and reused a sequence number`
-
-  // A copy that was lost before the latest action is not explained by what has happened to its sender since.
-  const copy = run.undelivered.find(({ to, message }) => to === node.id && getField(message, 'text') === text)
-  // Nor does the sender's crash explain a copy that has left it, and that the network holds back.
-  const hasLeft = copy?.why === 'waiting' && describeStopped([origin], at, context) !== undefined
-  const network = hasLeft ? describeUnreachable(copy.from, [node.id], at, context) : undefined
-  const cause = copy && (network ?? describeActiveObstacle(node.id, [origin], at, context))
-
-  const fact = `${names(node.id)} does not deliver “${text}”`
-  const downtime = describeDowntime([node.id], context)
-  if (!cause && downtime) return `${fact}, because ${downtime}`
-
-  const isInFlight = run.worldAt(at).inFlight.some(({ messageId }) => messageId.to === node.id)
-  if (!cause && isInFlight) return undefined
-  const limit = isRelaying(config) ? 'no relayed copy arrives' : 'no other node relays it'
-  return `${fact}, because ${cause ?? 'its copy was lost'}, and ${limit}`
+interface Delivery {
+  readonly id: NodeId
+  readonly broadcast: Broadcast
 }
 
 /** Returns the deliveries that the running nodes never make. */
-const getMissing = (broadcasts: readonly Broadcast[], context: Context) =>
+const getMissing = (broadcasts: readonly Broadcast[], context: Context): readonly Delivery[] =>
   getRunningServers(context.run.to, context).flatMap((node) =>
     broadcasts.flatMap((broadcast) => (hasDelivered(node, broadcast) ? [] : { id: node.id, broadcast })),
   )
 
-/** Like `getMissing`, but without those that the baseline lacks too. */
-function getNewlyMissing(broadcasts: readonly Broadcast[], context: Context) {
-  const baseline = { ...context, run: context.baseline }
-  const usual = getMissing(getKnownBroadcasts(baseline.run.to, baseline), baseline)
-  return getMissing(broadcasts, context).filter(
-    ({ id, broadcast }) => !usual.some((other) => other.id === id && isSame(other.broadcast, broadcast)),
+function isMissingIn(run: Context['run'], { id, broadcast }: Delivery, context: Context): boolean {
+  const other = { ...context, run }
+  const known = getKnownBroadcasts(run.to, other)
+  // A wipe changes the ids of its node's later broadcasts.
+  const usual = known.find((sent) => isSame(sent, broadcast)) ?? known.find(({ text }) => text === broadcast.text)
+  return usual !== undefined && getMissing([usual], other).some((missing) => missing.id === id)
+}
+
+/** Returns the first copy of a broadcast that a node has received by `until`. */
+const findReceipt = ({ id, broadcast }: Delivery, until: Micros, context: Context) =>
+  getArrivals(id, { since: 0, until }, context).find((arrival) => isCopyOf(broadcast, arrival))
+
+// A guarantee is violated
+
+const RULE_REASONS = {
+  'discard-duplicates': 'a node does not check whether it has already delivered a message',
+  'next-from-sender': 'a node does not hold back a message until the sender’s earlier ones arrive',
+  'causes-first': 'a node does not hold back a message until its causes arrive',
+  'tie-break': 'nothing breaks a tie between two messages in the same way on every node',
+  'fifo-links': 'a later timestamp can overtake an earlier message',
+  'head-only': 'a node delivers an agreed message before it heads the queue',
+}
+
+/** Every order is checked in every run, but an algorithm claims only its own. */
+function isClaimed(check: string | undefined, config: Config): boolean {
+  if (check === 'total-order') return isTotalOrder(config)
+  if (check === 'fifo-order') return ['fifo', 'causal', 'lamport'].includes(config.order)
+  return check !== 'causal-order' || ['causal', 'lamport'].includes(config.order)
+}
+
+/** Returns true if the fault is a delay that can reorder only the messages of different senders. */
+const reordersSenders = ({ config, action }: Context): boolean =>
+  config.order === 'fifo' && config.rules['next-from-sender'] && (action.do === 'hold' || action.do === 'slowLink')
+
+/** The checks that fail at the end of a run are about missing deliveries, which `find` reports. */
+function reviewCheck(finding: Finding, context: Context): Revision | null | undefined {
+  const { kind, check } = finding
+  if (check === 'agreement' || check === 'uniform-agreement') return reviewDisagreement(finding, context) ?? null
+  if (check === 'causal-order' && reordersSenders(context))
+    return { kind: 'violation', describe: (fact) => `${fact}: FIFO order holds only per sender` }
+  return kind === 'violation' && isClaimed(check, context.config) ? undefined : null
+}
+
+/** Finds a message that only some nodes deliver because a node has crashed, if no node is waiting. */
+function reviewDisagreement({ check, nodes }: Finding, context: Context): Revision | undefined {
+  const { run, history, config, names } = context
+  const [deliverer = '', ...others] = nodes
+  const running = getRunningServers(run.to, context)
+  const delivered = getNode(deliverer, run.to, context)?.context.disk.delivered ?? []
+  const broadcast = getMissing(delivered, context).find(({ id }) => others.includes(id))?.broadcast
+  if (!broadcast || running.some((node) => node.context.queue.length > 0)) return undefined
+
+  const { text, origin } = broadcast
+  const isDown = (id: NodeId, at: Micros) => getNode(id, at, context)?.up === 'down'
+  const blame = (node: NodeId, step: string): Revision => ({
+    kind: 'violation',
+    subject: toSubject(broadcast),
+    describe: () =>
+      `${names(deliverer)} delivered “${text}”, but ${names(...others)} never will, because ${names(node)} ${step}`,
+  })
+  const copies = history.undelivered.filter((lost) => isCopyOf(broadcast, lost))
+  // A copy that only waits arrives after a repair.
+  if (copies.some(({ why, to }) => why === 'waiting' && others.includes(to))) return undefined
+
+  if (check === 'agreement') {
+    const isCutShort = isDown(origin, run.to) && copies.some(({ at }) => isDown(origin, at) && !isDown(origin, at - 1))
+    return isCutShort && !isRelaying(config) ? blame(origin, 'crashed while sending, and no node relays it') : undefined
+  }
+
+  if (waitsForMajority(config) || !isDown(deliverer, run.to) || running.some((node) => hasDelivered(node, broadcast)))
+    return undefined
+  return blame(deliverer, 'did not wait for a majority to have it, and then crashed')
+}
+
+const SHORT_FACTS: Readonly<Record<string, string>> = {
+  'fifo-order': 'delivers a sender’s messages out of order',
+  'causal-order': 'delivers a message before its cause',
+  'total-order': 'deliver two messages in opposite orders',
+}
+
+function explainViolation(statement: Statement, context: Context): Wording | undefined {
+  const { check = '', nodes } = statement
+  const short = SHORT_FACTS[check]
+  const fact = short ? `${context.names(...nodes)} ${short}` : statement.fact
+  const text =
+    explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ?? explainSkipped({ ...statement, fact }, context)
+  return text && { text, remark: short && statement.fact }
+}
+
+/** Lamport's order delivers past a message that it has never received. */
+function explainSkipped({ fact, check, nodes: [id = ''], at }: Statement, context: Context): string | undefined {
+  const { history, config } = context
+  const origin = history.notes(...DELIVERY_NOTES).findLast((note) => note.node === id && note.at <= at)?.values[
+    'origin'
+  ]
+  if (config.order !== 'lamport' || (check !== 'fifo-order' && check !== 'causal-order')) return undefined
+
+  const earlier = getKnownBroadcasts(at, context).filter((known) => check !== 'fifo-order' || known.origin === origin)
+  const isSkipped = (lost: UndeliveredMessage) =>
+    earlier.some((broadcast) => isCopyOf(broadcast, lost) && !findReceipt({ id, broadcast }, at, context))
+  const lost = history.undelivered.find((copy) => copy.to === id && copy.at <= at && isSkipped(copy))
+  return (
+    lost &&
+    because(
+      fact,
+      `${describeLossCause(lost, context)}, and no node resends “${String(getField(lost.message, 'text'))}”`,
+    )
   )
 }
 
-function explainUnchanged(context: Context): string | undefined {
-  const { run, names } = context
-  const missing = getMissing(getKnownBroadcasts(run.to, context), context)
-  const [first] = missing
-  if (!first)
-    return run.notes(...DELIVERY_NOTES).length > 0 ? undefined : 'no running node has a message left to deliver'
+// What a message in the hold-back queue waits for
 
-  const ids = missing.flatMap(({ id, broadcast }) => (isSame(broadcast, first.broadcast) ? id : []))
-  return `a message that ${names(...new Set(ids))} would need to deliver “${first.broadcast.text}” is missing anyway`
+interface Need {
+  /** The broadcast that the awaited messages are about. */
+  readonly broadcast: Broadcast | undefined
+  /** The nodes that have yet to respond. Their copies of the broadcast are needed too. */
+  readonly peers: readonly NodeId[]
 }
 
-function findBlocked(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
-  const { config } = context
-  const missing = getNewlyMissing(broadcasts, context)
+/** Returns the message that must be delivered before an entry. */
+function findPredecessor(
+  { context: node }: Node,
+  { wait }: Entry,
+  at: Micros,
+  context: Context,
+): Broadcast | undefined {
+  if (wait?.condition === 'head') return node.queue[0]
+  if (wait?.condition !== 'turn') return getKnownBroadcasts(at, context).find(({ id }) => id === wait?.missing)
 
-  const find = (describe: (node: Node, broadcast: Broadcast, at: Micros) => string | undefined) =>
-    findLongestLasting(context, (at) => {
-      const nodes = getRunningServers(at, context)
-      const known = getKnownBroadcasts(at, context)
-      return missing.flatMap(({ id, broadcast }) => {
-        const node = nodes.find((other) => other.id === id)
-        return (node && known.some((other) => isSame(other, broadcast)) && describe(node, broadcast, at)) || []
-      })
-    })
-
-  const found =
-    find((node, broadcast, at) => describeHeld(node, broadcast, at, true, context)) ??
-    find((node, broadcast, at) => describeHeld(node, broadcast, at, false, context)) ??
-    find((node, broadcast, at) => describeNotReceived(node, broadcast, at, context))
-  const model = toleratesCrashes(config) ? 'a crashed node stays down' : 'no node crashes'
-  const detail = `The algorithm assumes that links eventually deliver every message, and that ${model}.`
-  return found && { kind: 'blocked', ...found, nodes: [...new Set(missing.map(({ id }) => id))], detail }
+  const sequencer = getNode(findSequencer(context.config, node.members) ?? '', at, context)
+  return sequencer?.context.disk.delivered[node.disk.delivered.length]
 }
 
-/** Explains a message that only some nodes deliver because a node has crashed, if no node is waiting. */
-function explainDisagreement({ check, nodes }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, history, config, names } = context
-  const [deliverer = '', ...others] = nodes
-  const delivered = run.serversAt(run.to).find(({ id }) => id === deliverer)?.context.disk.delivered ?? []
-  const missing = getMissing(delivered, context).find(({ id }) => others.includes(id))
-  const isWaiting = getRunningServers(run.to, context).some((node) => node.context.queue.length > 0)
-  if (!missing || isWaiting) return undefined
+/** Returns the entry of the queue that holds up a broadcast: its own, or that of a predecessor. */
+function findBlockingEntry(
+  node: Node,
+  broadcast: Broadcast,
+  at: Micros,
+  context: Context,
+  queue = node.context.queue,
+): Entry | undefined {
+  const entry = queue.find((other) => isSame(other, broadcast))
+  const predecessor = entry && findPredecessor(node, entry, at, context)
+  const rest = queue.filter((other) => other !== entry)
+  return (predecessor && findBlockingEntry(node, predecessor, at, context, rest)) ?? entry
+}
 
-  const { text, origin } = missing.broadcast
-  const isDown = (id: string, at: Micros) => history.serversAt(at).some((node) => node.id === id && node.up === 'down')
-  const isCutShort = history.undelivered.some(({ from, message, at }) => {
-    const isLostAtCrash = isDown(from, at) && !isDown(from, at - 1) && isDown(from, run.to)
-    return isLostAtCrash && from === origin && getField(message, 'text') === text
-  })
-
-  const fact = `${names(deliverer)} delivered “${text}”, but ${names(...others)} never will`
-  if (check === 'agreement') {
-    const reason = `${names(origin)} crashed while sending, and no node relays it`
-    return isCutShort && !isRelaying(config) ? { kind: 'violation', text: `${fact}, because ${reason}` } : undefined
+function getNeed(holder: Node, entry: Entry, at: Micros, context: Context): Need {
+  const node = holder.context
+  const others = getOtherMembers(node)
+  const isBehind = (peer: NodeId) => {
+    const latest = node.order === 'lamport' ? node.latest[peer] : undefined
+    return !latest || !entry.stamp || compareTimestamps(latest, entry.stamp) < 0
   }
 
-  const isUniformOnly =
-    isDown(deliverer, run.to) && (config.reliability !== 'uniform' || !config.rules['wait-for-majority'])
-  const reason = `${names(deliverer)} did not wait for a majority to have it, and then crashed`
-  const isKnown = getRunningServers(run.to, context).some((node) => hasDelivered(node, missing.broadcast))
-  return isUniformOnly && !isKnown ? { kind: 'violation', text: `${fact}, because ${reason}` } : undefined
+  switch (entry.wait?.condition) {
+    case 'majority':
+      return { broadcast: entry, peers: others.filter((id) => !entry.relayedBy.includes(id)) }
+    case 'numbered':
+      return { broadcast: entry, peers: others.filter((id) => id === findSequencer(context.config, node.members)) }
+    case 'later':
+      return { broadcast: entry, peers: others.filter(isBehind) }
+    case 'agreed':
+      return {
+        broadcast: entry,
+        peers: entry.origin === holder.id ? others.filter((id) => !entry.proposals?.[id]) : [entry.origin],
+      }
+    default:
+      return { broadcast: findPredecessor(holder, entry, at, context), peers: [] }
+  }
 }
 
-/** Finds a broadcast that does not happen, because its sender has crashed before it. */
-function findUnsent({ run, baseline, action, names }: Context): Result | undefined {
-  const note = baseline.notes('broadcasts').find(({ node }) => action.do === 'crash' && node === action.node)
-  if (!note || run.notes('broadcasts').some(({ values }) => values['text'] === note.values['text'])) return undefined
+function isNeededBy(id: NodeId, { broadcast, peers }: Need, sent: Sent): boolean {
+  if (!broadcast || !isAbout(broadcast, sent)) return false
+  if (sent.to !== id) return peers.includes(sent.to) && (isCopyOf(broadcast, sent) || sent.message.type === 'propose')
+  return peers.length === 0 ? isCopyOf(broadcast, sent) : peers.includes(sent.from)
+}
 
-  const text = `no node delivers “${note.values['text']}”, because ${names(note.node)} crashed before it could broadcast it`
-  const detail = 'That violates no guarantee, because a message that was never broadcast need not be delivered.'
-  return { kind: 'different-result', at: note.at, nodes: [note.node], text, detail }
+function describeHold(node: Node, entry: Entry, at: Micros, context: Context): string {
+  const { names, config } = context
+  const { length } = node.context.members
+  const holds = `${names(node.id)} holds back “${entry.text}”`
+
+  switch (entry.wait?.condition) {
+    case 'majority':
+      return `${holds} until ${majorityOf(length)} of ${length} nodes have relayed it`
+    case 'numbered':
+      return `${holds} until the sequencer’s ORDER arrives`
+    case 'later':
+      return `${holds} until every other node has sent an equal or later timestamp`
+    case 'agreed':
+      if (entry.origin === node.id) return `${holds} until all ${length} nodes have proposed a priority`
+      return `${holds} until ${names(entry.origin)} sends the agreed priority`
+    default: {
+      const earlier = findPredecessor(node, entry, at, context)
+      const order = ORDER_NAMES[config.order] ?? 'total'
+      return `${holds}, because ${order} order needs ${earlier ? `“${earlier.text}”` : 'an earlier message'} first`
+    }
+  }
+}
+
+const ORDER_NAMES: Readonly<Record<string, string>> = { fifo: 'FIFO', causal: 'causal' }
+
+// A node does not deliver
+
+/** The obstacles to a delivery at some time. */
+interface Blockage extends Delivery {
+  readonly node: Node
+  /** The blocking entry, or `undefined` if the node does not have the broadcast. */
+  readonly entry: Entry | undefined
+  readonly need: Need
+  readonly losses: readonly UndeliveredMessage[]
+  readonly stopped: readonly NodeId[]
+}
+
+function getBlockage({ id, broadcast }: Delivery, at: Micros, context: Context): Blockage | undefined {
+  const node = getNode(id, at, context)
+  if (node?.up !== 'up' || !getKnownBroadcasts(at, context).some((known) => isSame(known, broadcast))) return undefined
+
+  const entry = findBlockingEntry(node, broadcast, at, context)
+  const need = entry ? getNeed(node, entry, at, context) : { broadcast, peers: [] }
+  const losses = context.history.undelivered.filter((lost) => lost.at <= at && isNeededBy(id, need, lost))
+  const stopped = need.peers.filter((peer) => getNode(peer, at, context)?.up !== 'up')
+  return { id, broadcast, node, entry, need, losses, stopped }
+}
+
+const hasCause = ({ losses, stopped }: Blockage): boolean => losses.length + stopped.length > 0
+
+/** The blockages in the order of how much they teach. */
+const PREFERENCES: readonly ((blockage: Blockage) => boolean)[] = [
+  (blockage) => blockage.entry !== undefined && hasCause(blockage),
+  hasCause,
+  (blockage) => blockage.entry !== undefined,
+  () => true,
+]
+
+/** Returns the facts of a blockage that its sentence depends on. A missing majority depends on every peer. */
+function summarize({ id, entry, need, losses, stopped }: Blockage) {
+  const own = losses.filter(({ from, to }) => from === id || to === id)
+  const condition = entry?.wait?.condition
+  const affected = need.peers.filter(
+    (peer) => stopped.includes(peer) || own.some(({ from, to }) => from === peer || to === peer),
+  )
+  const cause = condition === 'majority' ? affected : (stopped[0] ?? losses[0]?.send)
+  return [entry?.id, condition, need.broadcast?.id, cause]
+}
+
+function findBlocked(context: Context): OwnFinding | undefined {
+  const { run, baseline, config } = context
+  const missing = getMissing(getAffectedBroadcasts(context), context).filter(
+    (delivery) => !isMissingIn(baseline, delivery, context),
+  )
+  const final = missing.flatMap((delivery) => getBlockage(delivery, run.to, context) ?? [])
+  const candidates = PREFERENCES.map((isPreferred) => final.filter(isPreferred)).find(({ length }) => length > 0) ?? []
+
+  const lasting = findLongestLasting(context, (at) =>
+    candidates.flatMap((delivery, index) => {
+      const blockage = getBlockage(delivery, at, context)
+      return blockage ? { index, facts: summarize(blockage) } : []
+    }),
+  )
+  const chosen = lasting && candidates[lasting.fact.index]
+  const blockage = chosen && getBlockage(chosen, lasting.at, context)
+  if (!lasting || !blockage) return undefined
+
+  const model = toleratesCrashes(config) ? 'a crashed node stays down' : 'no node crashes'
+  return {
+    kind: 'blocked',
+    at: lasting.at,
+    subject: toSubject(blockage.entry ?? blockage.broadcast),
+    nodes: [...new Set(missing.map(({ id }) => id))],
+    events: blockage.losses.map(({ send }) => send),
+    describe: () => ({
+      text: describeBlockage(blockage, lasting.at, context),
+      remark: `The algorithm assumes that links eventually deliver every message, and that ${model}`,
+    }),
+  }
+}
+
+function describeBlockage(blockage: Blockage, at: Micros, context: Context): string {
+  const { id, broadcast, node, entry, losses } = blockage
+  const { config, names } = context
+  const cause = describeCause(blockage, at, context)
+  if (entry) return [describeHold(node, entry, at, context), cause].filter(Boolean).join(', but ')
+
+  const fact = `${names(id)} does not deliver “${broadcast.text}”`
+  const isReused = [...node.context.disk.delivered, ...node.context.queue].some((other) => other.id === broadcast.id)
+  if (isReused && id !== broadcast.origin && findReceipt(blockage, context.run.to, context))
+    return because(
+      fact,
+      `it looks like a duplicate: ${names(broadcast.origin)} lost its disk and reused a sequence number`,
+    )
+
+  const [lost] = losses
+  if (!lost || lost.why === 'refused' || findReceipt(blockage, at, context)) return because(fact, cause)
+  return because(fact, `${cause}, and ${isRelaying(config) ? 'no relayed copy arrives' : 'no other node relays it'}`)
+}
+
+function describeCause(blockage: Blockage, at: Micros, context: Context): string | undefined {
+  const { id, entry, need, losses, stopped } = blockage
+  const { broadcast, peers } = need
+  if (!broadcast) return undefined
+  if (entry?.wait?.condition === 'majority') return describeMissingRelays(blockage, at, context)
+
+  // Any later message of a peer would have ended the wait, even one about another broadcast.
+  const dropped = getDropped(context)
+  const isAwaited = entry?.wait?.condition === 'later' && dropped?.to === id && peers.includes(dropped.from)
+  if (isAwaited && !isMissingIn(context.previous, blockage, context)) return describeLossCause(dropped, context)
+
+  // A lost copy is no cause if another one has arrived.
+  const lost = losses.find(
+    (sent) => !isCopyOf(broadcast, sent) || !findReceipt({ id: sent.to, broadcast }, at, context),
+  )
+  if (lost) {
+    const hasRestarted = lost.why === 'refused' && getNode(lost.to, at, context)?.up === 'up'
+    if (hasRestarted) return `${context.names(lost.to)} was down, and no node resends what it missed`
+    return describeLossCause(
+      lost,
+      context,
+      context.history.undelivered.filter((sent) => isNeededBy(id, need, sent)),
+    )
+  }
+
+  const first = getEvents({ since: 0, until: at }, context).find(
+    (event) => event.kind === 'send' && isCopyOf(broadcast, event),
+  )
+  return (
+    describeStopped(stopped, at, context) ??
+    describeAmnesia([id, ...peers], { since: first?.at ?? at, until: at }, context)
+  )
+}
+
+/** A sentence has room for this many obstacles. */
+const MAX_OBSTACLES = 2
+
+function describeMissingRelays({ id, need, losses }: Blockage, at: Micros, context: Context): string | undefined {
+  const wait: Wait = { node: id, peers: need.peers, since: 0, until: at, needs: (lost) => losses.includes(lost) }
+  const obstacles = listObstacles(wait, context)
+  return obstacles.length <= MAX_OBSTACLES ? obstacles.join(', and ') : 'too few relays reach it'
+}
+
+/** Finds a broadcast that no running node gets, because its sender has stopped or lacks what it replies to. */
+function findUnsent(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  const sent = run.notes('broadcasts').map(({ values }) => values['text'])
+  const note = previous.notes('broadcasts').find(({ at, values }) => at <= run.to && !sent.includes(values['text']))
+  if (!note) return undefined
+
+  const text = String(note.values['text'])
+  const describe = () => {
+    const status = getNode(note.node, note.at, context)?.up ?? 'up'
+    const verb = { down: 'crashed before it could', paused: 'was paused before it could', up: 'does not' }[status]
+    return {
+      text: `no node delivers “${text}”, because ${names(note.node)} ${verb} broadcast it`,
+      remark: 'That violates no guarantee, because a message that was never broadcast need not be delivered',
+    }
+  }
+  return { kind: 'different-result', at: note.at, subject: toSubject({ text }), nodes: [note.node], describe }
+}
+
+/** Finds a dropped message whose broadcast the receiver would only have held back. */
+function findMissingAnyway(context: Context): OwnFinding | undefined {
+  const { run, previous } = context
+  const dropped = getDropped(context)
+  const broadcast = dropped && getKnownBroadcasts(run.to, context).find((known) => isAbout(known, dropped))
+  if (!dropped || !broadcast) return undefined
+
+  const usual = { ...context, run: previous }
+  const { node, entry } = getBlockage({ id: dropped.to, broadcast }, previous.to, usual) ?? {}
+  if (!node || !entry) return undefined
+
+  const describe = () => `even without this drop, ${describeHold(node, entry, previous.to, usual)}`
+  return {
+    kind: 'unchanged',
+    at: dropped.at,
+    subject: toSubject(broadcast),
+    nodes: [node.id],
+    events: [dropped.send],
+    describe,
+  }
+}
+
+function isHitByAction({ id, broadcast }: Delivery, context: Context): boolean {
+  const target = getTarget(context)
+  if (target !== undefined) return target === id || target === broadcast.origin
+
+  const dropped = getDropped(context)
+  return (dropped ? [dropped] : context.run.undelivered).some((lost) => lost.to === id && isAbout(broadcast, lost))
+}
+
+function explainUnchanged({ at }: Statement, context: Context): string | undefined {
+  const { run, previous, names } = context
+  const known = getKnownBroadcasts(at, context)
+  const sent = getAffectedBroadcasts(context).filter((broadcast) => known.some((other) => isSame(other, broadcast)))
+  const missing = getMissing(sent, context).filter((delivery) => isMissingIn(previous, delivery, context))
+  const first = missing.findLast((delivery) => isHitByAction(delivery, context))
+  if (first) {
+    const ids = missing.flatMap(({ id, broadcast }) => (isSame(broadcast, first.broadcast) ? id : []))
+    return `${names(...ids)} cannot deliver “${first.broadcast.text}” anyway`
+  }
+
+  const isComplete = getMissing(getKnownBroadcasts(run.to, context), context).length === 0
+  return isComplete && run.notes(...DELIVERY_NOTES).length === 0
+    ? 'no running node has a message left to deliver'
+    : undefined
 }
 
 // A message is delayed
 
 /** Finds a message that the delayed one's receiver, or else its sender, holds back until that arrives. */
-function findHeldBack(context: Context): Result | undefined {
-  const { run, delayed } = context
+function findHeldBack(context: Context): OwnFinding | undefined {
+  const { delayed } = context
   if (!delayed) return undefined
 
-  const nodes = run.serversAt(delayed.at - 1)
-  const ends = [delayed.to, delayed.from].flatMap((id) => nodes.find((node) => node.id === id) ?? [])
-  const found = ends.flatMap((node) =>
-    node.context.queue.flatMap((entry) => describeHeldBack(node, entry, delayed, context) ?? []),
-  )
-  return found[0]
+  const ends = [delayed.to, delayed.from].flatMap((id) => getNode(id, delayed.at - 1, context) ?? [])
+  return ends.flatMap((node) =>
+    node.context.queue.flatMap((entry) => findLateDelivery(node, entry, delayed, context) ?? []),
+  )[0]
 }
 
-function describeHeldBack(node: Node, entry: Entry, delayed: DelayedMessage, context: Context): Result | undefined {
+function findLateDelivery(node: Node, entry: Entry, delayed: DelayedMessage, context: Context): OwnFinding | undefined {
   const { run, names } = context
   const delivery = run.notes(...DELIVERY_NOTES).find((note) => note.node === node.id && note.values['id'] === entry.id)
   const lateness = delivery && measureLateness(delivery, 'id', context)
-  const wait = getWait(node, entry, delayed.at - 1, context)
-  if (!delivery || !lateness || !wait) return undefined
+  const need = getNeed(node, entry, delayed.at - 1, context)
+  // On a FIFO link, the needed message can be behind the delayed one.
+  const waitsForLink = need.peers.includes(node.id === delayed.to ? delayed.from : delayed.to)
+  if (!delivery || !lateness || !(waitsForLink || isNeededBy(node.id, need, delayed))) return undefined
 
-  const { condition, missing } = entry.wait ?? {}
-  const isReceiver = node.id === delayed.to
-  const isOutOfOrder = condition === 'next' || condition === 'causes'
-  const hasOvertaken = isReceiver && isOutOfOrder && node.context.queue.every(({ id }) => id !== missing)
-  const otherEnd = isReceiver ? delayed.from : delayed.to
-  const waitsForLink = wait.peers.includes(otherEnd) || (isReceiver && condition === 'turn')
-  if (!hasOvertaken && !waitsForLink) return undefined
+  const describe = () => {
+    const name = names(node.id)
+    const cause = waitsForLink ? `${delayed.name} is delayed` : `“${entry.text}” has overtaken it on the way to ${name}`
+    return {
+      text: `${describeHold(node, entry, delayed.at - 1, context)}, and ${cause}`,
+      remark: `${name} delivers “${entry.text}” ${lateness.later}`,
+    }
+  }
+  return {
+    kind: lateness.kind,
+    at: delivery.at,
+    subject: toSubject(entry),
+    nodes: [node.id],
+    events: [delivery.id],
+    describe,
+  }
+}
 
-  const name = names(node.id)
-  const cause = hasOvertaken ? `“${entry.text}” has overtaken it on the way to ${name}` : `${delayed.name} is delayed`
-  const detail = `${name} delivers “${entry.text}” ${lateness.later}.`
-  return { kind: lateness.kind, at: delivery.at, nodes: [node.id], text: `${wait.text}, and ${cause}`, detail }
+/** Returns true if the action stops or delays a copy to the node, and the node's first copy comes from another sender. */
+function isRelayedTo(delivery: Delivery, at: Micros, context: Context): boolean {
+  const copies: readonly Sent[] = context.delayed ? [context.delayed] : getNewLosses(context)
+  const receipt = findReceipt(delivery, at, context)
+  return (
+    receipt !== undefined &&
+    copies.some(
+      (copy) => copy.to === delivery.id && isCopyOf(delivery.broadcast, copy) && copy.from !== receipt.messageId.from,
+    )
+  )
+}
+
+function explainRelayDelay({ fact, note, at }: Statement, context: Context): string | undefined {
+  const broadcast = getKnownBroadcasts(at, context).find(({ text }) => text === note?.values['text'])
+  if (!note || !broadcast || !isRelayedTo({ id: note.node, broadcast }, at, context)) return undefined
+  return because(fact, 'a copy is missing and it has to wait for a relayed one')
 }
 
 // Every running node delivers
 
-function isAboutDelayed({ id, text }: Broadcast, { delayed }: Context): boolean {
-  return delayed !== undefined && (getField(delayed.message, 'text') === text || getField(delayed.message, 'id') === id)
+/** The milestones report a delivery that is later than without the action. */
+function findDelivered(context: Context): OwnFinding | undefined {
+  const { run, from, isRepair } = context
+  const nodes = getRunningServers(run.to, context).map(({ id }) => id)
+  if (nodes.length === 0) {
+    const describe = () => 'no node is left running that could broadcast'
+    return { kind: 'blocked', at: from, subject: { type: 'broadcast' }, nodes, describe }
+  }
+
+  const getDeliveries = ({ text }: Broadcast, side = run) =>
+    side.notes(...DELIVERY_NOTES).filter(({ values }) => values['text'] === text)
+  const needsRepair = (sent: Broadcast) =>
+    getDeliveries(sent).some(({ node, at }) =>
+      getDeliveries(sent, context.previous).every((usual) => usual.node !== node || usual.at > at),
+    )
+  const broadcasts = getAffectedBroadcasts(context).filter((sent) => !isRepair || needsRepair(sent))
+  const hit = context.delayed ?? getDropped(context) ?? getCopy(context)
+  const broadcast =
+    broadcasts.find((candidate) => hit && isAbout(candidate, hit)) ??
+    broadcasts.find((candidate) => getDeliveries(candidate).length > 0) ??
+    broadcasts[0]
+  if (!broadcast || getMissing([broadcast], context).length > 0) return undefined
+
+  const deliveries = getDeliveries(broadcast)
+  const evidence = [deliveries.at(-1), getNewLosses(context)[0], findNoteAtCopy(context, 'discards', 'ignores')]
+  const at = Math.max(from, ...evidence.map((event) => event?.at ?? from))
+  const describe = () => describeDelivered(broadcast, nodes, at, context)
+  return {
+    kind: isRepair ? 'recovered' : 'tolerated',
+    at,
+    subject: toSubject(broadcast),
+    nodes,
+    events: deliveries.map(({ id }) => id),
+    describe,
+  }
 }
 
-function findDelivered(broadcasts: readonly Broadcast[], context: Context): Result | undefined {
-  const { run, action, config, from, isRepair, names } = context
-  const running = getRunningServers(run.to, context)
-  const deliveries = run.notes(...DELIVERY_NOTES)
-  const broadcast =
-    broadcasts.find((candidate) => isAboutDelayed(candidate, context)) ??
-    broadcasts.find(({ text }) => deliveries.some(({ values }) => values['text'] === text)) ??
-    broadcasts[0]
-  if (running.length === 0)
-    return { kind: 'blocked', at: from, nodes: [], text: 'no node is left running that could broadcast' }
-  if (!broadcast || !running.every((node) => hasDelivered(node, broadcast))) return undefined
+/** Finds the deliveries that a repair makes possible, although another fault still blocks some nodes. */
+function findUnblocked(context: Context): OwnFinding | undefined {
+  const { run, previous, isRepair, names } = context
+  const isNew = ({ node, note, values }: Note) =>
+    previous.notes(note).every((usual) => usual.node !== node || usual.values['text'] !== values['text'])
+  const delivery = isRepair ? run.notes(...DELIVERY_NOTES).find(isNew) : undefined
+  if (!delivery) return undefined
 
-  const last = deliveries.findLast(({ values }) => values['text'] === broadcast.text)
-  const at = Math.max(from, last?.at ?? from, run.undelivered[0]?.at ?? from)
-  const ids = running.map(({ id }) => id)
-  const subject = ids.length > 2 ? `all ${ids.length} running nodes` : names(...ids)
-  const fact = `${subject} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”`
-  const about = { kind: isRepair ? 'recovered' : 'tolerated', at, nodes: ids } as const
+  const { id, node, at } = delivery
+  const text = String(delivery.values['text'])
+  const hasArrival = getArrivals(node, { since: context.from, until: at }, context).length > 0
+  const describe = () =>
+    because(`${names(node)} delivers “${text}”`, hasArrival && 'the messages that it needs now arrive')
+  return { kind: 'recovered', at, subject: toSubject({ text }), nodes: [node], events: [id], describe }
+}
+
+function describeDelivered(broadcast: Broadcast, ids: readonly NodeId[], at: Micros, context: Context): Wording {
+  const { action, config, names } = context
+  const deliverers = ids.length > 2 ? `all ${ids.length} running nodes` : names(...ids)
+  const fact = `${deliverers} ${plural(ids.length, 'delivers', 'deliver')} “${broadcast.text}”`
 
   const needsOnlyCopy = !isRelaying(config) && config.order !== 'isis' && config.order !== 'lamport'
-  if (action.do === 'crash' && action.node === broadcast.origin && needsOnlyCopy) {
-    const text = `${fact}, but only because every copy had already left ${names(action.node)} when it crashed`
-    return { ...about, text, detail: 'A crash while sending would break agreement, because no node relays a message.' }
+  if (action.do === 'crash' && action.node === broadcast.origin && !ids.includes(action.node) && needsOnlyCopy) {
+    return {
+      text: `${fact}, but only because every copy had already left ${names(action.node)} when it crashed`,
+      remark: 'A crash while sending would break agreement, because no node relays a message',
+    }
   }
-  return { ...about, text: `${fact}, because ${explainDelivery(broadcast, ids, at, context)}` }
+  if (isClockFault(context)) return because(fact, clocks())
+
+  const reason = explainHarmlessMessage(broadcast, ids, at, context) ?? explainHarmlessStop(broadcast, ids, at, context)
+  return because(fact, reason ?? 'every message that is needed for it still arrives')
 }
 
-function explainDelivery({ origin, text }: Broadcast, ids: readonly string[], at: Micros, context: Context): string {
-  const { run, action, config, isRepair, names } = context
-  const isNew = run.notes('broadcasts').some(({ values }) => values['text'] === text)
-  const { length } = run.serversAt(at)
-  if (!isNew && (action.do === 'heal' || action.do === 'resume'))
-    return 'the messages were only delayed, and the algorithm waits without a timeout'
-  if (action.do === 'wipe')
-    return `${names(action.node)} lost only its record of earlier messages, and still takes part in this broadcast`
-  if (action.do === 'duplicate') return 'a node recognizes a duplicate by the message’s id and ignores it'
-
-  const { delayed } = context
-  const lastDelivery = run.notes(...DELIVERY_NOTES).findLast(({ values }) => values['text'] === text)
-  if (delayed && (lastDelivery?.at ?? 0) < delayed.at) {
-    if (isRelaying(config) && delayed.message.type === 'data')
-      return `every node relays a new message, so no node has to wait for ${delayed.name}`
-    return `no node has to wait for ${delayed.name} to deliver it`
-  }
-
-  const hasStopped = (action.do === 'crash' || action.do === 'pause') && !ids.includes(action.node)
-  const needsMajority = config.reliability === 'uniform'
-  const isCopyMissing = run.undelivered.some(({ to }) =>
-    run.serversAt(at).some(({ id, up }) => id === to && up === 'up'),
+function explainHarmlessMessage(broadcast: Broadcast, ids: readonly NodeId[], at: Micros, context: Context) {
+  const { history, config, delayed, from, isRepair } = context
+  const hasWaited = history.late.some(
+    (late) => isAbout(broadcast, late) && late.sentAt <= from && late.arrivedAt >= from && late.arrivedAt <= at,
   )
-  if (isCopyMissing && isRelaying(config) && !(hasStopped && needsMajority))
-    return 'every node relays a new message, so one copy is enough to receive it'
-  if (isCopyMissing && config.order === 'lamport') return 'any later timestamp from a node replaces its missing ACK'
-  if (ids.length === length || isRepair) return 'every message that they need for it still arrives'
+  if (isRepair)
+    return hasWaited ? 'the messages were only delayed, and the algorithm waits without a timeout' : undefined
+  if (findNoteAtCopy(context, 'discards', 'ignores'))
+    return 'a node recognizes a duplicate by the message’s id and ignores it'
 
-  if (needsMajority) return `they need relays from only ${majorityOf(length)} of ${length} nodes, a majority`
-  if (config.order === 'sequencer') return 'they need only the message and the sequencer’s ORDER'
-  if (isTotalOrder(config)) return 'the stopped node had already sent what they need for it'
-  if (!ids.includes(origin)) return `every copy had already left ${names(origin)} when it stopped`
-  return 'each node gets its own copy from the sender, and needs nothing from the node that has stopped'
+  const isRelayed = ids.some((id) => isRelayedTo({ id, broadcast }, at, context))
+  if (isRelayed) return 'every node relays a new message, so one copy is enough to receive it'
+  if (delayed && at < delayed.at) return `no node has to wait for ${delayed.name} to deliver it`
+
+  const lost = getNewLosses(context).find((sent) => ids.includes(sent.to) && isAbout(broadcast, sent))
+  if (lost?.message.type === 'ack') return 'any later timestamp from a node replaces its missing ACK'
+  if (lost?.message.type !== 'data' || lost.to !== broadcast.origin) return undefined
+  return waitsForMajority(config)
+    ? describeMajority(at, context)
+    : 'the sender needs no relayed copy of its own message'
+}
+
+const waitsForMajority = ({ reliability, rules }: Config): boolean =>
+  reliability === 'uniform' && rules['wait-for-majority']
+
+function describeMajority(at: Micros, { run }: Context): string {
+  const { length } = run.serversAt(at)
+  return `a node needs relays from only ${majorityOf(length)} of ${length} nodes, a majority`
+}
+
+function explainHarmlessStop(broadcast: Broadcast, ids: readonly NodeId[], at: Micros, context: Context) {
+  const { config, names } = context
+  const target = getTarget(context)
+  if (target === undefined || getNode(target, at, context)?.up === 'up') return undefined
+
+  const isSequencer = target === findSequencer(config, getServerIds(at, context))
+  if (waitsForMajority(config)) return describeMajority(at, context)
+  if (config.order === 'sequencer' && !isSequencer) return 'a node needs only the message and the sequencer’s ORDER'
+  if (isTotalOrder(config)) return `${names(target)} had already sent what the others need for it`
+
+  const receivers = ids.filter((id) => id !== broadcast.origin)
+  const isDirect = receivers.every(
+    (id) => findReceipt({ id, broadcast }, at, context)?.messageId.from === broadcast.origin,
+  )
+  if (!isDirect) return 'every node relays a new message, so one copy is enough to receive it'
+  if (target === broadcast.origin) return `every copy had already left ${names(target)} when it stopped`
+  return `each node gets its own copy from the sender, and needs nothing from ${names(target)}`
 }

@@ -1,23 +1,28 @@
 import {
+  because,
   countWithNoun,
-  describeDelay,
+  describeAmnesia,
   describeLossCause,
-  describeObstacle,
   describeStopped,
-  describeUnreachable,
-  describeWrongClock,
+  describeTiming,
   explainRuleOff,
-  explainWaitingForClock,
-  findDecisionResults,
+  findDecisionResult,
+  getEvents,
+  getField,
+  getRunningServers,
+  getServerIds,
   getTarget,
   isClockFault,
   plural,
-  type ComparedResult,
   type Micros,
+  type NodeId,
   type NodeState,
-  type Result,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { Config } from './general.ts'
 import type { State } from './invariants.ts'
@@ -26,65 +31,84 @@ import { countPlans, listValues, listVotes } from './oral-messages.ts'
 type Context = ResultContext<State, Config>
 type General = NodeState<State>
 
-const clocks = () => 'each general times its rounds by its own clock'
-
 export const results: ResultRules<State, Config> = {
   question: () => 'Do the loyal lieutenants agree, and obey a loyal commander?',
 
-  clocks,
+  clocks: (context) =>
+    hasUsualDecisions(context)
+      ? 'each general times its rounds by its own clock, and here that changes no decision'
+      : undefined,
 
   find(context) {
-    const found = findDecisionResults<State>(
+    const found = findDecisionResult<State>(
       {
         notes: ['usesOnlyValue', 'followsMajority', 'findsNoMajority', 'obeysSigned', 'hasTwoOrders', 'hasNoOrder'],
         getDecision: ({ decision }) => (decision ? `to ${decision}` : undefined),
         noun: 'loyal lieutenants',
         mustDecide: ({ kind }) => kind !== 'commander',
         explainAgreement: (lieutenants, at) => explainAgreement(lieutenants, at, context),
-        explainWaiting: ({ id }, at) => explainWaitingForClock(id, clocks(), at, context),
+        remarkOnAgreement: (lieutenants, at) => remarkOnRounds(lieutenants, at, context),
       },
       context,
     )
-    return found
-      .filter((result) => !isAgreementInDisobedience(result, context))
-      .map((result) => addRoundsDetail(result, context))
+    return found && !isAgreementInDisobedience(found, context) ? [found] : []
   },
 
-  explain(result, context) {
-    if (result.kind === 'violation') return explainViolation(result, context)
-    if (result.kind !== 'unchanged' && result.kind !== 'same-outcome') return undefined
-
-    const loyal = context.run.serversAt(context.run.to).filter(({ up, byzantine }) => up === 'up' && !byzantine)
-    const text = 'every loyal lieutenant reaches the same decision anyway, from the ORDERs that it has or their default'
-    return decideAsInBaseline(loyal, context) ? { kind: 'unchanged', text } : undefined
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.what.is !== 'noDifference' || !hasUsualDecisions(context)) return undefined
+    return 'every loyal lieutenant reaches the same decision anyway, from the ORDERs that it has or their default'
   },
 }
+
+const getState = (node: NodeId, run: Context['run']) => run.serversAt(run.to).find(({ id }) => id === node)?.context
+
+const decideAsIn = (other: Context['run'], generals: readonly General[]): boolean =>
+  generals.every(({ id, context }) => getState(id, other)?.decision === context.decision)
+
+function hasUsualDecisions(context: Context): boolean {
+  const loyal = getRunningServers(context.run.to, context).filter(({ byzantine }) => !byzantine)
+  return decideAsIn(context.previous, loyal)
+}
+
+/** Returns the ORDERs that a fault has stopped, or has held back until their round was over. */
+function getMissedOrders(at: Micros, { history }: Context): readonly UndeliveredMessage[] {
+  const discards = history.notes('discardsLate')
+  const late = history.late.filter(
+    ({ from, to, arrivedAt }) =>
+      arrivedAt > at ||
+      discards.some((note) => note.node === to && note.at === arrivedAt && note.values['from'] === from),
+  )
+  return [...history.undelivered, ...late].filter((lost) => lost.at <= at)
+}
+
+/** Returns the generals that stopped before they sent any ORDER. */
+function describeSilent(ids: readonly NodeId[], at: Micros, context: Context): string | undefined {
+  const senders = getEvents({ since: 0, until: at }, context).flatMap((event) =>
+    event.kind === 'send' ? event.node : [],
+  )
+  const silent = ids.filter((id) => !senders.includes(id))
+  return describeStopped(silent, at, context) ?? describeAmnesia(silent, { since: 0, until: at }, context)
+}
+
+// The lieutenants agree
 
 /** Lieutenants that agree against the order of a loyal commander have not tolerated anything. */
-function isAgreementInDisobedience({ kind, nodes = [] }: Result, { run }: Context): boolean {
-  const generals = run.serversAt(run.to)
-  const commander = generals.find((general) => general.context.kind === 'commander')
-  const isLoyal =
-    commander !== undefined && commander.up !== 'down' && !commander.byzantine && !commander.context.hasCrashed
-  const decision = generals.find(({ id }) => id === nodes[0])?.context.decision
-  return (kind === 'tolerated' || kind === 'recovered') && isLoyal && decision !== commander.context.decision
+function isAgreementInDisobedience({ kind, nodes: [lieutenant = ''] }: OwnFinding, { run }: Context): boolean {
+  const commander = run.serversAt(run.to).find((general) => general.context.kind === 'commander')
+  if (!commander || (kind !== 'tolerated' && kind !== 'recovered')) return false
+
+  const isLoyal = commander.up !== 'down' && !commander.byzantine && !commander.context.hasCrashed
+  return isLoyal && getState(lieutenant, run)?.decision !== commander.context.decision
 }
 
-/** Adds what an agreement owes to the synchronous rounds. */
-function addRoundsDetail(result: Result, context: Context): Result {
-  const { kind, at, nodes = [], detail = '' } = result
-  const { run, from, config, names } = context
-  if ((kind !== 'tolerated' && kind !== 'different-result') || at === from) return result
+function remarkOnRounds(lieutenants: readonly General[], at: Micros, context: Context): string | undefined {
+  const { run, config, names } = context
+  if (findUninformed(lieutenants))
+    return `The algorithm assumes synchronous rounds, in which every ORDER arrives in time, and at most ${countWithNoun(config.m, 'faulty general')}`
 
-  const generals = run.serversAt(at)
-  if (findUninformed(generals.filter(({ id }) => nodes.includes(id)))) {
-    const model = `The algorithm assumes synchronous rounds, in which every ORDER arrives in time, and at most ${countWithNoun(config.m, 'faulty general')}.`
-    return { ...result, detail: `${model} ${detail}`.trim() }
-  }
-
-  const stopped = generals.find(({ id, up }) => id === getTarget(context) && up !== 'up')
-  if (!stopped || detail) return result
-  return { ...result, detail: `A round ends at a fixed time, so no lieutenant waits for ${names(stopped.id)}.` }
+  const stopped = run.serversAt(at).find(({ id, up }) => id === getTarget(context) && up !== 'up')
+  return stopped && `A round ends at a fixed time, so no lieutenant waits for ${names(stopped.id)}`
 }
 
 /** Returns a lieutenant that has no signed order although another one has, which the algorithm should rule out. */
@@ -93,129 +117,160 @@ function findUninformed(lieutenants: readonly General[]): General | undefined {
   return uninformed.length < lieutenants.length ? uninformed[0] : undefined
 }
 
-function decideAsInBaseline(generals: readonly General[], { baseline }: Context): boolean {
-  const usual = baseline.serversAt(baseline.to)
-  return generals.every(({ id, context }) =>
-    usual.some((other) => other.id === id && other.context.decision === context.decision),
-  )
-}
-
-/** Returns why a lieutenant lacks ORDERs from `senders`. */
-const describeCause = (id: string, senders: readonly string[], at: Micros, context: Context) =>
-  describeObstacle(id, senders, at, context) ?? describeWrongClock([id, ...senders], at, context)
-
-function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string {
+function explainAgreement(lieutenants: readonly General[], at: Micros, context: Context): string | undefined {
   const { run, names } = context
   const uninformed = findUninformed(lieutenants)
-  if (uninformed) {
-    const cause = describeCause(uninformed.id, [uninformed.context.commander], at, context)
-    return `${names(uninformed.id)}’s default happens to match. They agree only by luck: ${names(uninformed.id)} got no order in time${cause ? ` (${cause})` : ''}`
-  }
+  if (uninformed) return `${names(uninformed.id)} got no order in time, and its default matches only by luck`
 
   // A faulty general does not report the ORDERs that it discards.
-  const target = run.serversAt(at).find(({ id }) => id === getTarget(context))
-  const isFaulty = target?.up !== 'up' || Boolean(target.byzantine) || target.context.hasCrashed
-  const isAnyLate = run.notes('discardsLate').length > 0 || run.undelivered.length > 0
-  if (isClockFault(context) && !isAnyLate && !isFaulty)
-    return 'the wrong clock shifts one general’s rounds, but no ORDER arrives after its round has ended'
-
+  const isTargetLoyal = getRunningServers(at, context).some(
+    ({ id, byzantine }) => id === getTarget(context) && !byzantine,
+  )
   const affected = [
-    context.delayed?.to,
-    ...run.undelivered.map(({ to }) => to),
+    ...getMissedOrders(at, context).map(({ to }) => to),
     ...run.notes('discardsLate').map(({ node }) => node),
   ]
+  if (isClockFault(context) && isTargetLoyal && affected.length === 0)
+    return 'clocks only time the rounds, and no ORDER reaches a loyal lieutenant after its round has ended'
+
   const example = lieutenants.find(({ id }) => affected.includes(id)) ?? lieutenants[0]
-  return example ? explainDecision(example, at, context) : ''
+  return example && explainDecision(example, at, context)
 }
 
 /** Returns the rule by which a lieutenant has made its decision. */
-function explainDecision({ id, context: general }: General, at: Micros, context: Context): string {
-  const { names, config } = context
+function explainDecision(lieutenant: General, at: Micros, context: Context): string | undefined {
+  const { id, context: general } = lieutenant
+  const { run, names, config } = context
   const commander = names(general.commander)
-  const cause = describeCause(id, [general.commander], at, context)
-  const noOrder = `${names(id)} got no order in time, and the default is “retreat”${cause ? `: ${cause}` : ''}`
 
   if (general.kind === 'signed') {
     const { length } = general.signedOrders
-    if (length === 0) return noOrder
+    if (length === 0) return explainDefault(lieutenant, at, context)
     if (length === 1)
       return `“${general.decision}” is the only order with ${commander}’s signature that ${names(id)} got`
-    return `${names(id)} still gets two different orders with ${commander}’s signature, which exposes ${commander} as a traitor`
+
+    const exposure = config.rules['unforgeable-signatures'] ? `, which exposes ${commander} as a traitor` : ''
+    return `${names(id)} gets two different orders with ${commander}’s signature${exposure}`
   }
-  if (general.kind !== 'oral') return noOrder
+  if (general.kind !== 'oral') return undefined
 
   // If others have an order, the default is only one of the votes.
-  const hasAnyOrder = context.run
-    .serversAt(at)
-    .some(({ context: other }) => other.kind === 'oral' && !other.tree.isMissing)
-  if (general.tree.isMissing && general.decision === 'retreat' && (!hasAnyOrder || config.m === 0)) return noOrder
+  const hasAnyOrder = run.serversAt(at).some(({ context: other }) => other.kind === 'oral' && !other.tree.isMissing)
+  const usesDefault = general.tree.isMissing && general.decision === 'retreat' && (!hasAnyOrder || config.m === 0)
+  if (usesDefault) return explainDefault(lieutenant, at, context)
 
   const votes = config.rules['majority-at-every-level'] ? listVotes(general.tree) : listValues(general.tree)
   const { attack, retreat } = countPlans(votes)
   if (attack === retreat) return `no value has a majority at ${names(id)}, and the default is “retreat”`
-  const count = Math.max(attack, retreat)
-  return `a lieutenant follows the majority, and ${count} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
+  return `a lieutenant follows the majority, and ${Math.max(attack, retreat)} of ${names(id)}’s ${votes.length} values say “${general.decision}”`
 }
+
+function explainDefault({ id, context: { commander } }: General, at: Micros, context: Context): string {
+  const lost = getMissedOrders(at, context).find(({ from, to }) => from === commander && to === id)
+  const cause = lost ? describeLossCause(lost, context) : describeSilent([commander], at, context)
+  const reason = `that is the default, and ${context.names(id)} got no order in time`
+  return cause ? `${reason}: ${cause}` : reason
+}
+
+// A guarantee is violated
 
 const RULE_REASONS = {
   'majority-at-every-level': 'a lieutenant takes one vote over all values, and most of those have passed a traitor',
   'unforgeable-signatures': 'a traitor can forge a second order, and two orders mean “retreat”',
 }
 
-/** Returns why the traitors can cause a violation without any other fault. */
-function explainTreason(fact: string, generals: readonly General[], context: Context): string | undefined {
-  const { algorithm, m } = context.config
-  const { length } = generals.filter(({ byzantine }) => byzantine)
-  const traitors = countWithNoun(length, 'traitor')
-  if (length === 0) return undefined
-  if (length > m) return `${fact}, because ${traitors} can lie in every round: that takes m = ${length}, but m is ${m}`
-  if (algorithm === 'oral' && generals.length <= 3 * length)
-    return `${fact}, because a lieutenant cannot tell who lies: with ${traitors}, oral messages need ${3 * length + 1} generals`
-  return explainRuleOff(fact, RULE_REASONS, context)
-}
-
-function explainViolation({ check, nodes, at }: ComparedResult, context: Context): string | undefined {
-  const { run, history, names } = context
-  const generals = run.serversAt(at)
-  const [first, second] = nodes.map((id) => generals.find((general) => general.id === id))
-  if (!first || !second) return undefined
+function explainViolation(statement: Statement, context: Context): Wording | undefined {
+  const { check, nodes, at } = statement
+  const { run, names } = context
+  const [first, second] = nodes.map((id) => run.serversAt(at).find((general) => general.id === id))
+  if (!first?.context.decision || !second?.context.decision) return undefined
 
   const fact =
     check === 'commander-obeyed'
       ? `${names(second.id)} decides to ${second.context.decision} against loyal ${names(first.id)}’s order`
       : `${names(first.id)} attacks but ${names(second.id)} retreats`
+  const short = { ...statement, fact }
 
-  const treason = explainTreason(fact, generals, context)
-  if (treason && decideAsInBaseline([first, second], context)) return treason
+  const treason = explainTreason(short, context)
+  if (treason && decideAsIn(context.baseline, [first, second])) return treason
 
-  if (second.context.kind === 'signed') {
-    const count = ({ context: general }: General) => (general.kind === 'signed' ? general.signedOrders.length : 1)
-    const [uninformed, informed] = count(first) < count(second) ? [first, second] : [second, first]
-    if (uninformed.context.kind === 'commander') return treason
-    const cause = describeCause(uninformed.id, [informed.id], at, context)
-    return `${fact}, because ${names(uninformed.id)} missed one of the signed orders${cause ? `: ${cause}` : ''}`
-  }
+  const explainMissed = second.context.kind === 'signed' ? explainMissedSignature : explainMissedOrder
+  return explainMissed(short, [first, second], context) ?? treason ?? fact
+}
 
-  const hasMissedOrder = history.notes('assumesRetreat').some((note) => note.at <= at)
-  if (!hasMissedOrder) return treason
-  const traitors = generals.flatMap(({ id, byzantine }) => (byzantine ? id : []))
-  const loyal = generals.flatMap(({ id, byzantine }) => (byzantine ? [] : id))
-
-  // The algorithm tolerates anything from a traitor, so only an ORDER between loyal generals counts.
-  const lost = history.undelivered.find(
-    (message) => message.at <= at && loyal.includes(message.from) && loyal.includes(message.to),
+/** Returns why the traitors can cause a violation without any other fault. */
+function explainTreason(statement: Statement, context: Context): string | undefined {
+  const { fact, at } = statement
+  const { algorithm, m } = context.config
+  const generals = context.run.serversAt(at)
+  const { length } = generals.filter(({ byzantine }) => byzantine)
+  const hasLie = getEvents({ since: 0, until: at }, context).some(
+    (event) => event.kind === 'note' && ['byzantineLie', 'byzantineSilence'].includes(event.note),
   )
-  const stalled = history.events
-    .filter((event) => event.kind === 'stall')
-    .find(({ node, messageId }) => loyal.includes(node) && loyal.includes(messageId.from))
-  const cause =
-    (lost && describeLossCause(lost, context)) ??
-    describeStopped(loyal, at, context) ??
-    describeDelay(at, context) ??
-    (stalled && describeUnreachable(stalled.messageId.from, [stalled.node], stalled.at, context)) ??
-    describeWrongClock(loyal, at, context)
-  if (treason && !cause) return treason
+  if (!hasLie) return undefined
 
-  const others = `, on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
-  return `${fact}: ${cause ?? 'an ORDER missed its round'}, and a missing ORDER counts as “retreat”${traitors.length > 0 ? others : ''}`
+  const traitors = countWithNoun(length, 'traitor')
+  if (length > m) return because(fact, `tolerating ${traitors} takes m = ${length}, but m is ${m}`)
+  if (algorithm === 'oral' && generals.length <= 3 * length)
+    return because(
+      fact,
+      `a lieutenant cannot tell who lies: with ${traitors}, oral messages need ${3 * length + 1} generals`,
+    )
+  return explainRuleOff(statement, RULE_REASONS, context)
+}
+
+const describeWrongTiming = (pair: readonly General[], at: Micros, context: Context) =>
+  describeTiming({ nodes: getServerIds(at, context), at, occursIn: (other) => decideAsIn(other, pair) }, context)
+
+function getSignedValues({ context: general }: General): readonly unknown[] {
+  return general.kind === 'signed' ? general.signedOrders.map(({ value }) => value) : [general.decision]
+}
+
+function explainMissedSignature({ fact, at }: Statement, pair: readonly General[], context: Context) {
+  const values = pair.flatMap(getSignedValues)
+  const lacks = (general: General, value: unknown) => !getSignedValues(general).includes(value)
+  const uninformed = pair.find(
+    (general) => general.context.kind === 'signed' && values.some((value) => lacks(general, value)),
+  )
+  if (!uninformed) return undefined
+
+  const lost = getMissedOrders(at, context).findLast(
+    ({ to, message }) => to === uninformed.id && lacks(uninformed, getField(message, 'value')),
+  )
+  const cause = lost ? describeLossCause(lost, context) : describeWrongTiming(pair, at, context)
+  const missed = `${context.names(uninformed.id)} missed a signed order`
+  return because(fact, cause ? `${missed}: ${cause}` : missed)
+}
+
+function explainMissedOrder({ fact, at }: Statement, pair: readonly General[], context: Context): Wording | undefined {
+  const { run, history, names } = context
+  const defaulters = history.notes('assumesRetreat').flatMap((note) => (note.at <= at ? note.node : []))
+  const retreater = pair.find((general) => general.context.kind === 'oral' && general.context.decision === 'retreat')
+  if (defaulters.length === 0 || !retreater) return undefined
+
+  // The algorithm tolerates anything from a traitor, and a missing “retreat” equals its default.
+  const traitors = run.serversAt(at).flatMap(({ id, byzantine }) => (byzantine ? id : []))
+  const loyal = getServerIds(at, context).filter((id) => !traitors.includes(id))
+  const missed = getMissedOrders(at, context).filter(
+    ({ from, to, message }) =>
+      loyal.includes(from) && defaulters.includes(to) && getField(message, 'value') === 'attack',
+  )
+  // A loss elsewhere is not the cause if the lieutenant's own ORDER is late.
+  const isLate = history
+    .notes('discardsLate')
+    .some(({ node, values }) => node === retreater.id && loyal.includes(String(values['from'])))
+  const isLostLater = history.undelivered.some(
+    (sent) => sent.to === retreater.id && loyal.includes(sent.from) && sent.at > at,
+  )
+  const elsewhere = isLate || isLostLater ? undefined : missed.find(({ from }) => from !== retreater.id)
+  const lost = missed.find(({ to }) => to === retreater.id) ?? elsewhere
+  const cause = lost
+    ? describeLossCause(lost, context)
+    : (describeWrongTiming(pair, at, context) ?? describeSilent(loyal, at, context))
+
+  const remark = `That fault comes on top of the ${plural(traitors.length, 'traitor', 'traitors')} ${names(...traitors)}`
+  return {
+    text: because(fact, `${cause ?? 'an ORDER missed its round'}, and a missing ORDER counts as “retreat”`),
+    remark: cause && traitors.length > 0 ? remark : undefined,
+  }
 }

@@ -1,21 +1,29 @@
 import {
-  describeSlowLink,
-  describeStopped,
-  describeUnreachable,
+  because,
+  describeObstacle,
+  describeTiming,
   explainLostResponse,
-  explainMissingRule,
-  explainNoEffect,
+  explainRuleOff,
   explainToleratedMessage,
   explainUnmetNeed,
-  findNoteBeforeResult,
-  getDriftPpm,
-  getNotesUntil,
-  isClockFault,
-  type ComparedResult,
+  findNoteOnPath,
+  findReadAt,
+  findUsualRequest,
+  getField,
+  getNextActionTime,
+  getResponsePath,
+  getTarget,
+  isIdle,
+  type Finding,
   type Micros,
-  type Result,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { State } from './protocol.ts'
 import { formatValue, type Config } from './spec.ts'
@@ -25,112 +33,179 @@ type Context = ResultContext<State, Config>
 const CLOCK_USES = {
   ttl: 'a cache uses its clock only to expire its copies, so a wrong clock speed changes how long a stale value can be served',
   callbacks: 'callbacks never expire, so a clock only decides when the server resends an INVALIDATE',
-  leases: 'clocks only time the leases, and no cache has served a stale copy after the server saw its lease expire',
+  leases: 'clocks only time the leases, and no cache serves its copy after the server saw its lease expire',
   'look-aside':
-    'a DELETE removes the cached value, whatever the time. Clocks only time retries, queries and unused fill tokens',
+    'a DELETE removes the cached value whatever the time, and clocks only time retries, queries and unused fill tokens',
 }
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Do reads return the latest value, and do writes complete?',
 
-  clocks: ({ config }) => CLOCK_USES[config.mode],
+  clocks(context) {
+    const isOutlived = context.run.notes('hit').some((hit) => hasLeaseExpired(hit, context))
+    return isOutlived ? undefined : CLOCK_USES[context.config.mode]
+  },
 
-  find: ({ run, from, names }) =>
-    run
-      .notes('recovers')
-      .filter(({ at }) => at === from)
-      .map(({ node, at, values }) => ({
-        kind: 'delayed',
-        at,
-        nodes: [node],
-        text: `${names(node)} has forgotten its leases, so it delays all writes for ${values['waitMs']} ms, until every one has expired`,
-      })),
+  find: (context) => [findRecoveryWait(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    // Without a TTL, any other read only overlaps a delayed write.
+    if (finding.what.is === 'otherValue' && context.config.mode !== 'ttl' && !outlivesLease(finding, context))
+      return null
+    return isCutOffBesideLeaseWait(finding, context) ? null : undefined
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
-        return (
-          explainStaleRead(result, context) ??
-          explainMissingRule(result, context.config.rules, MISSING_RULES, 'the cache has a stale value')
-        )
+        return explainStaleRead(statement, context) ?? explainStaleCopy(statement, context)
       case 'outcome-unknown':
-        return explainLostResponse(result, context)
-      case 'unchanged':
-        return explainNoEffect(
-          result,
-          'no read or write follows, and only a request makes a cache send messages',
-          context,
-        )
+        return explainLostResponse(statement, context)
       case 'blocked':
         return (
-          explainWaitingWrite(result, context) ??
-          explainLostResponse(result, context) ??
-          explainNoResponse(result, context)
+          explainWaitingWrite(statement, context) ??
+          explainLostResponse(statement, context) ??
+          explainNoResponse(statement, context)
         )
       case 'delayed':
-        return explainDelay(result, context)
+        return explainDelay(statement, context)
       case 'different-result':
-        // Otherwise the read only overlaps a delayed write. The checker reports a stale one.
-        return context.config.mode === 'ttl' ? explainRead(result, context) : null
+        return outlivesLease(statement, context)
+          ? explainStaleRead(statement, context)
+          : explainRead(statement, context)
+      case 'side-effect':
+        return explainEarlyExpiry(statement, context)
       case 'tolerated':
+        return explainMessage(statement, context) ?? explainSuccess(statement, context)
       case 'recovered':
-        return isClockFault(context) ? undefined : explainSuccess(result, context)
+        return explainSuccess(statement, context)
       default:
-        return undefined
+        return statement.what.is === 'noDifference' && isIdle(context)
+          ? 'no read or write follows, and only a request makes a cache send messages'
+          : undefined
     }
-  },
-}
-
-const STALE_SET = 'a SET with the old value arrived after the write’s DELETE, and the cache checks no fill token'
-
-const MISSING_RULES = {
-  'no-stale-value': { 'fill-tokens': STALE_SET },
-  linearizable: {
-    'fill-tokens': STALE_SET,
-    'wait-for-holders': 'the server acknowledged the write while a cache still had its old copy',
-    'lease-from-request': 'the cache counts its lease from the response, so it outlasts the server’s',
-    'wait-after-restart': 'the restarted server had forgotten a lease that was still valid',
   },
 }
 
 const findServer = (at: Micros, { run }: Context) => run.serversAt(at).find(({ context }) => 'holders' in context)
 
-/** Explains a stale read from a cache. */
-function explainStaleRead(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { check, at } = result
-  const { run, config, names } = context
-  const server = findServer(at, context)
-  const hit = getNotesUntil(at, { ...context, run: context.history }, 'hit').at(-1)
-  if (check !== 'linearizable' || !server || !hit) return undefined
+function findRecoveryWait({ run, from, names }: Context): OwnFinding | undefined {
+  const note = run.notes('recovers').find(({ at }) => at === from)
+  if (!note) return undefined
 
-  const read = run.worldAt(at).operations.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
-  const isFromHit = read && read.calledAt <= hit.at && formatValue(read.value ?? null) === hit.values['value']
-  const hasExpired = getNotesUntil(hit.at, context, 'leaseExpired').some(({ values }) => values['cache'] === hit.node)
-  if (!isFromHit) return undefined
-
-  const cache = names(hit.node)
-  const stale = `${names(read.client)} reads the stale ${read.op.key} = ${hit.values['value']}`
-  if (hasExpired && getDriftPpm(server.id, at, context) > 0)
-    return `${stale}: the server’s fast clock ended ${cache}’s lease early, so it stored a write without telling ${cache}`
-  if (hasExpired && getDriftPpm(hit.node, at, context) < 0)
-    return `${stale}: ${cache}’s slow clock makes it use its copy after the lease has expired at the server`
-  if (config.mode === 'ttl') return `${stale}, because no write invalidates ${cache}’s copy before its TTL ends`
-
-  const missing = explainMissingRule({ ...result, fact: stale }, config.rules, MISSING_RULES)
-  return missing ?? `${stale}, because ${cache} still has a copy from before the write`
+  const describe = () =>
+    `${names(note.node)} has forgotten its leases, so it delays all writes for ${note.values['waitMs']} ms, until every one has expired`
+  return { kind: 'delayed', at: from, subject: { type: 'lease' }, nodes: [note.node], events: [note.id], describe }
 }
 
-function explainNoResponse(result: ComparedResult, context: Context): string | null | undefined {
-  // That a write waits for a lease says more than that a client cannot reach its cache.
-  const waitsForLease = context.run.notes('leaseExpired').some(({ significance }) => significance !== 'routine')
-  if (result.undelivered[0]?.message.type === 'request' && waitsForLease) return null
+function explainEarlyExpiry({ at }: Statement, { run, previous, action, names }: Context): string | undefined {
+  const expiry = run.notes('leaseExpired').find((note) => note.at === at)
+  if (!expiry || action.do !== 'drift' || action.node !== expiry.node || action.driftPpm <= 0) return undefined
+  if (previous.notes('leaseExpired').some((note) => note.at <= at)) return undefined
 
-  const [lost] = result.undelivered
-  if (lost?.why === 'refused' && lost.message.type === 'written' && context.config.mode === 'look-aside')
-    return `${result.fact}: the database stored it, but ${context.names(lost.to)} crashed before sending the DELETE, so a stale value can stay in the cache`
-  if (lost?.why === 'refused' && ['value', 'written', 'hit', 'miss', 'wait'].includes(lost.message.type))
-    return `${result.fact}, because ${context.names(lost.to)} crashed while it was handling the request`
-  return explainUnmetNeed(result, getNeeds(context), context)
+  return `${names(expiry.node)} ends ${names(String(expiry.values['cache']))}’s lease early, because it times the lease on its own clock, which is fast`
+}
+
+/** That a write waits for a cache's lease says more than that a client cannot reach that cache. */
+function isCutOffBesideLeaseWait({ kind, undelivered: [lost] }: Finding, { run }: Context): boolean {
+  if (kind !== 'blocked' || lost?.message.type !== 'request') return false
+  return run
+    .notes('leaseExpired')
+    .some(({ significance, values }) => significance !== 'routine' && values['cache'] === lost.to)
+}
+
+// Stale values
+
+const RULE_REASONS = {
+  'fill-tokens': 'a SET with the old value arrived after the write’s DELETE, and the cache checks no fill token',
+  'wait-for-holders': 'the server acknowledged the write while a cache still had its old copy',
+  'lease-from-request': 'the cache counts its lease from the response, so it outlasts the server’s',
+  'wait-after-restart': 'the restarted server had forgotten a lease that was still valid',
+}
+
+/** Returns true if the server has seen the lease expire under which a cache serves this hit. */
+function hasLeaseExpired(hit: Note, { history }: Context): boolean {
+  const isOfCopy = ({ at, values }: Note) =>
+    at <= hit.at && values['cache'] === hit.node && values['key'] === hit.values['key']
+  const expiry = history.notes('leaseExpired').findLast(isOfCopy)
+  const grant = history.notes('grantsLease').findLast(isOfCopy)
+  return expiry !== undefined && expiry.id > (grant?.id ?? -1)
+}
+
+/** The checker reports only the first stale read of a run. */
+function outlivesLease({ request }: Finding, context: Context): boolean {
+  const hit = findNoteOnPath(request, context, 'hit')
+  return hit !== undefined && hasLeaseExpired(hit, context) && isStale(hit, context)
+}
+
+function explainStaleRead(statement: Statement, context: Context): Wording | undefined {
+  const { check, at } = statement
+  const { config, names } = context
+  const read = check === 'linearizable' ? findReadAt(at, context) : statement.request
+  const hit = findNoteOnPath(read, context, 'hit')
+  if (!read || !hit || !isStale(hit, context)) return undefined
+
+  const cache = names(hit.node)
+  const fact = `${names(read.client)} reads the stale ${read.op.key} = ${hit.values['value']}`
+  if (config.mode === 'ttl') return because(fact, `no write invalidates ${cache}’s copy before its TTL ends`)
+
+  const ruleOff = explainRuleOff({ ...statement, fact }, RULE_REASONS, context)
+  if (ruleOff) return ruleOff
+  if (!hasLeaseExpired(hit, context)) return because(fact, `${cache} still has a copy from before the write`)
+
+  const nodes = [hit.node, findServer(at, context)?.id ?? hit.node]
+  const occursIn = (other: ObservedRun) =>
+    other.worldAt(other.to).operations.some(({ op, value }) => op.id === read.op.id && value === read.value)
+  return because(
+    `${fact}: ${cache} uses its copy after its lease expired at the server`,
+    describeTiming({ nodes, at, occursIn }, context),
+  )
+}
+
+/** Returns true if the server has stored another value than a hit returns. After a wipe, it may have none. */
+function isStale({ at, values }: Note, context: Context): boolean {
+  const server = findServer(at, context)?.context
+  const entries = server && 'disk' in server ? server.disk.data : []
+  return entries.some(({ key, value }) => key === values['key'] && formatValue(value) !== values['value'])
+}
+
+function explainStaleCopy(statement: Statement, context: Context): Wording | undefined {
+  const { check, at } = statement
+  const { run, names } = context
+  if (check !== 'no-stale-value') return undefined
+
+  const database = findServer(at, context)?.id ?? ''
+  const isWiped = run.actions.some(
+    (action) => action.entry.do === 'wipe' && action.at === at && action.nodes.includes(database),
+  )
+  if (isWiped) return `the cache still has a value that ${names(database)} has lost with its disk`
+
+  const fact = 'the cache has a stale value'
+  return { text: explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ?? fact, remark: statement.fact }
+}
+
+// Requests without a response
+
+const REPLIES = new Set(['value', 'written', 'hit', 'miss', 'wait'])
+
+function explainNoResponse(statement: Statement, context: Context): Wording | undefined {
+  const { fact, undelivered } = statement
+  const { config, from, names } = context
+  const [lost] = undelivered
+  // The server has stopped waiting for that cache, or `explainWaitingWrite` would apply.
+  const isOldInvalidation = ({ at, message }: UndeliveredMessage) =>
+    at < from && ['invalidate', 'ack'].includes(message.type)
+  if (config.mode === 'leases' && lost && undelivered.every(isOldInvalidation)) return fact
+
+  if (lost?.why !== 'refused' || !REPLIES.has(lost.message.type))
+    return explainUnmetNeed(statement, getNeeds(context), context)
+
+  if (lost.message.type === 'written' && config.mode === 'look-aside')
+    return {
+      text: `${fact}: the database stored it, but ${names(lost.to)} crashed before sending the DELETE`,
+      remark: 'A stale value can stay in the cache',
+    }
+  return because(fact, `${names(lost.to)} crashed while it was handling the request`)
 }
 
 /** Returns why a request depends on each type of message. */
@@ -138,66 +213,104 @@ function getNeeds({ config }: Context): Readonly<Record<string, string>> {
   const isLookAside = config.mode === 'look-aside'
   const miss = `a cache miss must read from the ${isLookAside ? 'database' : 'server'}`
   const write = isLookAside ? 'a write must reach the database first' : 'a write-through cache must wait for the server'
-  const written = `the write is stored, and ${isLookAside ? 'the web server' : 'the cache'} waits for the acknowledgement`
+  const written = 'the write is stored'
   const request = `each client uses only its own ${isLookAside ? 'web server' : 'cache'}`
   const shared = { request, read: miss, value: miss, write, written }
-  if (!isLookAside) return { ...shared, ack: 'the server must collect an ACK for each INVALIDATE' }
+  if (!isLookAside) return shared
 
   const get = 'every read asks the cache first'
   const deletion = 'a write must delete the cached value'
-  const ack = 'the cached value is deleted, and the web server waits for the ACK'
+  const ack = 'the cached value is deleted'
   return { ...shared, get, hit: get, miss: get, wait: get, delete: deletion, ack }
 }
 
-function explainWaitingWrite({ request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+function explainWaitingWrite({ request, at }: Statement, context: Context): Wording | undefined {
   const { config, names, formatRequest } = context
   const server = findServer(at, context)
-  if (!request || !server || !('waiting' in server.context)) return undefined
-  const { waiting, holders } = server.context
-  if (!waiting.some(({ id }) => id === request.op.id)) return undefined
+  const isWaiting = (state: State | undefined) =>
+    state && 'waiting' in state && state.waiting.some(({ id }) => id === request?.op.id)
+  const final = findServer(
+    Math.min(request?.returnedAt ?? Infinity, getNextActionTime(at, context) - 1),
+    context,
+  )?.context
+  if (!request || server?.up !== 'up' || !final || !('holders' in final) || !isWaiting(final)) return undefined
 
-  for (const { cache, key } of holders) {
-    const obstacle =
-      describeStopped([server.id, cache], at, context) ?? describeUnreachable(server.id, [cache], at, context)
-    if (key !== request.op.key || !obstacle) continue
-    const text = `${names(server.id)} cannot store ${formatRequest(request)} until ${names(cache)} gives up its copy, but ${obstacle}`
-    return { text, ...(config.mode === 'callbacks' && { detail: 'Unlike a lease, a callback never expires.' }) }
+  const holder = final.holders.find(({ key }) => key === request.op.key)
+  if (!holder) return undefined
+
+  const needs = ({ message }: UndeliveredMessage) =>
+    ['invalidate', 'ack'].includes(message.type) && getField(message, 'seq') === holder.seq
+  const obstacle = describeObstacle({ node: server.id, peers: [holder.cache], since: 0, until: at, needs }, context)
+  const wait = `${names(server.id)} cannot store ${formatRequest(request)} until ${names(holder.cache)} acknowledges the INVALIDATE`
+  return {
+    text: obstacle ? `${wait}, but ${obstacle}` : wait,
+    remark:
+      config.mode === 'callbacks'
+        ? 'Unlike a lease, a callback never expires'
+        : 'The wait also ends when the lease expires',
   }
-  return undefined
 }
 
-/** Returns what a write had to wait for. */
-function describeWait(result: ComparedResult, context: Context): string | undefined {
-  const { names } = context
-  if (result.request?.op.op !== 'write') return undefined
-  if (findNoteBeforeResult(result, context, 'delaysWrite'))
-    return 'the restarted server waited until every lease that it may have forgotten had expired'
+// Requests that succeed
 
-  const note = findNoteBeforeResult(result, context, 'leaseExpired', 'invalidatesAgain', 'resends')
-  if (!note || note.significance === 'routine') return undefined
-  const cache = names(String(note.values['cache']))
-  if (note.note === 'leaseExpired') return `the server got no ACK from ${cache} and waited until its lease expired`
-  if (note.note === 'invalidatesAgain') return `the server resent the INVALIDATE until ${cache} acknowledged it`
-  return `${names(note.node)} resent its ${note.values['message']} until it was acknowledged`
+/** The notes that show what a request has waited for, by its operation. */
+const WAITS: Readonly<Record<string, readonly string[]>> = {
+  write: ['recovered', 'leaseExpired', 'invalidatesAgain', 'resends'],
+  read: ['asksToWait', 'miss', 'issuesToken', 'plainMiss'],
 }
 
-function explainDelay(result: ComparedResult, context: Context): string | undefined {
-  const isRead = result.request?.op.op === 'read'
-  const fill = isRead && findNoteBeforeResult(result, context, 'asksToWait') && 'another request held the fill token'
-  const miss = isRead && findNoteBeforeResult(result, context, 'miss', 'issuesToken') && 'it missed the cache'
-  const wait = describeWait(result, context)
-  if (context.delayed && !wait) return undefined
-  const reason = wait ?? (fill || describeSlowLink(result.at, context) || miss)
-  return reason ? `${result.fact}, because ${reason}` : undefined
+function findWait(request: Finding['request'], context: Context): Note | undefined {
+  const notes = (WAITS[request?.op.op ?? ''] ?? []).flatMap((name) => findNoteOnPath(request, context, name) ?? [])
+  return notes.find(({ note, significance }) => note !== 'leaseExpired' || significance !== 'routine')
 }
 
-function explainRead(result: ComparedResult, context: Context): string | undefined {
-  const value = formatValue(result.request?.value ?? null)
-  const hit = findNoteBeforeResult(result, context, 'hit')
-  const miss = findNoteBeforeResult(result, context, 'miss', 'queries')
-  if (hit && !miss && hit.values['value'] === value)
-    return `${result.fact}, because ${context.names(hit.node)} serves its cached copy without asking the server`
-  return miss && !hit ? `${result.fact}, because it misses the cache and gets the value that is stored now` : undefined
+function describeWait({ node, note, values }: Note, { names }: Context): string {
+  switch (note) {
+    case 'recovered':
+      return 'the restarted server waited until any forgotten lease had expired'
+    case 'leaseExpired':
+      return `the server got no ACK from ${names(String(values['cache']))} and waited until its lease expired`
+    case 'invalidatesAgain':
+      return 'the server resent the INVALIDATE until it was acknowledged'
+    case 'resends':
+      return `${names(node)} resent its ${values['message']} until it was acknowledged`
+    case 'asksToWait':
+      return 'another request held the fill token'
+    default:
+      return 'it missed the cache'
+  }
+}
+
+/** Explains a delay by a wait that the request does not have without the action. */
+function explainDelay({ fact, request }: Statement, context: Context): string | undefined {
+  const wait = findWait(request, context)
+  if (!request || !wait) return undefined
+
+  const usual = findWait(findUsualRequest(request, context), { ...context, run: context.previous })
+  return usual?.note === wait.note ? undefined : because(fact, describeWait(wait, context))
+}
+
+function explainRead({ fact, request }: Statement, context: Context): string | undefined {
+  const note = findNoteOnPath(request, context, 'hit', 'miss', 'queries')
+  if (!note || request?.op.op !== 'read' || request.outcome !== 'ok') return undefined
+
+  return note.note === 'hit'
+    ? because(fact, `${context.names(note.node)} serves its cached copy without asking the server`)
+    : because(fact, 'it misses the cache and gets the stored value')
+}
+
+function explainMessage(statement: Statement, context: Context): Wording | undefined {
+  const isUnawaited = context.config.mode !== 'look-aside' && !context.config.rules['wait-for-holders']
+  return explainToleratedMessage(statement, context, {
+    lost: {
+      ack: () => (isUnawaited ? 'the server does not wait for it' : undefined),
+      set: () => 'a SET only fills the cache, and the read that caused it does not wait for it',
+    },
+    duplicated: ({ message }) =>
+      message.type === 'write' || REPLIES.has(message.type)
+        ? 'requests are numbered, so the copy is recognized'
+        : undefined,
+  })
 }
 
 const WRITE_NEEDS = {
@@ -207,23 +320,19 @@ const WRITE_NEEDS = {
   'look-aside': 'the client’s own web server, the database and the cache',
 }
 
-function describeWritePath({ config, isRepair }: Context): string {
-  const needs = config.rules['wait-for-holders'] || config.mode === 'look-aside' ? config.mode : 'ttl'
-  return isRepair ? `it now reaches ${WRITE_NEEDS[needs]}` : `a write needs only ${WRITE_NEEDS[needs]}`
-}
+function explainSuccess(statement: Statement, context: Context): string | undefined {
+  const { fact, request } = statement
+  const { config, isRepair, delayed } = context
+  if (request?.outcome !== 'ok' || delayed) return undefined
+  if (request.op.op === 'read') return explainRead(statement, context)
 
-function explainSuccess(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, request } = result
-  if (!request) return undefined
-  if (context.action.do === 'duplicate')
-    return `${fact}, because requests are numbered, so a duplicate message cannot apply a write twice`
+  const wait = findWait(request, context)
+  if (wait) return because(fact, describeWait(wait, context))
 
-  const lost = {
-    ack: context.config.rules['wait-for-holders'] ? undefined : 'the server does not wait for it',
-  }
-  const isOfMessage = !context.isRepair && !context.delayed
-  const harmless = isOfMessage && explainToleratedMessage(result, context, { lost, duplicated: undefined })
-  if (harmless) return harmless
-  if (request.op.op === 'read') return explainRead(result, context)
-  return `${fact}, because ${describeWait(result, context) ?? describeWritePath(context)}`
+  const arrivals = getResponsePath(request, context).filter((event) => event.kind === 'deliver')
+  if (!arrivals.some(({ message }) => message.type === 'written')) return undefined
+
+  const needs = WRITE_NEEDS[config.rules['wait-for-holders'] || config.mode === 'look-aside' ? config.mode : 'ttl']
+  const passesTarget = arrivals.some(({ node }) => node === getTarget(context))
+  return because(fact, isRepair || passesTarget ? `it reached ${needs}` : `a write needs only ${needs}`)
 }

@@ -1,25 +1,34 @@
 import {
+  because,
+  describeLossCause,
+  describeObstacle,
+  describeStopped,
   describeTimeoutCause,
-  describeUnreachable,
-  describeWipe,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainLostRequest,
+  explainRuleOff,
   explainToleratedMessage,
-  explainUnsafeStep,
+  findNextArrival,
   findReadAt,
   getNewNotes,
+  getNextActionTime,
   getNotesOfRequest,
-  getNotesUntil,
   getPeers,
-  getTarget,
-  isClockFault,
-  type ComparedResult,
+  getRequestReceivers,
+  getRunningServers,
+  ifResent,
+  plural,
+  type Finding,
+  type MessageReasons,
   type Micros,
-  type Result,
+  type NodeId,
+  type NodeState,
+  type Note,
+  type OperationRecord,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
 import type { State } from './nodes.ts'
 
@@ -28,49 +37,60 @@ type Context = ResultContext<State>
 export const results: ResultRules<State> = {
   question: () => 'Can an update pass through the whole chain, from head to tail?',
 
-  clocks: () => 'the head orders writes without a clock. Clocks time only the heartbeats and the tail’s lease',
+  clocks(context) {
+    if (getNewNotes(context, 'removes', 'leaseOver').length > 0) return undefined
+    return 'the head orders writes without a clock, and this clock makes the master remove no server'
+  },
 
-  find: findFalseSuspicion,
+  find: (context) => [findRemoval(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    const { kind, what, at, nodes } = finding
+    // A server that restarts with an old configuration only believes that it is the head.
+    if (what.is === 'takeover' && getChain(at, context).chain[0] !== nodes[0]) return null
+    return kind === 'recovered' && what.is !== 'stepDown' ? reviewRejoin(finding, context) : undefined
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
       case 'violation':
-        return explainUnsafe(result, context)
+        return (
+          explainWipe(statement, context) ??
+          explainOldTail(statement, context) ??
+          explainRuleOff(statement, RULES, context)
+        )
       case 'failover':
-        return explainFailover(result, context)
+        return explainFailover(statement, context)
       case 'blocked':
       case 'rejected':
       case 'outcome-unknown':
         return (
-          explainCutOffClient(result, context) ??
-          explainBlocked(result, context) ??
-          explainLostRequest(result, () => undefined, context) ??
-          explainStall({ ...result, undelivered: [] }, context)
+          explainBrokenChain(statement, context) ??
+          explainMissingLease(statement, context) ??
+          explainUnreachedEnd(statement, context)
         )
       case 'delayed':
-        return explainStall(result, context) ?? explainDelay(result, context)
+        return explainStall(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
-      case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-      case 'same-outcome':
         return (
-          explainRemoval(context) ??
-          (result.note ? undefined : explainIdle(result, MESSAGE_REASONS, undefined, context))
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
         )
+      case 'recovered':
+        return explainServed(statement, context)
       default:
         return undefined
     }
   },
 }
 
+// Reading the run
+
 /** Returns the master, and the configuration according to it. */
 function getChain(at: Micros, { run }: Context) {
   const master = run.serversAt(at).find(({ context }) => context.kind === 'master')
   const { chain = [], epoch = 0 } = master?.context.disk.membership ?? {}
-  return { master: master?.id ?? '', isMasterRunning: master?.up === 'up', chain, epoch }
+  return { master: master?.id ?? '', chain, epoch }
 }
 
 const formatChain = (at: Micros, context: Context): string =>
@@ -78,142 +98,200 @@ const formatChain = (at: Micros, context: Context): string =>
     .chain.map((id) => context.names(id))
     .join(' → ')
 
-function findFalseSuspicion(context: Context): readonly Result[] {
-  const { run, isRepair, names } = context
-  const isRunning = (id: string, at: Micros) =>
-    run.serversAt(at).some((server) => server.id === id && server.up === 'up')
-  const removal = run.notes('removes').find(({ values, at }) => isRunning(String(values['peer']), at))
-  if (!removal || isRepair) return []
+const getHolders = ({ op }: OperationRecord, at: Micros, { run }: Context): readonly NodeId[] =>
+  run.serversAt(at).flatMap(({ id, context }) => (context.disk.hist.some((update) => update.id === op.id) ? id : []))
 
-  const { node: watcher, at } = removal
-  const peer = String(removal.values['peer'])
-  const cause = describeTimeoutCause({ watcher, peer, signal: 'heartbeats' }, at, context)
-  const text = `the master removes ${names(peer)} from the chain although it is running, because ${cause ?? 'its heartbeats timed out'}`
-  const others = getPeers(run.notes('removes').filter((note) => note.at === at && note !== removal))
-  return [
-    {
-      kind: 'declared-dead',
-      at,
-      text,
-      nodes: [peer],
-      detail: others.length > 0 ? `It also removes ${names(...others)}` : '',
-    },
-  ]
+/** Returns the end of a request's wait, or the time just before the next action if that is sooner. */
+function getEndOfWait({ at, request }: Statement, context: Context): Micros {
+  const nextActionAt = getNextActionTime(Math.max(at, context.from), context)
+  return Math.max(at, Math.min(request?.returnedAt ?? Infinity, nextActionAt - 1))
 }
 
-/** Explains a repair of the chain that no request shows. */
-function explainRemoval(context: Context): Partial<Result> | undefined {
-  const removal = getNewNotes(context, 'removes').find(({ values }) => values['peer'] === getTarget(context))
-  if (!removal) return undefined
+const getPeer = ({ values }: Note): NodeId => String(values['peer'])
 
-  const text = `the master gets no heartbeat from ${context.names(...getPeers([removal]))}, and removes it. The chain is now ${formatChain(removal.at, context)}`
-  return { kind: 'tolerated', at: removal.at, text }
+const describeRemovalCause = (note: Note, context: Context) =>
+  describeTimeoutCause({ note, peer: getPeer(note), types: ['beat'] }, context)
+
+// Changes of the chain
+
+/** Finds the removal of a running server, or else a repair of the chain, which no request may show. */
+function findRemoval(context: Context): OwnFinding | undefined {
+  const { isRepair, names } = context
+  const isRunning = (note: Note) => getRunningServers(note.at, context).some(({ id }) => id === getPeer(note))
+  const removals = getNewNotes(context, 'removes')
+  const removal = removals.find(isRunning) ?? removals[0]
+  if (!removal || isRepair) return undefined
+
+  const { id, at } = removal
+  const peer = getPeer(removal)
+  const describe = () => {
+    const fact = `the master removes ${names(peer)} from the chain${isRunning(removal) ? ' although it is running' : ''}`
+    const cause = describeRemovalCause(removal, context)
+    return {
+      text: because(fact, cause ? `${cause}, so the heartbeats timed out` : 'its heartbeats timed out'),
+      remark: `That leaves the chain ${formatChain(at, context)}`,
+    }
+  }
+  const kind = isRunning(removal) ? 'declared-dead' : 'side-effect'
+  return { kind, at, subject: { type: 'server', id: peer }, nodes: [peer], events: [id], describe }
 }
 
-function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
-  const { kind, at, check, nodes } = result
-  const wipe = check === 'update-propagation' && describeWipe(nodes.slice(0, 1), context)
-  if (wipe)
-    return `${wipe}, so it has forgotten updates that it had already passed down the chain to ${context.names(...nodes.slice(1))}`
+function explainFailover({ fact, at, what }: Statement, context: Context) {
+  if (what.is !== 'takeover') return undefined
 
-  const read = kind === 'violation' ? findReadAt(at, context) : undefined
-  const server = read?.responder ?? read?.op.to
-  if (read && server !== undefined && !getChain(at, context).chain.includes(server))
-    return `${context.names(read.client)}’s read is stale, because ${context.names(server)} still answers as the tail after the master has removed it`
+  const removal = context.history.notes('removes').findLast((note) => note.at <= at && getPeer(note) === what.former)
+  if (!removal || getChain(at, context).chain[0] === what.former) return undefined
 
-  return explainUnsafeStep(
-    result,
-    { sendsNothing: 'did not resend the unacknowledged updates to its new successor' },
-    context,
-  )
+  const cause = describeRemovalCause(removal, context) ?? 'heartbeats timed out'
+  return because(fact, `${cause}, so the master removed ${context.names(what.former)}`)
 }
 
-function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | null | undefined {
-  // A server that restarts with an old configuration only believes that it is the head.
-  if (getChain(at, context).chain[0] !== nodes[0]) return null
-
-  const removed = getPeers(getNotesUntil(at, context, 'removes'))
-  if (removed.length === 0) return undefined
-  return `${fact}, because the master got no heartbeat from ${context.names(...removed)} in time and shortened the chain`
-}
-
-function explainBlocked({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+/** A repair is complete when the removed servers are back in the chain. */
+function reviewRejoin(finding: Finding, context: Context): Revision | undefined {
   const { run, names } = context
-  const { master, isMasterRunning, chain, epoch } = getChain(at, context)
-  const head = chain[0] ?? ''
-  const tail = chain.at(-1) ?? ''
+  const staysIn = (note: Note) =>
+    !run.notes('removes').some((later) => later.at > note.at && getPeer(later) === getPeer(note))
+  const unstable = getPeers(run.notes('admits').filter((note) => !staysIn(note)))
+  const admissions = run.notes('admits').filter((note) => !unstable.includes(getPeer(note)))
+  const at = Math.max(finding.at, ...admissions.map((note) => note.at))
+  const { chain } = getChain(at, context)
+  const nodes = chain.filter((id) => getPeers(admissions).includes(id))
+  const hasCopy = ({ id, context: { disk } }: NodeState<State>) => !nodes.includes(id) || disk.isCurrent
+  if (nodes.length === 0 || !run.serversAt(run.to).every(hasCopy)) return undefined
+
+  const describe = () =>
+    `${names(...nodes)} ${plural(nodes.length, 'rejoins', 'rejoin')} at the tail with a copy of all data, which gives the chain ${formatChain(at, context)}`
+  return { at, subject: { type: 'chain' }, nodes, events: admissions.map(({ id }) => id), describe }
+}
+
+// Failures of safety
+
+const RULES = { 'resend-after-repair': 'unacknowledged updates are not resent to a new successor' }
+
+function explainWipe({ at, check, nodes: [server = '', ...successors] }: Statement, { run, names }: Context) {
+  const isWiped = run.actions.some(
+    (action) => action.entry.do === 'wipe' && action.at === at && action.nodes.includes(server),
+  )
+  if (check !== 'update-propagation' || !isWiped) return undefined
+
+  return `${names(server)} lost its disk, so it has forgotten updates that it had already passed down the chain to ${names(...successors)}`
+}
+
+function explainOldTail({ kind, at }: Statement, context: Context) {
+  const { names } = context
+  const read = kind === 'violation' ? findReadAt(at, context) : undefined
+  const server = read && getRequestReceivers(read, at, context).at(-1)
+  if (!read || server === undefined || getChain(at, context).chain.includes(server)) return undefined
+
+  return `${names(read.client)}’s read is stale, because ${names(server)} still answers as the tail after the master has removed it`
+}
+
+// Requests
+
+/** Explains a write that stays on a part of the chain. */
+function explainBrokenChain(statement: Statement, context: Context) {
+  const { fact, request, at } = statement
   if (!request) return undefined
 
-  if (run.serversAt(at).some((server) => server.context.disk.membership.epoch > epoch))
-    return `${fact}, because the master has lost the current configuration, so the tail cannot renew its lease`
+  const end = getEndOfWait(statement, context)
+  const { master, chain } = getChain(end, context)
+  const holders = getHolders(request, end, context)
+  const gap = chain.findIndex((id) => !holders.includes(id))
+  const node = chain[gap - 1]
+  const successor = chain[gap]
+  if (node === undefined || successor === undefined) return undefined
 
-  const isWrite = request.op.op === 'write'
-  const brokenLink = chain
-    .map((id, i) => describeUnreachable(chain[i - 1] ?? id, [id], at, context))
-    .find((reason) => reason !== undefined)
-  if (isWrite && brokenLink !== undefined) {
-    const remark = isMasterRunning ? '' : '. The master is not running either'
-    return `${fact}, because a write must pass through the whole chain, and ${brokenLink}${remark}`
+  const wait = { node, peers: [successor], since: request.calledAt, until: at }
+  const cause = describeObstacle({ ...wait, needs: ({ message }) => message.type === 'append' }, context)
+  if (!cause) return undefined
+
+  const stopped = describeStopped([master], at, context)
+  return {
+    text: because(fact, `a write must pass through the whole chain, and ${cause}`),
+    remark: stopped && `Only the master can repair the chain, and ${stopped}`,
   }
-
-  const noLease = describeUnreachable(tail, [master], at, context)
-  if (noLease !== undefined)
-    return `${fact}, because the tail, ${names(tail)}, responds only with a lease from the master, and ${noLease}`
-
-  const noHead = isWrite ? describeUnreachable(request.client, [head], at, context) : undefined
-  if (noHead !== undefined) return `${fact}, because a write must enter at the head, and ${noHead}`
-  const noTail = describeUnreachable(request.client, [tail], at, context)
-  return noTail && `${fact}, because only the tail responds to clients, and ${noTail}`
 }
 
-function explainStall(result: ComparedResult, context: Context): string | undefined {
-  const { fact, undelivered } = result
+/** Explains a request that has reached the tail, which has no lease to answer it. */
+function explainMissingLease(statement: Statement, context: Context) {
+  const { fact, request, at } = statement
+  const end = getEndOfWait(statement, context)
+  const refusal = getNotesOfRequest(statement, context, 'leaseOver').findLast(
+    ({ values }) => values['client'] === request?.client,
+  )
+  const holdsBackOk = ({ id, context: { disk } }: NodeState<State>) =>
+    disk.membership.chain.at(-1) === id &&
+    disk.hist.some((update) => update.id === request?.op.id && update.index > disk.ackedIndex)
+  const tail = getRunningServers(end, context).find((server) => server.id === refusal?.node || holdsBackOk(server))
+  if (!request || !tail) return undefined
+
+  const { master, epoch } = getChain(end, context)
+  const needs = ({ message }: UndeliveredMessage) => message.type === 'beat' || message.type === 'lineup'
+  const cause =
+    tail.context.disk.membership.epoch > epoch
+      ? 'the master has lost its configuration'
+      : describeObstacle({ node: tail.id, peers: [master], since: request.calledAt, until: at, needs }, context)
+  return because(fact, `the tail, ${context.names(tail.id)}, responds only with a lease, and ${cause ?? 'had none'}`)
+}
+
+/** Explains a write that does not reach the head, or a read that does not reach the tail. */
+function explainUnreachedEnd(statement: Statement, context: Context) {
+  const { fact, request, undelivered } = statement
+  const end = getEndOfWait(statement, context)
+  const isWrite = request?.op.op === 'write'
+  const server = getChain(end, context).chain.at(isWrite ? 0 : -1)
+  const lost = undelivered.findLast(({ from, to }) => from === request?.client && to === server)
+  if (!request || !lost || getRequestReceivers(request, end, context).includes(lost.to)) return undefined
+
+  const need = isWrite ? 'a write must enter at the head' : 'only the tail serves reads'
+  return because(fact, `${need}, and ${describeLossCause(lost, context)}`)
+}
+
+function explainStall(statement: Statement, context: Context) {
+  const { fact, request, undelivered, at } = statement
   const { names } = context
 
-  const removed = getPeers(getNotesOfRequest(result, context, 'removes').filter(({ at }) => at <= result.at))
-  if (removed.length > 0) return `${fact}, because the chain stalls until the master removes ${names(...removed)}`
+  const isAwaited = (id: NodeId) => undelivered.some(({ to }) => to === id)
+  const removed = getPeers(getNotesOfRequest(statement, context, 'removes')).filter(isAwaited)
+  if (removed.length > 0) return because(fact, `the chain stalls until the master removes ${names(...removed)}`)
 
-  const lost = undelivered.find(({ message }) => message.type === 'append')
-  if (lost)
-    return `${fact}, because every server in the chain must store it, and the update to ${names(lost.to)} had to be resent`
+  const lost = undelivered.find(({ message, why }) => message.type === 'append' && why !== 'waiting')
+  const resend = lost && findNextArrival(lost, context)
+  if (resend && resend.at <= at)
+    return because(fact, `${names(lost.from)} had to resend the update to ${names(lost.to)}`)
 
-  const [refusal] = getNotesOfRequest(result, context, 'leaseOver', 'joinsStill')
+  const refusals = getNotesOfRequest(statement, context, 'leaseOver', 'joinsStill')
+  const refusal = refusals.findLast(({ values }) => values['client'] === request?.client)
   const condition = refusal?.note === 'leaseOver' ? 'a valid lease' : 'caught up'
-  return refusal && `${fact}, because the tail, ${names(refusal.node)}, serves no reads until it has ${condition}`
+  return refusal && because(fact, `the tail, ${names(refusal.node)}, serves no reads until it has ${condition}`)
 }
 
-const MESSAGE_REASONS = {
-  lost: {
-    beat: 'the next heartbeat arrives before the master removes the server',
-    lineup: 'the master sends the configuration again in response to the next heartbeat',
-    stored: 'the tail replies to the client directly, and a later ack covers all earlier updates',
-  },
-  duplicated: 'updates have sequence numbers and configurations have epochs, so a copy changes nothing',
-}
-
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at } = result
-  const { names } = context
-  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
-  const removal = explainRemoval(context)
-  if (aboutMessage || removal) return aboutMessage ?? { ...removal, at: Math.max(at, removal?.at ?? at), detail: fact }
-
-  const { chain } = getChain(at, context)
-  if (chain.length === 1) return `${fact}, because it needs only ${names(...chain)}, which is both head and tail`
-  return `${fact}, because it needs only the chain ${formatChain(at, context)}, which still works`
-}
-
-function explainRecovered({ fact, at, detail = '' }: ComparedResult, context: Context): string | Partial<Result> {
-  const { run, from, names } = context
-  const admissions = run.notes('admits')
-  const shownAt = Math.max(at, admissions.at(-1)?.at ?? at)
-  const chain = formatChain(shownAt, context)
-  if (chain !== formatChain(run.to, context)) return fact
-
-  if (admissions.length > 0) {
-    const text = `the master had removed ${names(...getPeers(admissions))}, and a server rejoins at the tail with a copy of all data. The chain is now ${chain}`
-    return { at: shownAt, text, detail: `${fact}. ${detail}`.trim() }
+function getMessageReasons(context: Context): MessageReasons {
+  const keepsChain = context.run.notes('removes').length === 0
+  return {
+    lost: {
+      beat: keepsChain ? ifResent('the next heartbeat arrives before the master removes the server') : undefined,
+      lineup: ifResent('the master sends it again in response to the next heartbeat'),
+      append: ifResent('a server resends an update until the tail has acknowledged it'),
+      stored: () => 'the tail replies to the client directly, before the acks travel up the chain',
+    },
+    duplicated: ({ message }) =>
+      message.type === 'append' ? 'updates have sequence numbers, so the copy adds nothing' : undefined,
   }
-  if (chain !== formatChain(from - 1, context)) return `${fact}, because the master has shortened the chain to ${chain}`
-  return `${fact}, because the chain ${chain} works without a new configuration`
+}
+
+function explainServed({ fact, request, at, what }: Statement, context: Context) {
+  const { names, delayed } = context
+  const { chain } = getChain(at, context)
+  if (!request || what.is !== 'success' || delayed) return undefined
+
+  if (request.op.op === 'read') {
+    const tail = getRequestReceivers(request, at, context).at(-1)
+    return tail && tail === chain.at(-1) ? because(fact, `a read needs only the tail, ${names(tail)}`) : undefined
+  }
+
+  const holders = getHolders(request, at, context)
+  if (chain.some((id) => !holders.includes(id))) return undefined
+  if (chain.length === 1) return because(fact, `it needs only ${names(...chain)}, which is both head and tail`)
+  return because(fact, `it has passed through the whole chain ${formatChain(at, context)}`)
 }

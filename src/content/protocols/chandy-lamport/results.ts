@@ -1,18 +1,28 @@
 import {
+  because,
   describeLossCause,
-  describeUnreachable,
-  describeWipe,
+  describeStopped,
+  explainLostRequest,
   explainLostResponse,
-  explainMissingRule,
-  explainNoEffect,
-  explainSlowLink,
-  explainUnmetNeed,
-  getServerIds,
-  isClockFault,
-  type ComparedResult,
-  type Result,
+  explainRuleOff,
+  findNoteBeforeResult,
+  getArrivals,
+  getCopy,
+  getField,
+  getNotesUntil,
+  isIdle,
+  isSameJsonValue,
+  type Finding,
+  type Micros,
+  type NodeId,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type TraceEventOf,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { Config, State } from './protocol.ts'
 
@@ -23,31 +33,29 @@ export const results: ResultRules<State, Config> = {
 
   clocks: () => 'messages, not clocks, determine when each bank records its balance',
 
-  explain(result, context) {
-    if (result.kind === 'violation') return explainWrongTotal(result, context)
-    if (result.kind === 'tolerated' && context.delayed?.message.type === 'payment')
-      return explainLatePayment(result, context)
-    if (result.kind === 'unchanged') {
-      const idle = 'no payment or snapshot message follows, and a recorded balance is final'
-      return explainLostBalance(context) ?? explainNoEffect(result, idle, context)
-    }
+  find: (context) => [findLatePayment(context), findLostBalance(context)],
 
-    const lostResponse = ['blocked', 'outcome-unknown'].includes(result.kind) && explainLostResponse(result, context)
-    if (lostResponse) return lostResponse
-    if (result.request?.op.op !== 'count') return explainPayment(result, context)
-    switch (result.kind) {
+  review(finding, context) {
+    if (finding.what.is === 'noDifference') return reviewFreedMarker(context)
+    return finding.kind === 'outcome-unknown' ? reviewLateSnapshot(finding, context) : undefined
+  },
+
+  explain(statement, context) {
+    const { kind, what, request } = statement
+    if (kind === 'violation') return explainWrongTotal(statement, context)
+    if (what.is === 'noDifference' && isIdle(context))
+      return 'no payment or snapshot message follows, and a recorded balance is final'
+    if (request?.op.op !== 'count') return explainPayment(statement, context)
+
+    switch (kind) {
       case 'blocked':
-        return explainIncomplete(result, context)
       case 'outcome-unknown':
-        return explainLateSnapshot(result, context)
+        return explainLostResponse(statement, context) ?? explainIncomplete(statement, context)
       case 'delayed':
-        return (
-          explainSlowLink(result, `a snapshot needs ${describeNeed(context)}`, context) ??
-          explainResend(result, context)
-        )
+        return explainLateness(statement, context)
       case 'tolerated':
       case 'recovered':
-        return explainComplete(result, context)
+        return explainComplete(statement, context)
       default:
         return undefined
     }
@@ -57,107 +65,184 @@ export const results: ResultRules<State, Config> = {
 const describeNeed = ({ config }: Context): string =>
   config.rules.markers ? 'a marker on every channel' : 'a report from every bank'
 
-function explainPayment(result: ComparedResult, context: Context): string | undefined {
-  const { kind, fact, request } = result
-  if (kind === 'blocked') return explainUnmetNeed(result, { request: 'a payment starts at the payer’s bank' }, context)
-  if (kind !== 'tolerated' || !request || isClockFault(context) || context.delayed) return undefined
-  return `${fact}, because a bank confirms a payment when it sends the money, without waiting for the other bank`
+// Payments
+
+function explainPayment(statement: Statement, context: Context): Wording | undefined {
+  const { kind, fact } = statement
+  if (kind === 'outcome-unknown') return explainLostResponse(statement, context)
+  if (kind === 'blocked') return explainLostRequest(statement, context, () => 'the payer’s bank')
+  if (
+    kind !== 'tolerated' ||
+    context.delayed ||
+    !statement.request ||
+    !findNoteBeforeResult(statement, context, 'pays')
+  )
+    return undefined
+  return because(fact, 'a bank confirms a payment when it sends the money, without waiting for the other bank')
 }
 
-function explainIncomplete({ request, undelivered, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
+/** Finds the snapshot that records a delayed payment as in transit. */
+function findLatePayment(context: Context): OwnFinding | undefined {
+  const { run, delayed, names } = context
+  if (delayed?.message.type !== 'payment') return undefined
+
+  const amount = Number(getField(delayed.message, 'amount'))
+  const count = run
+    .notes('countsArrival')
+    .find(({ node, values }) => node === delayed.to && values['from'] === delayed.from && values['amount'] === amount)
+  if (!count) return undefined
+
+  const describe = () => ({
+    text: `${names(count.node)} records ${names(delayed.from)}’s payment of ${amount} as in transit, because it arrives between recording the balance and that channel’s marker`,
+    remark: describeResend(context.from, count.at, context),
+  })
+  return {
+    kind: 'tolerated',
+    at: count.at,
+    subject: { type: 'payment' },
+    nodes: [count.node],
+    events: [count.id],
+    describe,
+  }
+}
+
+/** A wipe changes the total, even if no snapshot counts it. */
+function findLostBalance({ action, run, from, config, names }: Context): OwnFinding | undefined {
+  if (action.do !== 'wipe' || !run.actions.some(({ entry, at }) => entry.do === 'wipe' && at === from)) return undefined
+
+  const balance = getBalance(action.node, from - 1, run)
+  if (balance === undefined || balance === config.startsWith) return undefined
+
+  const describe = () =>
+    `${names(action.node)} has lost its disk, so its balance goes from ${balance} back to ${config.startsWith}, and the banks’ total changes`
+  return { kind: 'different-result', at: from, subject: { type: 'balance' }, nodes: [action.node], describe }
+}
+
+const getBalance = (bank: NodeId, at: Micros, run: Context['run']) =>
+  run.serversAt(at).find(({ id }) => id === bank)?.context.disk.balance
+
+// Snapshots
+
+function explainIncomplete(statement: Statement, context: Context): string | undefined {
+  const { request, at } = statement
+  const { run, history, names } = context
   const snapshots = run.serversAt(run.to).flatMap((bank) => bank.context.disk.globalSnapshots)
   const snapshot = snapshots.find(({ requestId }) => requestId === request?.op.id)
-  const [lost] = undelivered
-  const cause = lost && describeLossCause(lost, context)
+  if (!snapshot)
+    return explainLostRequest(
+      { ...statement, fact: `${names(request?.client ?? '')}’s request starts no snapshot` },
+      context,
+    )
 
-  if (!snapshot) return cause && `${names(lost.from)}’s request starts no snapshot, because ${cause}`
-  if (snapshot.awaitedBanks.length === 0) return undefined
-  if (cause) {
-    const need = lost.message.type === 'report' ? 'a report from every bank' : describeNeed(context)
-    return `the snapshot needs ${need}, but ${cause}`
-  }
+  const { id, awaitedBanks } = snapshot
+  const isNeeded = ({ from, to, message }: UndeliveredMessage) =>
+    getField(message, 'count') === id && awaitedBanks.includes(message.type === 'report' ? from : to)
+  const isResent = ({ from, to, message, sentAt }: UndeliveredMessage) =>
+    getArrivals(to, { since: sentAt, until: run.to }, context).some(
+      (arrival) => arrival.messageId.from === from && isSameJsonValue(arrival.message, message),
+    )
+  const missing = history.undelivered.filter((lost) => lost.at <= at && isNeeded(lost) && !isResent(lost))
 
-  const need = `the snapshot needs ${describeNeed(context)}`
-  const [initiator = ''] = snapshot.id.split('/')
-  const obstacle = describeUnreachable(initiator, snapshot.awaitedBanks, at, context)
-  if (obstacle) return `${need}, but ${obstacle}`
-
-  const wipe = describeWipe(getServerIds(context.run.to, context), context)
-  return wipe && `${need}, but ${wipe}, including its channels’ sequence numbers`
+  // If the snapshot is blocked anyway, the cause is an obstacle that the run has without the action too.
+  const isUsual = ({ from, to, why, sentAt }: UndeliveredMessage) =>
+    context.previous.undelivered.some(
+      (other) => other.from === from && other.to === to && other.why === why && other.sentAt === sentAt,
+    )
+  const lost = (statement.isAnyway ? missing.find(isUsual) : undefined) ?? missing[0]
+  const need = lost?.message.type === 'marker' ? describeNeed(context) : 'a report from every bank'
+  const cause = lost ? describeLossCause(lost, context, missing) : describeStopped(awaitedBanks, at, context)
+  return cause && `the snapshot needs ${need}, but ${cause}`
 }
 
-function describeResend({ at }: ComparedResult, { run, names }: Context): string | undefined {
-  const gap = run.notes('waits').find((note) => note.at <= at)
+function describeResend(since: Micros, until: Micros, context: Context): string | undefined {
+  const { names } = context
+  const gap = getNotesUntil(until, context, 'waits').find(({ at }) => at >= since)
   return (
     gap &&
     `${names(gap.node)} noticed a gap in the FIFO channel from ${names(String(gap.values['from']))} and asked for a retransmission`
   )
 }
 
-function explainResend(result: ComparedResult, context: Context): string | undefined {
-  const resend = describeResend(result, context)
-  return resend && `${result.fact}, because ${resend}`
+function explainLateness({ fact, request, at }: Statement, context: Context): string | undefined {
+  const { run, previous } = context
+  const hasNewGap = run.notes('waits').length > previous.notes('waits').length
+  const resend = hasNewGap && describeResend(request?.calledAt ?? at, at, context)
+  return resend ? because(fact, resend) : undefined
 }
 
-function explainLateSnapshot(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { late, client = '' } = result.request ?? {}
-  if (late?.outcome !== 'ok') return undefined
+/** A marker that the action lets through is a change, even if its snapshot is too late for the client. */
+function reviewFreedMarker({ run, previous, from, names }: Context): Revision | undefined {
+  const getMarkers = ({ events }: Context['run']) =>
+    events
+      .filter((event) => event.kind === 'deliver')
+      .filter(({ messageId }) => messageId.type === 'marker' && messageId.sentAt >= from)
+  const toChannel = ({ messageId }: TraceEventOf<'deliver'>) => `${messageId.from} ${messageId.to}`
 
-  const { at, value } = late
-  const isOfSnapshot = ['marker', 'report'].includes(context.delayed?.message.type ?? 'marker')
-  const wait = isOfSnapshot ? 'it waits for every marker and report, however late' : 'no bank gives up on it'
-  const reason = describeResend({ ...result, at }, context) ?? wait
-  const text = `the snapshot completes with a total of ${Number(value)}, because ${reason}`
-  const detail = `${context.names(client)}’s request had timed out by then.`
-  return { kind: context.isRepair ? 'recovered' : 'delayed', at, text, detail }
+  const usual = new Set(getMarkers(previous).map(toChannel))
+  const marker = getMarkers(run).find((arrival) => !usual.has(toChannel(arrival)))
+  if (!marker) return undefined
+
+  const describe = () =>
+    `${names(marker.messageId.from)}’s marker reaches ${names(marker.node)}, which it does not without this change`
+  return { kind: 'side-effect', at: marker.at, events: [marker.id], describe }
 }
 
-function explainComplete(result: ComparedResult, context: Context): string | undefined {
-  const { action } = context
-  if (isClockFault(context)) return undefined
+function reviewLateSnapshot({ request }: Finding, context: Context): Revision | undefined {
+  if (request?.op.op !== 'count' || request.late?.outcome !== 'ok') return undefined
 
-  const fact = `the snapshot completes with a total of ${Number(result.request?.value)}`
-  const resend = describeResend(result, context)
-  if (resend) return `${fact}, because ${resend}`
-  if (action.do === 'duplicate') return `${fact}, because a bank ignores a sequence number that it has already seen`
-  if (!context.config.rules.markers) return `${fact}, because every bank reports its balance`
-  return `${fact}, because every channel between the banks delivers its marker, and every bank reports`
+  const { at, value } = request.late
+  const describe = () => {
+    // A slow bank loses no message, so any gap is that of another fault.
+    const resend = context.action.do === 'slow' ? undefined : describeResend(request.calledAt, at, context)
+    const reason = resend ?? 'the banks wait for its messages without a timeout'
+    return {
+      text: because(`the snapshot completes with a total of ${Number(value)}`, reason),
+      remark: `${context.names(request.client)}’s request had timed out by then`,
+    }
+  }
+  return {
+    kind: context.isRepair ? 'recovered' : 'delayed',
+    at,
+    subject: { type: 'snapshot' },
+    nodes: [request.client],
+    describe,
+  }
 }
 
-/** Says how a snapshot deals with a delayed payment. */
-function explainLatePayment(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, delayed, names } = context
-  const count = run
-    .notes('countsArrival')
-    .find(({ node, values }) => node === delayed?.to && values['from'] === delayed.from)
-  if (!count) return undefined
+function explainComplete({ request, at }: Statement, context: Context): string | undefined {
+  const { rules } = context.config
+  if (request?.outcome !== 'ok') return undefined
 
-  const payment = `${names(String(count.values['from']))}’s payment of ${count.values['amount']}`
-  const text = `${names(count.node)} records ${payment} as in transit, because it gets it after recording its balance and before that channel’s marker`
-  return { at: count.at, text, detail: describeResend({ ...result, at: count.at }, context) ?? '' }
+  const fact = `the snapshot completes with a total of ${Number(request.value)}`
+  const resend = describeResend(request.calledAt, at, context)
+  if (resend) return because(fact, resend)
+
+  const copy = getCopy(context)
+  const isNumbered = copy && copy.at <= at && ['payment', 'marker'].includes(copy.message.type) && rules['in-order']
+  if (isNumbered) return because(fact, 'a bank ignores a sequence number that it has already seen')
+  if (!rules.markers) return because(fact, 'every bank reports its balance')
+  return because(fact, 'every channel between the banks delivers its marker, and every bank reports')
 }
 
-const MISSING_RULES = {
-  'counts-all-money': {
-    markers: 'without markers, no bank records the payments that are in transit',
-    'count-what-arrives': 'no bank records the payments that arrive before a channel’s marker',
-    'in-order': 'a marker and a payment changed places on a channel that is not FIFO',
-  },
+const RULE_REASONS = {
+  markers: 'without markers, no bank records the payments that are in transit',
+  'count-what-arrives': 'no bank records the payments that arrive before a channel’s marker',
+  'in-order': 'a marker and a payment changed places on a channel that is not FIFO',
 }
 
-function explainWrongTotal(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const restart = describeWipe(getServerIds(context.run.to, context), context)
-  if (restart) return `${result.fact}: ${restart}`
-  return explainMissingRule(result, context.config.rules, MISSING_RULES, 'the snapshot’s total is wrong')
-}
+function explainWrongTotal(statement: Statement, context: Context): Wording | undefined {
+  const { run, config, names } = context
+  if (statement.check !== 'counts-all-money') return undefined
 
-/** A wipe changes the total, even if no snapshot counts it. */
-function explainLostBalance({ action, run, from, config, names }: Context): Partial<Result> | undefined {
-  const bank = run.serversAt(from - 1).find(({ id }) => action.do === 'wipe' && id === action.node)
-  if (!bank || bank.context.disk.balance === config.startsWith) return undefined
+  const changesBalance = (bank: NodeId, at: Micros) =>
+    (getBalance(bank, at - 1, run) ?? config.startsWith) !== config.startsWith
+  const wipe = run.actions.findLast(
+    ({ entry, nodes, at }) => entry.do === 'wipe' && at <= statement.at && nodes.some((id) => changesBalance(id, at)),
+  )
 
-  const change = `from ${bank.context.disk.balance} back to ${config.startsWith}`
-  const text = `${names(bank.id)} has lost its disk, so its balance goes ${change}, and the banks’ total changes`
-  return { kind: 'different-result', at: from, nodes: [bank.id], text }
+  const fact = 'the snapshot’s total is wrong'
+  const text =
+    explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ??
+    because(fact, wipe && `${names(...wipe.nodes)} lost its balance with its disk`)
+  return { text, remark: statement.fact }
 }

@@ -1,314 +1,451 @@
 import {
+  because,
   countWithNoun,
   describeLoss,
+  describeLossCause,
   describeStopped,
-  describeUnreachable,
-  explainMissingRule,
-  explainNoEffect,
+  explainRuleOff,
+  findOnset,
+  getArrivals,
+  getCopy,
   getField,
   getNewLosses,
+  getNewNotes,
+  getObstacle,
+  getRunningServers,
+  getServerIds,
   getTarget,
   isClockFault,
+  isIdle,
+  listObstacles,
   plural,
   type Micros,
   type NodeId,
-  type Result,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { State } from './protocol.ts'
 import { formatMs, formatSignedMs, getMinDelaysMs, type Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
+const SAMPLE_NOTES = ['measures', 'measuresNtp']
+const CORRECTING_NOTES = ['corrects', 'adjusts', 'averages']
+const KEEPING_NOTES = ['keepsSample', 'keepsOutdatedSample']
+
+const subject = { type: 'clock' }
+
 export const results: ResultRules<State, Config> = {
   question: () => 'Can the nodes synchronize their clocks?',
 
-  clocks: () => 'each synchronization measures the offsets of the clocks again, and corrects them',
-
-  find(context) {
-    const nodes = context.run.serversAt(context.from)
-    const server = nodes.find(({ context: { kind } }) => kind === 'server' || kind === 'coordinator')?.id ?? ''
-    const others = nodes.flatMap(({ id }) => (id === server ? [] : id))
-    const isBerkeley = context.config.algorithm === 'berkeley'
-    const result =
-      findUnusedLink(server, context) ??
-      findLostMessage(server, context) ??
-      (isBerkeley ? undefined : findDelayedSample(server, context)) ??
-      (isBerkeley ? findRound(server, context) : findSample(server, context)) ??
-      findUncorrectedClock(context)
-    return [findCutOff(server, others, context), result].flatMap((found) => found ?? [])
+  clocks(context) {
+    const isCorrected = context.run.notes(...CORRECTING_NOTES).some(({ node }) => node === getTarget(context))
+    return isCorrected ? 'each synchronization measures the offsets of the clocks again, and corrects them' : undefined
   },
 
-  explain(result, context) {
-    const { kind, check } = result
-    const { rules, correction } = context.config
-    // A step sets a fast clock back in runs without faults too.
-    if (check === 'never-backwards' && correction === 'step') return null
-    if (kind === 'unchanged' && context.action.do === 'crash' && result.undelivered[0]?.message.type === 'adjust')
-      return {
-        kind: 'tolerated',
-        text: `the average is already computed, so only ${context.names(context.action.node)} misses its adjustment`,
-      }
-    if (kind === 'unchanged')
-      return explainNoEffect(result, 'no synchronization follows, so each clock keeps its last correction', context)
-    return explainMissingRule(
-      result,
-      rules,
-      MISSING_RULES,
-      `${context.names(...result.nodes.slice(0, 1))} sets a wrong time`,
-    )
+  find(context) {
+    const findSynchronization = isBerkeley(context) ? findRound : findExchange
+    const found =
+      findUnusedLink(context) ??
+      findLostMessage(context) ??
+      findSynchronization(context) ??
+      findChangedCorrection(context) ??
+      findUncorrectedClock(context)
+
+    // Stopping the server takes nothing from clients that are all cut off.
+    const cutOff = findCutOff(context)
+    const isAllCutOff = cutOff && getRunningIds(context).every((id) => cutOff.nodes.includes(id))
+    if (isAllCutOff && getTarget(context) === getServer(context)) return [cutOff, found]
+    return [findStoppedServer(context) ?? cutOff, found]
+  },
+
+  // A step sets a fast clock back in runs without faults too.
+  review: ({ check }, { config }) => (check === 'never-backwards' && config.correction === 'step' ? null : undefined),
+
+  explain(statement, context) {
+    const { what, check = '', nodes } = statement
+    if (what.is === 'noDifference' && isIdle(context))
+      return 'no synchronization follows, so each clock keeps its last correction'
+
+    const reasons = RULE_REASONS[check]
+    if (!reasons) return undefined
+
+    const fact = `${context.names(...nodes)} sets a wrong time`
+    const text = explainRuleOff({ ...statement, fact }, reasons, context)
+    if (text) return { text, remark: statement.fact }
+    return { text: `${fact}, with a larger error than the algorithm’s bound allows`, remark: statement.fact }
   },
 }
 
-const MISSING_RULES = {
+const RULE_REASONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'error-within-bound': { 'half-round-trip': 'it ignores the time that the response was in flight' },
   'best-sample-accuracy': { 'best-sample': 'it uses the newest sample, although a long delay has distorted it' },
   'average-near-majority': { 'discard-outliers': 'it includes an outlier in the average' },
 }
 
-function findUncorrectedClock(context: Context): Result | undefined {
+const isBerkeley = ({ config }: Context): boolean => config.algorithm === 'berkeley'
+
+/** Returns the time server or the coordinator. */
+const getServer = ({ run, from }: Context): NodeId =>
+  run.serversAt(from).find(({ context: { kind } }) => kind === 'server' || kind === 'coordinator')?.id ?? ''
+
+const getClient = ({ from, to }: Pick<UndeliveredMessage, 'from' | 'to'>, context: Context): NodeId =>
+  from === getServer(context) ? to : from
+
+const getRunningIds = (context: Context): readonly NodeId[] =>
+  getRunningServers(context.run.to, context).map(({ id }) => id)
+
+const getLinkEnds = ({ action }: Context): readonly NodeId[] =>
+  'from' in action && 'to' in action ? [action.from, action.to].flatMap((id) => id ?? []) : []
+
+const isSynchronizedAfter = (client: NodeId, at: Micros, { run }: Context): boolean =>
+  run.notes(...SAMPLE_NOTES, 'adjusts').some((note) => note.node === client && note.at > at)
+
+const toFinding = (kind: OwnFinding['kind'], { id, at, node }: Note, describe: () => Wording): OwnFinding => ({
+  kind,
+  at,
+  subject,
+  nodes: [node],
+  events: [id],
+  describe,
+})
+
+/** Finds a synchronization that was under way, and that the changed clock has affected. */
+function findChangedCorrection(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  if (!isClockFault(context)) return undefined
+
+  const toKey = ({ node, values }: Note) => JSON.stringify([node, values])
+  const usual = new Set(previous.notes(...CORRECTING_NOTES).map(toKey))
+  const note = run.notes(...CORRECTING_NOTES).find((other) => !usual.has(toKey(other)))
+  if (!note) return undefined
+
+  const describe = () =>
+    `${names(note.node)} corrects its clock by a different amount, because the changed clock affects the measured offset`
+  return toFinding('different-result', note, describe)
+}
+
+// A clock is not corrected
+
+function findUncorrectedClock(context: Context): OwnFinding | undefined {
+  const { run, from, names } = context
   const target = getTarget(context)
-  if (target === undefined || !isClockFault(context)) return undefined
+  const isApplied = run.actions.some(({ entry, at }) => entry.do === context.action.do && at === from)
+  if (target === undefined || !isClockFault(context) || !isApplied) return undefined
 
-  const text = `${context.names(target)}’s clock stays apart from the others, because only a synchronization measures an offset, and no new one includes that clock`
-  return { kind: 'diverged', at: context.from, nodes: [target], text }
+  const describe = () =>
+    `${names(target)}’s clock stays apart from the others, because no new synchronization measures and corrects its offset`
+  return { kind: 'diverged', at: from, subject, nodes: [target], describe }
 }
 
-/** Finds running nodes that cannot reach the time server or the coordinator. */
-function findCutOff(server: NodeId, others: readonly NodeId[], context: Context): Result | undefined {
-  const { run, from, names, config } = context
-  const running = run.serversAt(run.to).flatMap(({ id, up }) => (up === 'up' ? id : []))
-  if (running.length === 0) {
-    const title = config.algorithm === 'berkeley' ? 'coordinator' : 'time server'
-    const text = `no clock can synchronize without the ${title}, and ${describeStopped([server], run.to, context)}`
-    return { kind: 'blocked', at: from, nodes: [server], text, detail: 'No other node is running either' }
+function describeDrifting(nodes: readonly NodeId[], context: Context): string {
+  const missed = isBerkeley(context) ? 'the coordinator’s adjustments' : 'the time server’s responses'
+  return `${context.names(...nodes)} ${plural(nodes.length, 'misses', 'miss')} ${missed}, and further drift goes uncorrected`
+}
+
+function findStoppedServer(context: Context): OwnFinding | undefined {
+  const { run } = context
+  const server = getServer(context)
+  const stoppedAt = findOnset(context, (time) => getRunningServers(time, context).every(({ id }) => id !== server))
+  const running = getRunningIds(context)
+  if (stoppedAt === undefined || running.length === 0) return undefined
+
+  const at = Math.max(stoppedAt, run.notes(...SAMPLE_NOTES, 'adjusts').at(-1)?.at ?? 0, run.undelivered[0]?.at ?? 0)
+  const describe = () => `${describeStopped([server], at, context)}, so ${describeDrifting(running, context)}`
+  return { kind: 'blocked', at, subject, nodes: [server], describe }
+}
+
+/** Finds the running nodes that never synchronize again after a partition or a cut has stopped one of their messages. */
+function findCutOff(context: Context): OwnFinding | undefined {
+  const isCutOff = (lost: UndeliveredMessage) => {
+    const client = getClient(lost, context)
+    if (!getRunningIds(context).includes(client) || isSynchronizedAfter(client, lost.at, context)) return false
+    return ['partition', 'cut'].includes(getObstacle(lost, context) ?? '')
   }
+  const losses = context.run.undelivered.filter(isCutOff)
+  const lost = getNewLosses(context).find(isCutOff) ?? losses[0]
+  if (!lost) return undefined
 
-  const cutOff = others.filter((id) => running.includes(id) && describeUnreachable(id, [server], run.to, context))
-  if (cutOff.length === 0) return undefined
-
-  const [asker, peers] = running.includes(server) ? [server, cutOff] : [cutOff[0] ?? server, [server]]
-  const cause = describeUnreachable(asker, peers, run.to, context)
-  const role = config.algorithm === 'berkeley' ? 'the coordinator’s adjustments' : 'the time server’s responses'
-  const drift = plural(cutOff.length, 'its clock drifts', 'their clocks drift')
-  const text = `${cause}, so ${names(...cutOff)} ${plural(cutOff.length, 'misses', 'miss')} ${role}, and ${drift} freely`
-  return {
-    kind: 'blocked',
-    at: run.undelivered[0]?.at ?? from,
-    nodes: running.includes(server) ? cutOff : [server],
-    text,
+  const getClients = (messages: readonly UndeliveredMessage[]) => [
+    ...new Set(messages.map((sent) => getClient(sent, context))),
+  ]
+  const describe = () => {
+    const isPartition = (sent: UndeliveredMessage) => getObstacle(sent, context) === 'partition'
+    const alike = isPartition(lost) ? losses.filter(({ at }) => at <= lost.at).filter(isPartition) : [lost]
+    const peers = getClients(alike)
+    const [cause] = listObstacles(
+      {
+        node: getServer(context),
+        peers,
+        since: 0,
+        until: context.run.to,
+        needs: ({ send }) => alike.some((sent) => sent.send === send),
+      },
+      context,
+    )
+    return `${cause ?? describeLossCause(lost, context)}, so ${describeDrifting(peers, context)}`
   }
+  return { kind: 'blocked', at: lost.at, subject, nodes: getClients(losses).toSorted(), events: [lost.send], describe }
 }
 
-function findUnusedLink(server: NodeId, { action, from, isRepair, names }: Context): Result | undefined {
-  const ends = 'from' in action && 'to' in action ? [action.from, action.to].flatMap((id) => id ?? []) : []
-  if (isRepair || ends.length === 0 || ends.includes(server)) return undefined
-  const text = `${names(...ends)} exchange messages only with ${names(server)}, so the algorithm does not use their link`
-  return { kind: 'tolerated', at: from, nodes: ends, text }
+function findUnusedLink(context: Context): OwnFinding | undefined {
+  const { from, isRepair, names } = context
+  const server = getServer(context)
+  const ends = getLinkEnds(context)
+  if (isRepair || ends.length < 2 || ends.includes(server)) return undefined
+
+  const describe = () =>
+    `${names(...ends)} exchange messages only with ${names(server)}, so the algorithm does not use their link`
+  return { kind: 'tolerated', at: from, subject, nodes: ends, describe }
 }
 
-function findLostMessage(server: NodeId, context: Context): Result | undefined {
-  const { run, names, config } = context
+function findLostMessage(context: Context): OwnFinding | undefined {
+  const { previous, isRepair, names } = context
   const lost = getNewLosses(context).find(({ why }) => why === 'dropped' || why === 'lost')
-  if (!lost || context.isRepair) return undefined
+  if (!lost || isRepair) return undefined
 
-  // Over a slow link, the later rounds may time out too.
-  const isSlow = run
-    .worldAt(lost.at)
-    .links.some(({ from, to, slowUs }) => from === lost.from && to === lost.to && slowUs > 0)
-  if (isSlow && config.algorithm === 'berkeley') return undefined
+  const client = getClient(lost, context)
+  if (!isSynchronizedAfter(client, lost.sentAt, { ...context, run: previous })) return undefined
 
-  const node = names(lost.from === server ? lost.to : lost.from)
-  const retry = config.algorithm === 'berkeley' ? 'a later round' : 'a later request'
-  const text = `${describeLoss(lost, context)} and is not resent, so ${node} misses one correction and drifts until ${retry}`
-  return { kind: 'delayed', at: lost.at, nodes: [lost.to], text }
+  const describe = () => {
+    const missed = context.config.algorithm === 'ntp' ? 'sample' : 'correction'
+    return `${describeLoss(lost, context)} and is not resent, so ${names(client)} misses one ${missed} and drifts until a later ${isBerkeley(context) ? 'round' : 'request'}`
+  }
+  return { kind: 'delayed', at: lost.at, subject, nodes: [client], events: [lost.send], describe }
 }
 
 // Cristian's algorithm and NTP
 
-/** Describes the exchange to which the delayed message belongs. */
-function findDelayedSample(server: NodeId, context: Context): Result | undefined {
-  const { run, delayed, names } = context
+const findInStep = ({ step }: Pick<Note, 'step'>, { run }: Context, ...names: readonly string[]) =>
+  run.notes(...names).find((note) => note.step === step)
+
+function findExchange(context: Context): OwnFinding | undefined {
+  const { action, from, isRepair, names } = context
+  if (action.do === 'crash' || action.do === 'pause') {
+    const describe = () =>
+      `each client synchronizes with the time server on its own, so no other clock depends on ${names(action.node)}`
+    return action.node === getServer(context)
+      ? undefined
+      : { kind: 'tolerated', at: from, subject, nodes: [action.node], describe }
+  }
+
+  const found = findDelayedSample(context) ?? findIgnoredCopy(context)
+  const sample = findFirstSample(context)
+  if (found || !sample) return found
+  if (isClockFault(context)) return findChangedClock(sample, context)
+  if (isRepair) return toFinding('recovered', sample, () => describeRecovery(sample, context))
+  return findAsymmetry(sample, context) ?? toFinding('tolerated', sample, () => describeSample(sample, context))
+}
+
+function findIgnoredCopy(context: Context): OwnFinding | undefined {
+  const copy = getCopy(context)
+  const isOfCopy = ({ cause }: Note) => {
+    const arrival = context.run.eventAt(cause)
+    return (
+      copy && arrival?.kind === 'deliver' && getField(arrival.message, 'origin') === getField(copy.message, 'origin')
+    )
+  }
+  const note = context.run.notes('ignoresOld').find(isOfCopy)
+  return (
+    note &&
+    toFinding(
+      'tolerated',
+      note,
+      () => `${context.names(note.node)} uses each message of an exchange only once, and ignores a duplicate`,
+    )
+  )
+}
+
+/** Finds the exchange to which the delayed message belongs. */
+function findDelayedSample(context: Context): OwnFinding | undefined {
+  const { run, delayed, from, names } = context
   if (!delayed) return undefined
 
-  const client = delayed.to === server ? delayed.from : delayed.to
-  const origin = getField(delayed.message, 'origin')
-  const response = run.events.find(
-    (event) => event.kind === 'deliver' && event.node === client && getField(event.message, 'origin') === origin,
-  )
-  if (!response) return undefined
+  const client = getClient(delayed, context)
+  const arrivals = getArrivals(client, { since: from, until: run.to }, context)
+  const response = arrivals.find(({ message }) => getField(message, 'origin') === getField(delayed.message, 'origin'))
+  const note = response && findInStep(response, context, ...SAMPLE_NOTES, 'ignoresOld')
+  if (!note) return undefined
+  if (note.note === 'ignoresOld')
+    return toFinding(
+      'tolerated',
+      note,
+      () => `${names(client)} ignores the late response, because it no longer waits for that exchange`,
+    )
 
-  const { at, step } = response
-  const findNote = (...notes: string[]) => run.notes(...notes).find((note) => note.step === step)
-  const sample = findNote('measures', 'measuresNtp')
-  if (!sample) {
-    const text = `${names(client)} ignores the late response, because it no longer waits for that exchange`
-    return findNote('ignoresOld') && { kind: 'tolerated', at, nodes: [client], text }
-  }
-
-  const { rtt, delay, offset } = sample.values
-  const best = findNote('keepsSample', 'keepsOutdatedSample')?.values['best']
-  const text = describeSample(names(client), rtt ?? delay, findNote('corrects')?.values['bound'], best, context)
-  const detail = `${names(client)} measures an offset of ${offset} ms. A delay in one direction shifts that estimate by half of the delay.`
-  return { kind: 'tolerated', at, nodes: [client], text, detail }
+  return toFinding('tolerated', note, () => ({
+    text: describeSample(note, context),
+    remark: `${describeOffset(note, context)}, and a delay in one direction shifts that estimate by half of the delay`,
+  }))
 }
 
-function findSample(server: NodeId, context: Context): Result | undefined {
-  const { run, from, action, isRepair, names } = context
-  const target = getTarget(context)
-  if (action.do === 'crash' || action.do === 'pause') {
-    const text = `each client synchronizes with the time server on its own, so no other clock depends on ${names(action.node)}`
-    return action.node === server ? undefined : { kind: 'tolerated', at: from, nodes: [action.node], text }
-  }
+/** Returns the absolute value of a sample's signed offset. */
+const getOffsetSize = ({ values }: Note): number => Number(String(values['offset']).replace(/^\D/, ''))
 
-  const involved = 'from' in action && 'to' in action ? [action.from, action.to] : [target]
-  const client = involved.find((id) => id !== server)
-  const request = run.notes('requests').find(({ node }) => client === undefined || node === client)
-  const samples = run.notes('measures', 'measuresNtp').filter(({ node }) => node === (client ?? request?.node))
+/** Returns the first sample that the action can have affected. After a repair, it is of a client that gains samples. */
+function findFirstSample(context: Context): Note | undefined {
+  const { run, previous, isRepair } = context
+  const all = run.notes(...SAMPLE_NOTES)
+  const gained = isRepair ? getNewNotes({ ...context, baseline: previous }, ...SAMPLE_NOTES) : all
+  const involved = [...getLinkEnds(context), getTarget(context), gained[0]?.node]
+  const client = involved.find((id) => id !== undefined && id !== getServer(context))
+
+  const request = run.notes('requests').find(({ node }) => node === client)
+  const samples = all.filter(({ node }) => node === client)
   const firstNew = samples.find(({ values }) => Number(values['origin']) >= Number(request?.values['origin']))
+  if (!isClockFault(context)) return firstNew
 
   // An exchange that was in flight can be the first to see a changed clock.
-  const [largest] = samples
+  return samples
     .filter(({ id }) => id <= (firstNew?.id ?? Infinity))
-    .toSorted((a, b) => getSize(b.values['offset']) - getSize(a.values['offset']))
-  const sample = isClockFault(context) ? largest : firstNew
-  if (!sample) return undefined
-
-  const { node, at, values } = sample
-  const findNote = (...notes: string[]) => run.notes(...notes).find((note) => note.node === node && note.at === at)
-  const { action: correction, bound } = findNote('corrects')?.values ?? {}
-  const kept = findNote('keepsSample', 'keepsOutdatedSample')
-  const measures = `${names(node)} measures an offset of ${values['offset']} ms`
-
-  if (isClockFault(context) && target === server) {
-    const text = kept
-      ? `${measures}, and follows ${names(server)}’s changed clock as soon as its filter has no older sample with less delay`
-      : `${names(node)} ${correction}, because a client trusts the time server even if the server’s clock is wrong`
-    return { kind: 'different-result', at, nodes: [node], text }
-  }
-  if (isClockFault(context) && kept)
-    return {
-      kind: 'delayed',
-      at,
-      nodes: [node],
-      text: `${measures}, but does not correct it yet, because its filter prefers an older sample with less delay`,
-    }
-  if (isClockFault(context))
-    return { kind: 'tolerated', at, nodes: [node], text: `${measures} from the time server, so it ${correction}` }
-  if (isRepair)
-    return {
-      kind: 'recovered',
-      at,
-      nodes: [node],
-      text: `${names(node)} gets a sample from the time server again, and ${correction}`,
-    }
-
-  const text = describeSample(names(node), values['rtt'] ?? values['delay'], bound, kept?.values['best'], context)
-  const bias = action.do === 'slowLink' && !kept && describeAsymmetry(node, server, at, context)
-  return bias
-    ? { kind: 'different-result', at, nodes: [node], text: bias, detail: `${text}.` }
-    : { kind: 'tolerated', at, nodes: [node], text }
+    .toSorted((a, b) => getOffsetSize(b) - getOffsetSize(a))[0]
 }
 
-/** Describes the error that a link adds to an estimate if it is slower in one direction. */
-function describeAsymmetry(
-  client: NodeId,
-  server: NodeId,
-  at: Micros,
-  { run, names, config }: Context,
-): string | undefined {
+const describeOffset = ({ node, values }: Note, { names }: Context): string =>
+  `${names(node)} measures an offset of ${values['offset']} ms`
+
+const getCorrection = (sample: Note, context: Context) => findInStep(sample, context, 'corrects')?.values['action']
+
+function findChangedClock(sample: Note, context: Context): OwnFinding {
+  const { names } = context
+  const server = getServer(context)
+  const isKept = findInStep(sample, context, ...KEEPING_NOTES) !== undefined
+
+  if (getTarget(context) === server) {
+    return toFinding('different-result', sample, () =>
+      isKept
+        ? `${describeOffset(sample, context)}, and follows ${names(server)}’s changed clock once its filter has no older sample with less delay`
+        : `${names(sample.node)} ${getCorrection(sample, context)}, because a client trusts the time server even if the server’s clock is wrong`,
+    )
+  }
+  if (isKept)
+    return toFinding(
+      'delayed',
+      sample,
+      () =>
+        `${describeOffset(sample, context)}, but does not correct it yet, because its filter prefers an older sample with less delay`,
+    )
+  return toFinding(
+    'tolerated',
+    sample,
+    () => `${describeOffset(sample, context)} from the time server, so it ${getCorrection(sample, context)}`,
+  )
+}
+
+function describeRecovery(sample: Note, context: Context): string {
+  const correction = getCorrection(sample, context) ?? 'keeps an older one with less delay'
+  return `${context.names(sample.node)} gets a sample from the time server again, and ${correction}`
+}
+
+/** Finds the error that a link adds to an estimate if it is slower in one direction. */
+function findAsymmetry(sample: Note, context: Context): OwnFinding | undefined {
+  const { run, action, names, config } = context
+  if (action.do !== 'slowLink' || findInStep(sample, context, ...KEEPING_NOTES)) return undefined
+
   const getDelay = (from: NodeId, to: NodeId) =>
-    run.worldAt(at).links.find((link) => link.from === from && link.to === to)?.slowUs ?? 0
-  const extra = getDelay(client, server) - getDelay(server, client)
+    run.worldAt(sample.at).links.find((link) => link.from === from && link.to === to)?.slowUs ?? 0
+  const extra = getDelay(sample.node, getServer(context)) - getDelay(getServer(context), sample.node)
   const { min1, min2 } = getMinDelaysMs(config)
   const usesHalf = min1 === min2 && (config.algorithm === 'ntp' || config.rules['half-round-trip'])
   if (extra === 0 || !usesHalf) return undefined
 
-  const cause = `the link adds ${formatMs(Math.abs(extra))} ms more to a ${extra > 0 ? 'request' : 'response'}`
-  return `${names(client)}’s estimate shifts by ${formatSignedMs(extra / 2)} ms, because it assumes equal delays in both directions, but ${cause}`
+  return toFinding('different-result', sample, () => {
+    const cause = `the link adds ${formatMs(Math.abs(extra))} ms more to a ${extra > 0 ? 'request' : 'response'}`
+    const text = `${names(sample.node)}’s estimate shifts by ${formatSignedMs(extra / 2)} ms, because it assumes equal delays in both directions, but ${cause}`
+    return { text, remark: describeSample(sample, context) }
+  })
 }
 
-type NoteValue = string | number | undefined
+function describeSample(sample: Note, context: Context): string {
+  const client = context.names(sample.node)
+  if (context.action.do === 'wipe')
+    return 'a node needs no stored state to synchronize, because one new exchange measures the offset'
 
-/** Returns the absolute value of a signed number in a note. */
-const getSize = (value: NoteValue): number => Number(String(value).replace(/^\D/, ''))
-
-function describeSample(
-  client: string,
-  delay: NoteValue,
-  bound: NoteValue,
-  best: NoteValue,
-  { action }: Context,
-): string {
-  if (action.do === 'duplicate')
-    return `${client} uses only the first response to each request, and ignores a duplicate`
-  if (action.do === 'wipe')
-    return `a node needs no stored state to synchronize, because one new exchange measures the offset`
+  const delay = sample.values['rtt'] ?? sample.values['delay']
+  const best = findInStep(sample, context, ...KEEPING_NOTES)?.values['best']
   if (best !== undefined)
     return `${client}’s clock filter prefers an earlier sample, with a delay of ${best} ms instead of ${delay} ms`
-  return `${client} still synchronizes, but its error bound grows with the round trip: ${delay} ms gives ±${bound} ms`
+
+  const bound = findInStep(sample, context, 'corrects')?.values['bound']
+  return `${client} still synchronizes, with an error bound that grows with the round trip: ${delay} ms gives ±${bound} ms`
 }
 
 // The Berkeley algorithm
 
-function findRound(coordinator: NodeId, context: Context): Result | undefined {
-  const { run, isRepair, names, config, action } = context
+/** Returns the clocks that the coordinator has read in the round that ends with `end`. */
+const getReadings = (end: Note, { run }: Context) => run.serversAt(end.at)[0]?.context.result?.clocks ?? []
+
+const findTargetReading = (end: Note, context: Context) =>
+  getReadings(end, context).find(({ node }) => node === getTarget(context))
+
+function describeAverage(end: Note, context: Context): string {
+  const used = getReadings(end, context).filter(({ isUsed }) => isUsed)
+  return `${context.names(end.node)} averages ${countWithNoun(used.length, 'clock')}`
+}
+
+function findRound(context: Context): OwnFinding | undefined {
+  const { run, isRepair, names, config } = context
   const [start] = run.notes('polls')
-  const discardsTarget = ({ at }: { at: Micros }) =>
-    run.serversAt(at)[0]?.context.result?.clocks.some(({ node, isUsed }) => node === getTarget(context) && !isUsed)
+  const rounds = run.notes('averages').filter(({ id }) => start && id > start.id)
+  if (isClockFault(context)) return findChangedReading(rounds, context)
 
+  const [end] = rounds
+  if (!end) return findIgnoredCopy(context) ?? findMissedAdjustment(context)
+
+  const isMissingIn = (round: Note, id: NodeId) => getReadings(round, context).every(({ node }) => node !== id)
+  const missing = getServerIds(end.at, context).filter((id) => isMissingIn(end, id))
+  const late = getRunningIds(context).filter((id) => rounds.every((round) => isMissingIn(round, id)))
+  const limit = `it waits at most ${config.timeoutMs} ms for the responses of a round`
+  if (late.length > 0)
+    return {
+      ...toFinding('blocked', end, () => because(`${names(end.node)} does not adjust ${names(...late)}`, limit)),
+      nodes: late,
+    }
+
+  const describe = () =>
+    missing.length > 0
+      ? because(`${describeAverage(end, context)} without ${names(...missing)}`, limit)
+      : `${describeAverage(end, context)} and sends each node its adjustment, because every node responded in this round`
+  return findIgnoredCopy(context) ?? toFinding(isRepair ? 'recovered' : 'tolerated', end, describe)
+}
+
+function findChangedReading(rounds: readonly Note[], context: Context): OwnFinding | undefined {
+  const { run, config, names } = context
   // A round that was in progress can be the first to see a changed clock.
-  const rounds = run.notes('averages')
-  const correcting = isClockFault(context) ? rounds.slice(0, 1).find(discardsTarget) : undefined
-  const end = correcting ?? (start && rounds.find(({ id }) => id > start.id))
-  const servers = end ? run.serversAt(end.at) : []
-  const clocks = servers[0]?.context.result?.clocks
-  if (!end || !clocks) return undefined
+  const [first] = run.notes('averages')
+  const isDiscardedAtOnce = first && findTargetReading(first, context)?.isUsed === false
+  const isReadAtOnce =
+    first &&
+    getArrivals(first.node, { since: context.from, until: first.at }, context).some(
+      ({ messageId }) => messageId.from === getTarget(context) && messageId.sentAt > context.from,
+    )
+  const end = isDiscardedAtOnce || isReadAtOnce ? first : rounds.find((round) => findTargetReading(round, context))
+  const reading = end && findTargetReading(end, context)
+  if (!end || !reading || getReadings(end, context).length === 1) return undefined
 
-  const { at } = end
-  const kind = isRepair ? 'recovered' : 'tolerated'
-  const used = countWithNoun(clocks.filter(({ isUsed }) => isUsed).length, 'clock')
-  const averages = `${names(coordinator)} averages ${used}`
+  if (reading.isUsed)
+    return toFinding(
+      'different-result',
+      end,
+      () =>
+        `${names(reading.node)}’s changed clock is not discarded as an outlier, so it moves the average that the clocks adjust to`,
+    )
+  return toFinding(
+    'tolerated',
+    end,
+    () =>
+      `${names(reading.node)}’s clock is beyond the ${config.toleranceMs} ms tolerance, so ${describeAverage(end, context)} without it and corrects it too`,
+  )
+}
 
-  const skewed = isClockFault(context) ? clocks.find(({ node }) => node === getTarget(context)) : undefined
-  if (skewed?.isUsed) {
-    const text = `${names(skewed.node)}’s changed clock is not discarded as an outlier, so it moves the average that all clocks adjust to`
-    return { kind: 'different-result', at, nodes: [coordinator], text }
-  }
-  if (skewed) {
-    const text = `${names(skewed.node)}’s clock is beyond the ${config.toleranceMs} ms tolerance, so ${averages} without it and corrects it too`
-    return { kind, at, nodes: [coordinator], text }
-  }
+function findMissedAdjustment(context: Context): OwnFinding | undefined {
+  const [lost, other] = context.run.undelivered
+  if (other || lost?.message.type !== 'adjust' || lost.to !== getTarget(context)) return undefined
 
-  // A clock that the coordinator no longer reads stays wrong.
-  const lastClocks = run.serversAt(rounds.at(-1)?.at ?? at)[0]?.context.result?.clocks
-  if (isClockFault(context) && lastClocks?.every(({ node }) => node !== getTarget(context))) return undefined
-
-  const missing = servers.flatMap(({ id }) => (clocks.some(({ node }) => node === id) ? [] : id))
-  const late = servers.flatMap(({ id, up }) => (up === 'up' && missing.includes(id) ? id : []))
-  if (late.length > 0) {
-    const text = `${names(coordinator)} does not adjust ${names(...late)}, because it waits at most ${config.timeoutMs} ms for the responses of a round`
-    return { kind: 'blocked', at, nodes: late, text }
-  }
-  if (missing.length > 0)
-    return {
-      kind,
-      at,
-      nodes: [coordinator],
-      text: `${averages} without ${names(...missing)}, because it waits at most ${config.timeoutMs} ms for responses`,
-    }
-  if (action.do === 'duplicate')
-    return {
-      kind,
-      at,
-      nodes: [coordinator],
-      text: `${averages} as usual, because a node ignores a second copy of a message`,
-    }
-  return {
-    kind,
-    at,
-    nodes: [coordinator],
-    text: `${averages} and sends each node its adjustment, because every node responded in this round`,
-  }
+  const describe = () => `the average is already computed, so only ${context.names(lost.to)} misses its adjustment`
+  return { kind: 'tolerated', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe }
 }

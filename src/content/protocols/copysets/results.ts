@@ -1,43 +1,46 @@
-import type { ResultRules } from '#kit'
+import type { OwnFinding, ResultContext, ResultRules } from '#kit'
 import type { State } from './protocol.ts'
+
+type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
   question: () => 'Does every chunk still have a replica?',
 
   clocks: () => 'replica placement does not use the clock',
 
-  find(context) {
-    const { run, from } = context
-    // One node stands for the whole cluster.
-    const [cluster] = run.serversAt(from)
-    const about = { at: from, nodes: cluster ? [cluster.id] : [] }
-    if (cluster?.up !== 'up') {
-      const text = 'the whole cluster has stopped, so no replica is available'
-      const detail = cluster?.up === 'down' ? 'Restart it to see which machines survive the power outage.' : ''
-      return [{ kind: 'blocked', ...about, text, detail }]
-    }
+  find: (context) => [findPowerOutage(context) ?? findStopOrResume(context)],
+}
 
-    if (context.action.do === 'resume')
-      return [{ kind: 'recovered', ...about, text: 'the cluster runs again, and a pause loses no replica' }]
+/** Finds which machines survive a restart. */
+function findPowerOutage({ run, from }: Context): OwnFinding | undefined {
+  const note = run.notes('survives', 'loses').find(({ at }) => at === from)
+  if (!note) return undefined
 
-    const note = run.notes('survives', 'loses').find(({ at }) => at === from)
-    if (!note) return []
-    const { dead, machines, set } = note.values
+  const { dead, machines, set } = note.values
+  const isLoss = note.note === 'loses'
+  const describe = () => {
     const failures = `${dead} of ${machines} machines fail to restart`
-    return note.note === 'loses'
-      ? [
-          {
-            kind: 'different-result',
-            ...about,
-            text: `${failures}, and data is lost, because machines ${set} form a copyset`,
-          },
-        ]
-      : [
-          {
-            kind: 'recovered',
-            ...about,
-            text: `${failures}, but they include no whole copyset, so every chunk still has a replica`,
-          },
-        ]
-  },
+    if (isLoss) return `${failures}, and data is lost, because machines ${set} form a copyset`
+    return `${failures}, but they include no whole copyset, so every chunk still has a replica`
+  }
+  const kind = isLoss ? 'different-result' : 'recovered'
+  return { kind, at: from, subject: { type: 'copyset' }, nodes: [note.node], events: [note.id], describe }
+}
+
+function findStopOrResume({ run, from, action }: Context): OwnFinding | undefined {
+  // One node stands for the whole cluster.
+  const [cluster] = run.serversAt(from)
+  if (!cluster) return undefined
+
+  const about = { at: from, subject: { type: 'cluster' }, nodes: [cluster.id] }
+  if (cluster.up !== 'up') {
+    const describe = () => ({
+      text: 'the whole cluster has stopped, so no replica is available',
+      remark: cluster.up === 'down' ? 'Restart it to see which machines survive the power outage' : undefined,
+    })
+    return { ...about, kind: 'blocked', describe }
+  }
+
+  if (action.do !== 'resume') return undefined
+  return { ...about, kind: 'recovered', describe: () => 'the cluster runs again, and a pause loses no replica' }
 }

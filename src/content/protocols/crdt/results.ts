@@ -1,19 +1,25 @@
 import {
-  areConnected,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainSlowLink,
+  because,
+  explainRuleOff,
   explainToleratedMessage,
-  explainUnreachableReplica,
   explainUnsafeStep,
-  isClockFault,
-  type ComparedResult,
+  getArrivals,
+  getField,
+  getNextActionTime,
+  getRunningServers,
+  ifResent,
+  isSameJsonValue,
   type ConfigOf,
+  type MessageReasons,
+  type Micros,
+  type NodeId,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
-import { formatValues } from './data-types.ts'
+import { formatValues, joinStates } from './data-types.ts'
 import type { spec, State } from './replica.ts'
 
 type Config = ConfigOf<typeof spec>
@@ -22,107 +28,147 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   question: () => 'Do the replicas converge, with every update?',
 
-  clocks: ({ config }) =>
-    config.tombstoneMs > 0
-      ? 'counters merge without timestamps. The clock only times the gossip and the expiry of tombstones'
-      : 'counters and sets merge without timestamps, so a wrong clock changes only when a replica gossips',
+  clocks({ config, run }) {
+    const usesTimestamps = run.serversAt(run.to).some(({ context }) => hasEntries(context.disk.state.registers))
+    if (usesTimestamps) return undefined
 
-  explain(result, context) {
-    switch (result.kind) {
+    const expiry = config.tombstoneMs > 0 ? ' and deletes tombstones' : ''
+    return `counters and sets merge without timestamps, so a clock decides only when a replica gossips${expiry}`
+  },
+
+  find: (context) => [findRestoredState(context)],
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
       case 'violation':
-        return explainUnsafe(result, context)
+        return explainUnsafe(statement, context)
       case 'unavailable-write':
-        return `${result.fact}. A replica acknowledges an update before it gossips`
+        return because(statement.fact, 'a replica acknowledges an update before it gossips')
       case 'different-result':
-        return `${result.fact}, because a replica answers from its own state, with only the updates that have reached it`
-      case 'blocked':
-        return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
-      case 'outcome-unknown':
-        // A replica responds without the others, so their lost messages do not make it late.
-        return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
+        return explainLocalRead(statement)
       case 'diverged':
-        return explainDiverged(result, context)
-      case 'delayed':
-        return explainDelay(result, context)
+        return explainDiverged(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
+        )
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(result, getMessageReasons(context), SERVES_ALONE, context)
+        return explainConvergence(statement, context) ?? explainServed(statement, context)
       default:
         return undefined
     }
   },
 }
 
-const SERVES_ALONE = 'a replica serves requests on its own, without waiting for any other replica'
+const hasEntries = (record: object): boolean => Object.keys(record).length > 0
 
-function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
-  const { kind, fact, check } = result
-  const { rules } = context.config
-  if (check === 'replicas-converge' && !rules['repeat-until-confirmed'])
-    return `${fact}. Each update is sent only once, so no replica makes up for a lost message`
+/** Finds the merge that gives a wiped replica a state again. */
+function findRestoredState({ action, run, names }: Context): OwnFinding | undefined {
+  const merge = run.notes('merged').find(({ node }) => action.do === 'wipe' && node === action.node)
+  if (!merge) return undefined
 
-  const steps = {
-    overruled: 'merged two counts of one shared counter entry, and kept only the larger',
-    collected:
-      kind === 'violation' && 'deleted its tombstones, so a replica that missed a removal can bring the element back',
-    merged: !rules['larger-wins'] && 'adds up the counts that it receives, instead of taking the maximum',
-  }
-  return explainUnsafeStep(result, steps, context)
+  const { id, node, at, values } = merge
+  const describe = () =>
+    `${names(node)} lost its state, but gets updates back by merging ${names(String(values['from']))}’s gossip`
+  return { kind: 'side-effect', at, subject: { type: 'replica', id: node }, nodes: [node], events: [id], describe }
+}
+
+const RULES = {
+  'repeat-until-confirmed': 'each update is sent only once, and no replica makes up for a lost message',
+  'own-entry': 'the replicas share one counter entry, and a merge keeps only the larger count',
+  'larger-wins': 'a merge adds up the counts instead of taking the maximum',
+  'fresh-entry': 'a replica that lost its disk reuses its old counter entry',
+  tombstones: 'a removal leaves no tombstone',
+}
+
+const SHORT_FACTS: Readonly<Record<string, string>> = {
+  'replicas-converge': 'the replicas do not converge',
+  'same-effects-same-state': 'two replicas differ after the same updates',
+}
+
+function explainUnsafe(statement: Statement, context: Context) {
+  const { kind, fact, check = '' } = statement
+  const short = { ...statement, fact: SHORT_FACTS[check] ?? fact }
+  const collected = kind === 'violation' && check !== 'linearizable' && 'deleted tombstones, which record its removals'
+
+  const text = explainRuleOff(short, RULES, context) ?? explainUnsafeStep(short, { collected }, context)
+  return text && { text, remark: check in SHORT_FACTS ? fact : undefined }
+}
+
+/** Only a register that orders its writes by timestamps can return another value after the same updates. */
+function explainLocalRead({ fact, request }: Statement) {
+  if (!request || request.op.op === 'read') return undefined
+  return because(fact, 'a replica answers with only the updates that have reached it')
 }
 
 /** Without a safety rule, replicas can diverge although their gossip arrives. */
-function explainDiverged({ fact, nodes }: ComparedResult, { run }: Context) {
-  const world = run.worldAt(run.to)
-  if (nodes.every((a) => nodes.every((b) => areConnected(world, a, b)))) return undefined
-  return {
-    text: `${fact}, because each side accepts updates on its own, and no gossip gets across`,
-    detail: 'CRDTs stay available, and merge their states when gossip gets through again',
-  }
-}
+function explainDiverged({ fact, at, what }: Statement, context: Context) {
+  if (what.is !== 'divergence') return undefined
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { action, run, names } = context
-  const merge = run.notes('merged').find(({ node }) => action.do === 'wipe' && node === action.node)
-  if (merge) {
-    const text = `${names(merge.node)} lost its state, but gets the updates back by merging another replica’s gossip`
-    return { text, at: Math.max(result.at, merge.at) }
-  }
-
-  return (
-    explainToleratedMessage(result, context, getMessageReasons(context)) ?? `${result.fact}, because ${SERVES_ALONE}`
+  const [left, right] = what.sides
+  const period = { since: at, until: getNextActionTime(at, context) - 1 }
+  const reaches = (senders: readonly NodeId[], receivers: readonly NodeId[]) =>
+    receivers.some((id) => getArrivals(id, period, context).some(({ messageId }) => senders.includes(messageId.from)))
+  const isStopped = context.run.undelivered.some(
+    ({ from, to, why }) => why !== 'dropped' && left.includes(from) && right.includes(to),
   )
+  if (!isStopped || reaches(left, right) || reaches(right, left)) return undefined
+
+  return because(fact, 'each side accepts updates on its own, and no gossip gets across')
 }
 
-function getMessageReasons({ config: { gossip, rules } }: Context) {
+function explainServed({ fact, what }: Statement, { delayed }: Context) {
+  if (what.is !== 'success' || delayed) return undefined
+  return because(fact, 'a replica serves requests on its own, without waiting for any other replica')
+}
+
+/** Gives a reason if the receiver has everything that a lost gossip message carried. */
+function describeCoveredState(
+  { to, message }: Pick<UndeliveredMessage, 'to' | 'message'>,
+  at: Micros,
+  context: Context,
+) {
+  const state = getRunningServers(at, context).find(({ id }) => id === to)?.context.disk.state
+  if (!state || joinStates(state, getField(message, 'state') as typeof state, 'larger') !== state) return undefined
+
+  return `every gossip message repeats the full state, and ${context.names(to)} already has all of these updates`
+}
+
+function getMessageReasons(context: Context): MessageReasons {
+  const { gossip, rules } = context.config
   const isIdempotent = rules['larger-wins']
   const sendsState = gossip === 'state' && isIdempotent
   const resends = rules['repeat-until-confirmed']
-    ? 'a replica resends its changes until they are acknowledged'
+    ? ifResent('a replica resends its changes until they are acknowledged')
     : undefined
+  const copies: Readonly<Record<string, string | undefined>> = {
+    gossip: isIdempotent ? 'a CRDT merge is idempotent' : undefined,
+    request: 'a replica applies each request only once',
+  }
+
   return {
     lost: {
-      gossip: sendsState ? 'every later gossip message carries the full state again' : resends,
+      gossip: sendsState ? (lost, at) => describeCoveredState(lost, at, context) : resends,
       gossipAck: resends,
     },
-    duplicated: isIdempotent ? 'CRDT merges are idempotent, and a replica applies each request only once' : undefined,
+    duplicated: ({ message }) => copies[message.type],
   }
 }
 
-function explainRecovered(
-  { fact, at, request }: ComparedResult,
-  { run, config: { rules } }: Context,
-): string | undefined {
-  const states = run
-    .serversAt(at)
-    .flatMap(({ up, context }) => (up === 'up' ? formatValues(context.disk.state).join(', ') : []))
-  if (states.length === 1) return request && `${fact}, because a replica serves requests even if no other is running`
+function explainConvergence({ fact, at, what }: Statement, context: Context) {
+  const { rules } = context.config
+  const states = getRunningServers(at, context).map((server) => server.context.disk.state)
+  const [state] = states
+  if (what.is !== 'convergence' || !state || !rules['own-entry'] || !rules['larger-wins']) return undefined
 
-  const [state = ''] = states
-  if (state === '' || states.some((other) => other !== state) || !rules['own-entry'] || !rules['larger-wins'])
-    return undefined
-  return `${fact}. Every running replica has ${state}, because a merge keeps the maximum of each replica’s counter entry`
+  const hasOnlyCounters = ![state.sets, state.registers, state.siblings].some(hasEntries)
+  const merge = hasOnlyCounters
+    ? 'keeps the maximum of each replica’s counter entry'
+    : 'combines the updates of both replicas'
+  const isAgreed = states.every((other) => isSameJsonValue(formatValues(other), formatValues(state)))
+  return {
+    text: because(fact, `a merge ${merge}`),
+    remark: isAgreed ? `The merged state is ${formatValues(state).join(', ')}` : undefined,
+  }
 }

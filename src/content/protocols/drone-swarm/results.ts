@@ -1,9 +1,14 @@
 import {
-  describeObstacle,
-  getRunningServers,
+  describeTimeoutCause,
+  findNextArrival,
+  getDropped,
+  getNextActionTime,
+  getNotesUntil,
   getTarget,
   isClockFault,
-  type Result,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
 } from '#kit'
@@ -11,69 +16,98 @@ import type { Config, State } from './member.ts'
 
 type Context = ResultContext<State, Config>
 
+const LEASE = { type: 'lease' }
+const MAX_NAMED_DRONES = 3
+
 export const results: ResultRules<State, Config> = {
   question: () => 'Do the drones get new orders before their leases expire?',
 
-  clocks: () => 'each drone times its lease on its own clock, and no lease expires sooner because of this fault',
+  clocks: (context) =>
+    getEarlyExpiries(context).length > 0
+      ? undefined
+      : 'each drone times its lease on its own clock, and no lease expires noticeably sooner because of this fault',
 
   find(context) {
-    const result = context.isRepair ? findNewOrder(context) : findExpiry(context)
-    return result ? [result] : []
+    if (context.isRepair) return [findNewOrder(context)]
+    return [findExpiry(context) ?? findReplacedOrder(context) ?? findRenewal(context)]
   },
 
-  explain({ kind, fact, note }, context) {
-    const isWiped = context.action.do === 'wipe' && context.action.node === note?.node
-    if (kind === 'same-outcome' && isWiped && note?.note === 'acts') {
-      const text = `${fact}. A drone need not store its order, because the controller sends one every ${context.config.orderEveryMs} ms`
-      return { kind: 'tolerated', text }
-    }
-    if (kind !== 'unchanged' || isClockFault(context)) return undefined
-
-    const { previous, from, isRepair, config, names } = context
-    const controller = getRunningServers(from, { ...context, run: previous }).find(
-      ({ leaf }) => leaf.path === 'controller',
-    )
-    if (!controller) return 'no controller is running, so the drones get no orders either way'
-    if (isRepair) return undefined
-
-    const target = getTarget(context)
-    if (target === controller.id) return 'the drones’ leases expire at about the same time without this fault'
-
-    const text =
-      target === undefined
-        ? `an order is a lease of ${config.orderLastsMs} ms, renewed every ${config.orderEveryMs} ms, and no drone’s lease expires sooner because of this fault`
-        : `each drone follows ${names(controller.id)}’s orders on its own, so no other drone depends on ${names(target)}`
-    return { kind: 'tolerated', text }
+  explain({ what }, { run, previous }) {
+    const hasOrders = [run, previous].some((side) => getOrders(side).length > 0)
+    return what.is === 'noDifference' && !hasOrders ? 'the drones get no new orders either way' : undefined
   },
 }
 
-/** Finds the drones whose orders expire sooner than without the fault. */
-function findExpiry(context: Context): Result | undefined {
-  const { run, baseline, second, names } = context
+const getOrders = ({ events }: ObservedRun<State>) =>
+  events.filter((event) => event.kind === 'deliver').filter(({ message }) => message.type === 'order')
+
+/** Returns the expiries of orders that last longer without the fault. */
+function getEarlyExpiries({ run, baseline, second }: Context): readonly Note[] {
   const usual = baseline.notes('stops', 'carriesOn')
-  const notes = run
-    .notes('stops', 'carriesOn')
-    .filter(({ node, at }) => !usual.some((other) => other.node === node && other.at <= at + second / 4))
-  const [first] = notes
+  const isUsual = ({ node, at }: Note) => usual.some((other) => other.node === node && other.at <= at + second / 4)
+  return run.notes('stops', 'carriesOn').filter((note) => !isUsual(note))
+}
+
+function findExpiry(context: Context): OwnFinding | undefined {
+  const { second, names } = context
+  const expiries = getEarlyExpiries(context)
+  const [first] = expiries
   if (!first) return undefined
 
-  const alike = notes.filter(({ at }) => at <= first.at + second)
-  const nodes = alike.map(({ node }) => node)
-  const at = alike.at(-1)?.at ?? first.at
-  const controller = run.serversAt(at).find(({ id }) => id === first.node)?.context.order?.from ?? ''
-  const cause = describeObstacle(first.node, [controller], at, context) ?? 'no new order arrived in time'
-  const expiry = `an order is a lease that expires, and ${cause}`
-
+  const alike = expiries.filter(({ at }) => at <= first.at + second)
+  const nodes = [...new Set(alike.map(({ node }) => node))]
+  const { at } = alike.at(-1) ?? first
+  const about = { at, subject: LEASE, nodes, events: alike.map(({ id }) => id) }
+  const explain = (reaction: string) => {
+    const drones = nodes.length > MAX_NAMED_DRONES ? `${nodes.length} drones` : names(...nodes)
+    return `${drones} ${reaction}, because an order is a lease that expires, and ${describeMissedOrder(first, context)}`
+  }
   if (first.note === 'carriesOn')
-    return { kind: 'diverged', at, nodes, text: `${names(...nodes)} began to act autonomously, because ${expiry}` }
-  const resumes = run.notes('acts').some((note) => note.node === first.node && note.at > first.at)
-  return { kind: resumes ? 'delayed' : 'blocked', at, nodes, text: `${names(...nodes)} stopped, because ${expiry}` }
+    return { ...about, kind: 'diverged', describe: () => explain('began to act autonomously') }
+
+  const resumptions = getNotesUntil(getNextActionTime(at, context), context, 'acts')
+  const resumes = resumptions.some((note) => note.node === first.node && note.at > first.at)
+  return { ...about, kind: resumes ? 'delayed' : 'blocked', describe: () => explain('stopped') }
 }
 
-function findNewOrder({ run, names }: Context): Result | undefined {
-  const [note] = run.notes('acts')
+function describeMissedOrder(note: Note, context: Context): string {
+  const peer = context.run.serversAt(note.at).find(({ id }) => id === note.node)?.context.order?.from
+  const cause = peer && describeTimeoutCause({ note, peer, types: ['order'] }, context)
+  return cause ?? 'no new order arrived in time'
+}
+
+function findNewOrder({ run, previous, names }: Context): OwnFinding | undefined {
+  const isUsual = ({ node, at }: Note) => previous.notes('acts').some((usual) => usual.node === node && usual.at === at)
+  const note = run.notes('acts').find((other) => !isUsual(other))
   if (!note) return undefined
 
-  const text = `${names(note.node)} became active again, because an order from ${names(String(note.values['controller']))} gave it a new lease`
-  return { kind: 'recovered', at: note.at, nodes: [note.node], text }
+  const describe = () =>
+    `${names(note.node)} became active again, because an order from ${names(String(note.values['controller']))} gave it a new lease`
+  return { kind: 'recovered', at: note.at, subject: LEASE, nodes: [note.node], events: [note.id], describe }
+}
+
+/** Finds the order that replaces the one that a wiped drone has lost. */
+function findReplacedOrder(context: Context): OwnFinding | undefined {
+  const { action } = context
+  const order = findNewOrder(context)
+  return action.do === 'wipe' && order?.nodes.includes(action.node) ? { ...order, kind: 'side-effect' } : undefined
+}
+
+/** Finds an order that is given after the fault and arrives. After a drop, it must arrive on the same link. */
+function findRenewal(context: Context): OwnFinding | undefined {
+  const { run, from, config, names } = context
+  const target = getTarget(context)
+  const dropped = getDropped(context)
+  const order =
+    dropped?.message.type === 'order'
+      ? findNextArrival(dropped, context)
+      : getOrders(run).find(({ node, messageId }) => messageId.sentAt > from && node !== target)
+  if (!order || isClockFault(context)) return undefined
+
+  const controller = order.messageId.from
+  const describe = () =>
+    target === undefined || target === controller
+      ? `an order is a lease of ${config.orderLastsMs} ms, renewed every ${config.orderEveryMs} ms, and no lease expires noticeably sooner`
+      : `each drone follows ${names(controller)}’s orders on its own, so no other drone stops because of ${names(target)}`
+  return { kind: 'tolerated', at: order.at, subject: LEASE, nodes: [order.node], events: [order.id], describe }
 }

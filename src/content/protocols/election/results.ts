@@ -1,36 +1,55 @@
 import {
-  describeDelay,
+  because,
   describeLoss,
   describeLossCause,
+  describeNoteTiming,
   describeObstacle,
-  describeUnreachable,
+  describeTimeoutCause,
   explainRuleOff,
-  explainSlowLink,
   findNewHarm,
-  getDriftPpm,
+  getCopy,
+  getEvents,
+  getField,
+  getNewLosses,
+  getNotesUntil,
   getRunningServers,
   isClockFault,
-  type ComparedResult,
+  type Finding,
   type Micros,
-  type Result,
+  type NodeId,
+  type NodeState,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
   type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import { isInElection, type State } from './protocol.ts'
 import type { Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
+type Node = NodeState<State>
 
 const WINNING_NOTES = ['isHighest', 'getsNoAnswer', 'winsRing', 'leadsAlone']
 const DECIDING_NOTES = [...WINNING_NOTES, 'accepts', 'acceptsHeartbeat', 'learnsLeader']
 
-function clocks({ config }: Context): string {
-  if (config.algorithm === 'bully')
-    return 'the bully algorithm uses clocks only for timeouts, and the highest running id still wins'
-  return config.skipCrashed
-    ? 'the ring uses clocks only for ACK timeouts, and the highest running id still wins'
-    : 'Chang–Roberts compares ids, and uses no clocks or timeouts'
+const subject = { type: 'election' }
+
+function clocks(context: Context): string | undefined {
+  const { run, config } = context
+  const isBully = config.algorithm === 'bully'
+  if (!isBully && !config.skipCrashed) return 'Chang–Roberts compares ids, and uses no clocks or timeouts'
+
+  const use = isBully
+    ? 'the bully algorithm uses clocks only for timeouts'
+    : 'the ring uses clocks only for ACK timeouts'
+  if (findAgreedWinner(run.to, context)) return `${use}, and the highest running id still wins`
+  return hasUsualWinners(context.previous, context)
+    ? `${use}, and here that changes no node’s ${getTitle(context)}`
+    : undefined
 }
 
 export const results: ResultRules<State, Config> = {
@@ -43,122 +62,292 @@ export const results: ResultRules<State, Config> = {
   clocks,
 
   find(context) {
-    const isUnfinished = getRunningServers(context.run.to, context).some(isInElection)
-    const result =
-      findNewHarm(context, findSkippedNode) ??
-      (isUnfinished ? findNewHarm(context, findUnfinished) : findAgreement(context))
-    return result ? [result] : []
+    const harm = findNewHarm(context, findSkippedNode) ?? findFurtherRival(context)
+    if (harm) return [harm]
+    if (getUnfinished(context.run).length > 0) return [findNewHarm(context, findUnfinished)]
+    return [
+      findNoNode(context) ?? findUnnoticedCrash(context) ?? findAgreement(context),
+      findMissedAnnouncement(context),
+    ]
   },
 
-  explain(result, context) {
-    const { kind, check, nodes } = result
-    if (kind === 'split-brain' || check === 'one-leader') return explainRivals(result, context)
-    if (kind === 'failover') return explainFailover(result, context)
-    if (kind === 'delayed') return explainDelay(result, context)
-    if (kind === 'unchanged') return explainUnchanged(context)
-    if (check === 'same-coordinator') {
-      const text = `${context.names(...nodes)} follow different coordinators, because each node believes the last COORDINATOR that it received`
-      return hasUsualWinners(context) ? null : { kind: 'diverged', text }
-    }
-    if (kind !== 'violation') return null
+  review(finding, context) {
+    const { kind, check, what } = finding
+    if (kind === 'failover') return isFailover(finding, context) ? reviewRivalry(finding, context) : null
+    if (check === 'same-coordinator') return reviewDisagreement(finding, context)
+    // `find` reports how the election ends. Each node learns of it in its own way, and some several times.
+    if (what.is === 'output' || what.is === 'noOutput' || what.is === 'stateMissed') return null
+    if (what.is === 'stepDown' && kind === 'recovered' && findAgreedWinner(context.run.to, context)) return null
+    return check === 'election-terminates' && kind !== 'violation' ? null : undefined
+  },
 
-    const reason = check === 'election-terminates' ? undefined : describeFalseSuspicion(result, context)
-    if (!reason) return explainRuleOff(result.fact, RULE_REASONS, context)
-    return `a lower id wins although ${context.names(...nodes.slice(1))} has not crashed, because ${reason}`
+  explain(statement, context) {
+    const { kind, check, what } = statement
+    if (kind === 'split-brain' || check === 'one-leader') return explainRivals(statement, context)
+
+    if (what.is === 'takeover') return explainFailover(statement, context)
+    if (kind === 'delayed') return explainTimeout(statement, context)
+    if (kind === 'violation') return explainViolation(statement, context)
+    return what.is === 'noDifference' ? explainUnchanged(context) : undefined
   },
 }
+
+const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
+
+const findHighest = (nodes: readonly Node[]): Node | undefined =>
+  nodes.toSorted((a, b) => b.context.id - a.context.id)[0]
+
+const getCoordinators = (at: Micros, context: Context): readonly NodeId[] =>
+  getRunningServers(at, context).flatMap(({ id, leaf }) => (leaf.path === 'coordinator' ? id : []))
+
+const getUnfinished = (run: Context['run']): readonly NodeId[] =>
+  run.serversAt(run.to).flatMap((node) => (node.up === 'up' && isInElection(node) ? node.id : []))
+
+/** Returns the highest running node, if every running node has elected it. */
+function findAgreedWinner(at: Micros, context: Context): Node | undefined {
+  const running = getRunningServers(at, context)
+  const highest = findHighest(running)
+  return running.every((node) => node.context.elected === highest?.context.id) ? highest : undefined
+}
+
+/** Returns true if every running node ends up with the winner that it has in the other run. */
+function hasUsualWinners(other: Context['run'], context: Context): boolean {
+  const usual = other.serversAt(other.to)
+  return getRunningServers(context.run.to, context).every(({ id, context: node }) =>
+    usual.some((same) => same.id === id && same.context.elected === node.elected),
+  )
+}
+
+function explainUnchanged(context: Context): string | undefined {
+  const { run, previous, names } = context
+  const waiting = getUnfinished(run).filter((id) => getUnfinished(previous).includes(id))
+  if (waiting.length > 0) return `the message that would end the election does not reach ${names(...waiting)} anyway`
+  if (!hasUsualWinners(previous, context)) return undefined
+
+  return run.notes(...DECIDING_NOTES).length > 0
+    ? `each running node ends up with the ${getTitle(context)} that it would have anyway`
+    : 'no election is running, and only an election changes the winner'
+}
+
+// The wrong node wins
 
 const RULE_REASONS = {
   'unique-ids': 'two nodes have the same id, and each takes the other’s for its own',
   'discard-smaller-ids': 'the nodes forward smaller ids, so every id gets around the ring',
 }
 
-/** Returns true if every running node ends up with the winner that it has in the baseline. */
-function hasUsualWinners(context: Context): boolean {
-  const { run, baseline } = context
-  const usual = baseline.serversAt(baseline.to)
-  return getRunningServers(run.to, context).every(({ id, context: node }) =>
-    usual.some((other) => other.id === id && other.context.elected === node.elected),
+/** Returns why `note` gives up on a response of `peer` to the node's latest message of one of the types in `requests`. */
+function describeNoResponse(note: Note, peer: NodeId, requests: readonly string[], response: string, context: Context) {
+  const { node, at } = note
+  const sends = getEvents({ since: 0, until: at }, context).filter((event) => event.kind === 'send')
+  const request = sends.findLast(
+    ({ messageId: { from, to, type } }) => from === node && to === peer && requests.includes(type),
+  )
+  if (!request) return undefined
+
+  const needs = ({ from, message }: UndeliveredMessage) =>
+    from === node ? requests.includes(message.type) : message.type === response
+  return (
+    describeObstacle({ node, peers: [peer], since: request.at, until: at, needs }, context) ??
+    describeNoteTiming(note, [peer], context)
   )
 }
 
-function explainUnchanged(context: Context): string | undefined {
-  const { run, names } = context
-  const waiting = getRunningServers(run.to, context).flatMap((node) => (isInElection(node) ? node.id : []))
-  if (waiting.length > 0) return `the message that would end the election does not reach ${names(...waiting)} anyway`
-  if (isClockFault(context) || !hasUsualWinners(context)) return undefined
-  return run.notes(...DECIDING_NOTES).length > 0
-    ? 'every running node gets the same announcement of the winner anyway'
-    : 'no election is running, and only an election changes the winner'
+/** Returns why the latest winner has left out the higher id among the statement's nodes. */
+function describeFalseSuspicion(
+  { at, nodes, isAnyway }: Pick<Finding, 'at' | 'nodes' | 'isAnyway'>,
+  context: Context,
+): string | undefined {
+  const { run, history, config } = context
+  const involved = run.serversAt(at).filter(({ id }) => nodes.includes(id))
+  const higher = findHighest(involved)?.id
+  const wins = history.notes(...WINNING_NOTES).filter((note) => note.at <= at && note.node !== higher)
+  const win = wins.findLast(({ node }) => nodes.includes(node)) ?? wins.at(-1)
+  if (!win || !higher || run.serversAt(win.at).some(({ id, up }) => id === higher && up === 'down')) return undefined
+
+  const suspicion =
+    config.algorithm === 'bully'
+      ? (describeUnanswered(win, higher, context) ?? describeSuspected(win, higher, context))
+      : describeSkipped(win, higher, context)
+  if (!suspicion) return undefined
+
+  // A message that the action has stopped is no cause of what happens without the action too.
+  const hidesCause = isAnyway && !context.isRepair && getNewLosses(context).some((lost) => lost.at <= win.at)
+  return suspicion.cause && !hidesCause ? `${suspicion.reason}: ${suspicion.cause}` : suspicion.reason
 }
 
-const getTitle = ({ config }: Context) => (config.algorithm === 'bully' ? 'coordinator' : 'leader')
+function describeSkipped(win: Note, higher: NodeId, context: Context) {
+  const skip = context.history.notes('skips').findLast((note) => note.at <= win.at && note.values['suspect'] === higher)
+  if (!skip) return undefined
 
-/** Returns why the latest winner below the highest live id has left out the higher ids. */
-function describeFalseSuspicion({ at, kind, nodes }: ComparedResult, context: Context): string | undefined {
-  const { run, history, names, config } = context
-  // A split brain is between its rivals, even if a higher id has restarted since.
-  const isCandidate = (id: string) => kind !== 'split-brain' || nodes.includes(id)
-  const live = run.serversAt(at).filter(({ id, up }) => up !== 'down' && isCandidate(id))
-  const [highest] = live.toSorted((a, b) => b.context.id - a.context.id)
-  const win = history
-    .notes(...WINNING_NOTES)
-    .findLast((note) => note.at <= at && note.node !== highest?.id && isCandidate(note.node))
-  if (!win || !highest) return undefined
-  const wasDown = history.serversAt(win.at).some(({ id, up }) => id === highest.id && up === 'down')
-  if (wasDown) return undefined
-
-  const fastClock = getDriftPpm(win.node, win.at, context) > 0 ? 'that clock is fast' : undefined
-  const cause = describeObstacle(win.node, [highest.id], win.at, context) ?? (win.note === 'getsNoAnswer' && fastClock)
-  const suffix = cause ? `: ${cause}` : ', which looks like a crash'
-  if (win.note === 'getsNoAnswer')
-    return `${names(win.node)} got no ANSWER within ${config.answerTimeoutMs} ms on its clock${suffix}`
-  if (win.note === 'isHighest')
-    return `${names(win.node)} suspected ${names(highest.id)} of having crashed${cause ? suffix : ''}`
-  return config.skipCrashed ? `the ring skipped ${names(highest.id)} after a missing ACK${suffix}` : undefined
+  return {
+    reason: `the ring skipped ${context.names(higher)} after a missing ACK`,
+    cause: describeNoResponse(skip, higher, ['election', 'elected'], 'ack', context),
+  }
 }
 
-function explainRivals(result: ComparedResult, context: Context): string {
-  const { nodes, at } = result
-  const rivals = context.run.serversAt(at).filter(({ id }) => nodes.includes(id))
+function describeUnanswered(win: Note, higher: NodeId, context: Context) {
+  const { run, names, config } = context
+  const suspects = run.serversAt(win.at - 1).find(({ id }) => id === win.node)?.context.suspects
+  if (win.note !== 'getsNoAnswer' || suspects?.includes(higher)) return undefined
+
+  return {
+    reason: `${names(win.node)} got no ANSWER within ${config.answerTimeoutMs} ms`,
+    cause: describeNoResponse(win, higher, ['election'], 'answer', context),
+  }
+}
+
+function describeSuspected(win: Note, higher: NodeId, context: Context) {
+  const { run, history, names } = context
+  const note = history
+    .notes('suspects')
+    .findLast(({ node, id, values }) => node === win.node && id < win.id && values['coordinator'] === higher)
+  if (!note) return undefined
+
+  const isTimeout = run.eventAt(note.cause)?.kind === 'timer'
+  return {
+    reason: `${names(win.node)} suspected ${names(higher)} of having crashed`,
+    cause: isTimeout ? describeTimeoutCause({ note, peer: higher, types: ['heartbeat'] }, context) : undefined,
+  }
+}
+
+function explainRivals(statement: Statement, context: Context): string {
+  const { nodes, at, what } = statement
+  const { run, history, config, names } = context
+  // Only a checker’s finding is replaced when the split brain ends.
+  const rivals = run.serversAt(what.is === 'takeover' ? run.to : at).filter(({ id }) => nodes.includes(id))
   const isOngoing = rivals.every(({ up, context: node }) => up !== 'down' && node.elected === node.id)
-  const fact = `${context.names(...nodes)} ${isOngoing ? 'are' : 'were'} both ${getTitle(context)}s`
-  const reason = describeFalseSuspicion(result, context)
-  if (reason) return `${fact}, because ${reason}`
-  if (context.config.algorithm !== 'bully') return explainRuleOff(fact, RULE_REASONS, context) ?? fact
+  const fact = `${names(...nodes)} ${isOngoing ? 'are' : 'were'} ${nodes.length > 2 ? 'all' : 'both'} ${getTitle(context)}s`
 
-  const obstacle = describeObstacle(nodes[0] ?? '', nodes.slice(1), at, context)
-  return `${fact}, because a coordinator steps down only when a higher id reaches it${obstacle ? `, and ${obstacle}` : ''}`
+  const reason = describeFalseSuspicion(statement, context)
+  if (reason) return because(fact, reason)
+  if (config.algorithm !== 'bully') return explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ?? fact
+
+  const win = history.notes(...WINNING_NOTES).findLast((note) => note.node === findHighest(rivals)?.id && note.at <= at)
+  const lost = history.undelivered.find(
+    ({ from, to, sentAt, message }) =>
+      from === win?.node && sentAt === win.at && nodes.includes(to) && message.type === 'coordinator',
+  )
+  const obstacle = lost && lost.at <= at ? `, and ${describeLossCause(lost, context)}` : ''
+  return because(fact, `a coordinator steps down only when a higher id reaches it${obstacle}`)
 }
 
-function explainFailover({ nodes, at }: ComparedResult, context: Context): string | null | undefined {
-  const { run, names, config, isRepair } = context
-  const win = run.notes(...WINNING_NOTES).find((note) => note.at === at)
-  // That the highest id takes over again is the recovery.
-  if (isRepair && findAgreement(context)) return null
-  // The old coordinator has not failed, so this is a split brain.
-  const coordinators = getRunningServers(run.to, context).filter(({ leaf }) => leaf.path === 'coordinator')
-  if (coordinators.length > 1) return null
+/** Finds a node that the fault adds to the coordinators of a split brain, which the checker has reported already. */
+function findFurtherRival(context: Context): OwnFinding | undefined {
+  const { run, previous, from, isRepair, names } = context
+  if (isRepair || getCoordinators(from, context).length < 2) return undefined
+
+  const usual = getCoordinators(previous.to, { ...context, run: previous })
+  const rivals = getCoordinators(run.to, context)
+  const win = run.notes(...WINNING_NOTES).findLast(({ node }) => rivals.includes(node) && !usual.includes(node))
+  const nodes = win ? getCoordinators(win.at, context) : []
+  if (!win || [nodes, rivals, usual].some(({ length }) => length < 2)) return undefined
+
+  const { id, at } = win
+  const describe = () =>
+    because(`${names(win.node)} becomes another coordinator`, describeFalseSuspicion({ at, nodes }, context))
+  return { kind: 'split-brain', at, subject, nodes, events: [id], describe }
+}
+
+/** Finds a node that misses the winner’s COORDINATOR, and so keeps another coordinator. */
+function findMissedAnnouncement(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  const getElected = (node: NodeId, at: Micros, side = run) => {
+    const servers = side.serversAt(at)
+    const elected = servers.find(({ id, up }) => id === node && up === 'up')?.context.elected
+    return servers.find((server) => server.context.id === elected)?.id
+  }
+  const isMissed = ({ from, to, message }: UndeliveredMessage) =>
+    message.type === 'coordinator' &&
+    getCoordinators(run.to, context).includes(from) &&
+    getElected(to, previous.to, previous) === from &&
+    getElected(to, run.to) !== from
+  const lost = getNewLosses(context).find(isMissed)
+  const kept = lost && getElected(lost.to, run.to)
+  if (!lost || !kept || kept !== getElected(lost.to, lost.at)) return undefined
+
+  const describe = () => {
+    const belief = kept === lost.to ? 'acts as coordinator' : `follows ${names(kept)}`
+    return because(
+      `${names(lost.to)} still ${belief} although ${names(lost.from)} has won`,
+      describeLossCause(lost, context),
+    )
+  }
+  return { kind: 'diverged', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe }
+}
+
+function reviewDisagreement({ nodes }: Finding, context: Context): Revision | null {
+  if (hasUsualWinners(context.baseline, context)) return null
+
+  const describe = () =>
+    `${context.names(...nodes)} follow different coordinators, because each node believes the last announcement that it sent or received`
+  return { kind: 'diverged', describe }
+}
+
+function explainViolation(statement: Statement, context: Context): Wording {
+  const { check, nodes } = statement
+  const other = context.names(...nodes.slice(1))
+  if (check === 'election-terminates')
+    return `a message with ${other}’s id keeps circling, because only ${other} would remove it, and the ring skips ${other}`
+
+  const fact = `a lower id wins although ${other} has not crashed`
+  return (
+    explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ??
+    because(fact, describeFalseSuspicion(statement, context))
+  )
+}
+
+// Another node wins, or wins later
+
+function isFailover({ what, nodes }: Finding, context: Context): boolean {
+  const { run, isRepair } = context
+  // Every election makes the winner give up its role, and take it again.
+  const isReelection = what.is === 'takeover' && nodes.includes(what.former)
+  const isRecovery = isRepair && findAgreedWinner(run.to, context) !== undefined
+  const isSplitBrain = getCoordinators(run.to, context).length > 1
+  return !isReelection && !isRecovery && !isSplitBrain
+}
+
+/** A takeover is a split brain if a higher coordinator is still running. The checker reports only the first. */
+function reviewRivalry({ what, nodes, at }: Finding, context: Context): Revision | undefined {
+  const coordinators = getRunningServers(at, context).filter(({ leaf }) => leaf.path === 'coordinator')
+  const highest = findHighest(coordinators)?.id
+  if (what.is !== 'takeover' || highest === undefined || nodes.includes(highest)) return undefined
+
+  const isEarlierRivalry = (win: Note) => win.at < context.from && getCoordinators(win.at, context).length > 1
+  const isRepeat = context.history.notes(...WINNING_NOTES).some(isEarlierRivalry)
+  return isRepeat ? { kind: 'split-brain', nodes: [...nodes, highest] } : undefined
+}
+
+function explainFailover({ nodes, at }: Statement, context: Context): string | undefined {
+  const { run, names, config } = context
+  const win = run.notes(...WINNING_NOTES).find((note) => note.at === at && nodes.includes(note.node))
 
   const fact = `${names(...nodes)} took over as ${getTitle(context)}`
   if (win?.note === 'getsNoAnswer')
-    return `${fact}, because no higher id answered its ELECTION within ${config.answerTimeoutMs} ms`
-  if (win?.note === 'winsRing') return `${fact}, because its id is the highest that got around the ring`
-  return win && `${fact}, because it has the highest id among the nodes that it does not suspect`
+    return because(fact, `it got no ANSWER from a higher id within ${config.answerTimeoutMs} ms`)
+  if (win?.note === 'winsRing') return because(fact, 'its id got around the ring')
+  return win && because(fact, 'it has the highest id among the nodes that it does not suspect')
 }
 
-function explainDelay(result: ComparedResult, context: Context): string | null | undefined {
-  const { fact, at } = result
-  const timeout = context.run.notes('getsNoCoordinator', 'skips', 'getsNoAnswer').find((note) => note.at <= at)
-  if (!timeout) return explainSlowLink(result, 'the election waits for its messages', context) ?? null
-
-  const awaited = { getsNoCoordinator: 'a COORDINATOR', skips: 'an ACK' }[timeout.note] ?? 'an ANSWER'
-  const reaction = { getsNoCoordinator: 'started again', skips: 'skipped its successor' }[timeout.note] ?? 'won'
-  return `${fact}, because ${context.names(timeout.node)} timed out waiting for ${awaited} and ${reaction}`
+const TIMEOUTS: Readonly<Record<string, string>> = {
+  getsNoCoordinator: 'a COORDINATOR and started again',
+  skips: 'an ACK and skipped its successor',
+  getsNoAnswer: 'an ANSWER and won',
 }
+
+/** Explains a delay by a timeout that the run without the action does not have. */
+function explainTimeout({ fact, at }: Statement, context: Context): string | undefined {
+  const isNew = ({ node, note }: Note) =>
+    context.previous.notes(note).every((usual) => usual.node !== node || usual.at > at)
+  const timeout = getNotesUntil(at, context, ...Object.keys(TIMEOUTS)).find(isNew)
+  return timeout && because(fact, `${context.names(timeout.node)} timed out waiting for ${TIMEOUTS[timeout.note]}`)
+}
+
+// The election does not end
 
 /** Finds a running node that the ring still skips at the end. */
-function findSkippedNode(context: Context): Result | undefined {
+function findSkippedNode(context: Context): OwnFinding | undefined {
   const { run, from, config, names } = context
   const running = config.algorithm === 'bully' ? [] : getRunningServers(run.to, context)
   for (const { id, context: node } of running) {
@@ -166,134 +355,181 @@ function findSkippedNode(context: Context): Result | undefined {
     if (suspect === undefined) continue
 
     const skip = run.notes('skips').findLast((note) => note.node === id && note.values['suspect'] === suspect)
-    const text = `${names(id)} missed an ACK from ${names(suspect)}, which is running, and skips it until ${names(suspect)} restarts`
-    return { kind: 'declared-dead', at: skip?.at ?? from, nodes: [suspect], text }
+    const describe = () =>
+      `${names(id)} missed an ACK from ${names(suspect)}, which is running, and skips it until ${names(suspect)} restarts`
+    return {
+      kind: 'declared-dead',
+      at: skip?.at ?? from,
+      subject,
+      nodes: [suspect],
+      events: skip && [skip.id],
+      describe,
+    }
   }
   return undefined
 }
 
-function findUnfinished(context: Context): Result | undefined {
-  const { run, from, config, names } = context
-  const ids = getRunningServers(run.to, context).flatMap((node) => (isInElection(node) ? node.id : []))
-  const lastChange = run.events.findLast(({ kind }) => kind === 'state')?.at ?? from
-
-  if (config.algorithm === 'bully') {
-    const lost = run.undelivered.find(({ to, message }) => message.type === 'coordinator' && ids.includes(to))
-    const text = `${names(...(lost ? [lost.to] : ids))} got an ANSWER and cannot finish the election without a COORDINATOR`
-    return {
-      kind: 'blocked',
-      at: lost?.at ?? lastChange,
-      nodes: ids,
-      text: lost ? `${text}, but ${describeLoss(lost, context)}` : text,
-    }
+function findNoNode(context: Context): OwnFinding | undefined {
+  if (getRunningServers(context.run.to, context).length > 0) return undefined
+  return {
+    kind: 'blocked',
+    at: context.from,
+    subject,
+    nodes: [],
+    describe: () => 'no node is left running that could win an election',
   }
-  if (config.skipCrashed) return undefined
-
-  const detail = 'Chang–Roberts assumes that no node crashes, and that links eventually deliver every message.'
-  const [lost] = run.undelivered
-  if (!lost) {
-    const members = run.serversAt(run.to).map(({ id }) => id)
-    const obstacle = describeUnreachable(ids[0] ?? '', members, run.to, context)
-    if (obstacle)
-      return {
-        kind: 'blocked',
-        at: lastChange,
-        nodes: ids,
-        text: `an election needs the whole ring, but ${obstacle}`,
-        detail,
-      }
-
-    const text =
-      'the election is still stuck, because its message is lost and a participant discards smaller ids instead of starting again'
-    return { kind: 'blocked', at: lastChange, nodes: ids, text, detail }
-  }
-  const cause = describeLossCause(lost, context)
-  const text = `${context.formatMessage(lost.message)} must travel around the whole ring, but ${cause}`
-  return { kind: 'blocked', at: lost.at, nodes: ids, text, detail }
 }
 
-function findAgreement(context: Context): Result | undefined {
+function findUnfinished(context: Context): OwnFinding | undefined {
+  const nodes = getUnfinished(context.run)
+  if (nodes.length === 0) return undefined
+  if (context.config.algorithm === 'bully') return findMissingAnnouncement(nodes, context)
+  return context.config.skipCrashed ? undefined : findStuckRing(nodes, context)
+}
+
+function findMissingAnnouncement(nodes: readonly NodeId[], context: Context): OwnFinding | undefined {
+  const { history, from, names } = context
+  const getLastDecision = (id: NodeId) => history.notes(...DECIDING_NOTES).findLast(({ node }) => node === id)?.at ?? -1
+  const answer = history.notes('standsDown').find(({ node, at }) => nodes.includes(node) && at > getLastDecision(node))
+  const node = answer?.node ?? nodes[0] ?? ''
+  const lost = history.undelivered.find(
+    ({ to, message, at }) => to === node && message.type === 'coordinator' && at > getLastDecision(node),
+  )
+
+  const describe = () => {
+    const fact = `${names(node)} ${answer ? 'got an ANSWER and cannot finish the election without a COORDINATOR' : 'does not finish the election'}`
+    return answer && lost ? `${fact}, but ${describeLossCause(lost, context)}` : fact
+  }
+  return {
+    kind: 'blocked',
+    at: Math.max(from, answer?.at ?? 0, lost?.at ?? 0),
+    subject,
+    nodes,
+    events: lost && [lost.send],
+    describe,
+  }
+}
+
+function findStuckRing(nodes: readonly NodeId[], context: Context): OwnFinding {
+  const { run, history, from, names, formatMessage } = context
+  // The message with the highest id is the one that no participant would have discarded.
+  const lastEnd = history.notes('announcementReturns').at(-1)?.at ?? 0
+  const lastStart = history.notes('startsRing').at(-1)?.at ?? 0
+  const isOutdated = ({ message, sentAt }: UndeliveredMessage) => message.type === 'elected' && sentAt < lastStart
+  const getId = (lost: UndeliveredMessage) => (isOutdated(lost) ? -1 : Number(getField(lost.message, 'id')))
+  const [lost] = history.undelivered
+    .filter(({ at }) => at >= lastEnd)
+    .toSorted((a, b) => getId(b) - getId(a) || b.at - a.at)
+  const at = Math.max(from, (lost ?? run.events.findLast(({ kind }) => kind === 'state'))?.at ?? from)
+
+  const describeLost = (message: UndeliveredMessage) => {
+    const isGone = message.at < from && message.why !== 'waiting'
+    return `${formatMessage(message.message)} must travel around the whole ring, but ${describeLossCause(message, context)}${isGone ? ', and no node resends it' : ''}`
+  }
+  const describe = () => ({
+    text: lost ? describeLost(lost) : `the election does not end for ${names(...nodes)}`,
+    remark: 'Chang–Roberts assumes that no node crashes, and that links eventually deliver every message',
+  })
+  return { kind: 'blocked', at, subject, nodes, events: lost && [lost.send], describe }
+}
+
+// The highest id wins
+
+function findUnnoticedCrash({ run, previous, action, config, from, names }: Context): OwnFinding | undefined {
+  const isQuiet =
+    run.undelivered.length === 0 &&
+    [run, previous].every((side) =>
+      side.notes(...DECIDING_NOTES).every(({ node }) => 'node' in action && node === action.node),
+    )
+  if (action.do !== 'crash' || config.algorithm !== 'bully' || !isQuiet) return undefined
+
+  const describe = () => `no node sends ${names(action.node)} a message, so none notices its crash`
+  return { kind: 'unchanged', at: from, subject, nodes: [action.node], describe }
+}
+
+/** The milestones report an election that ends later than without the action. */
+function findAgreement(context: Context): OwnFinding | undefined {
   const { run, from, isRepair, names } = context
-  const running = getRunningServers(run.to, context)
-  const [winner] = running.toSorted((a, b) => b.context.id - a.context.id)
-  if (!winner)
-    return { kind: 'blocked', at: from, nodes: [], text: 'no node is left running that could win an election' }
-
+  const winner = findAgreedWinner(run.to, context)?.id
   const last = run.notes(...DECIDING_NOTES).at(-1)
-  const [lost] = run.undelivered
-  const { action } = context
-  if (!last && !lost && action.do === 'crash' && context.config.algorithm === 'bully') {
-    const text = `no node sends ${names(action.node)} a message, so none notices its crash`
-    return { kind: 'unchanged', at: from, nodes: [action.node], text }
-  }
-  if (!(last || lost) || running.some((node) => node.context.elected !== winner.context.id)) return undefined
+  const [lost] = getNewLosses(context)
+  if (!winner || !(last || lost)) return undefined
 
-  const at = Math.max(last?.at ?? from, lost?.at ?? from)
-  const nodes = [winner.id]
-  if (isClockFault(context)) return { kind: 'tolerated', at, nodes, text: clocks(context) }
-  const beforeRestart = explainLossBeforeRestart(context)
-  if (beforeRestart) {
-    const detail = `After the restart, every running node elects ${names(winner.id)}.`
-    return { kind: 'tolerated', at, nodes, text: beforeRestart, detail }
-  }
+  const describe = () => {
+    const fact = `every running node ${last ? 'elects' : 'keeps'} ${names(winner)}, the highest running id`
+    if (isClockFault(context)) return clocks(context) ?? fact
 
-  const text = `every running node elects ${names(winner.id)}, the highest running id, because ${explainAgreement(context)}`
-  return { kind: isRepair ? 'recovered' : 'tolerated', at, nodes, text }
+    const text = explainLossBeforeRestart(context)
+    if (text) return { text, remark: `After the restart, every running node elects ${names(winner)}` }
+    return because(fact, context.config.algorithm === 'bully' ? explainBully(winner, context) : explainRing(context))
+  }
+  const at = Math.max(from, last?.at ?? from, lost?.at ?? from)
+  return {
+    kind: isRepair ? 'recovered' : 'tolerated',
+    at,
+    subject,
+    nodes: [winner],
+    events: last && [last.id],
+    describe,
+  }
 }
 
 /** Describes the election in which a message was lost or delayed, if a restart then begins another election. */
 function explainLossBeforeRestart(context: Context): string | undefined {
-  const { run, previous, isRepair, names } = context
+  const { run, isRepair, names } = context
   const [restart] = run.notes('recovers')
-  if (isRepair || !restart) return undefined
+  const lost = restart && [...getNewLosses(context), ...run.late].find(({ at }) => at < restart.at)
+  if (isRepair || !restart || !lost) return undefined
 
-  const isLostAnyway = ({ from, to, why }: UndeliveredMessage) =>
-    previous.undelivered.some((other) => other.from === from && other.to === to && other.why === why)
-  const lost = run.undelivered.find((message) => message.at < restart.at && !isLostAnyway(message))
-  const stall = run.events.filter((event) => event.kind === 'stall').find(({ at }) => at < restart.at)
-  const wait = stall && `a message from ${names(stall.messageId.from)} to ${names(stall.node)} had to wait`
-  const loss = describeDelay(restart.at, context) ?? (lost ? describeLoss(lost, context) : wait)
-  if (!loss) return undefined
+  const loss = describeLoss(lost, context)
+  const restarted = `${names(restart.node)} restarted`
+  const winner = findAgreedWinner(restart.at - 1, context)
+  if (winner) return `${loss}, but every running node still elected ${names(winner.id)} before ${restarted}`
 
   const running = getRunningServers(restart.at - 1, context)
-  const [highest] = running.toSorted((a, b) => b.context.id - a.context.id)
-  const unaware = running.flatMap(({ id, context: node }) => (node.elected === highest?.context.id ? [] : id))
-  const restarted = `${names(restart.node)} restarted`
-  if (highest && unaware.length === 0)
-    return `${loss}, but every running node still elected ${names(highest.id)} before ${restarted}`
-  return `${loss}, and ${names(...unaware)} did not know the winner until ${restarted} and a new election began`
+  const unaware = running.flatMap(({ id, context: node }) =>
+    node.elected === findHighest(running)?.context.id ? [] : id,
+  )
+  return `${loss}, and ${names(...unaware)} did not know the winner until ${restarted}`
 }
 
-function explainAgreement({ run, config, action, from, isRepair, names }: Context): string {
-  if (config.algorithm !== 'bully') {
-    const isDown = (id: unknown) => run.serversAt(run.to).some((node) => node.id === id && node.up !== 'up')
-    const skip = run.notes('skips').find(({ values }) => isDown(values['suspect']))
-    if (skip) return `${names(skip.node)} skips its successor after a missing ACK`
-    if (run.undelivered.some(({ message }) => message.type === 'elected'))
-      return 'they had all recorded it before ELECTED stopped'
-    return action.do === 'duplicate'
-      ? 'a duplicate cannot change which id is highest'
-      : 'that id gets around the whole ring'
-  }
+const isRunningAtEnd = (node: unknown, context: Context): boolean =>
+  getRunningServers(context.run.to, context).some(({ id }) => id === node)
 
+function explainRing(context: Context): string | undefined {
+  const { run, history, names } = context
+  const skip = run.notes('skips').find(({ values }) => !isRunningAtEnd(values['suspect'], context))
+  if (skip) return `${names(skip.node)} skips its successor after a missing ACK`
+
+  const lost = getNewLosses(context).find(({ message }) => message.type === 'elected')
+  if (lost && findAgreedWinner(lost.at, context)) return 'they had all recorded it before ELECTED stopped'
+  if (getCopy(context)) return 'a duplicate cannot change which id is highest'
+  return history.notes(...DECIDING_NOTES).at(-1)?.note === 'leadsAlone'
+    ? undefined
+    : 'that id gets around the whole ring'
+}
+
+function explainBully(winner: NodeId, context: Context): string | undefined {
+  const { run, from, isRepair, names } = context
   const restart = run.notes('recovers').at(-1)
   if (restart) return `${names(restart.node)} starts an election when it restarts`
 
-  const isCoordinator = (id: string, at: Micros) =>
-    run.serversAt(at).some((node) => node.id === id && node.leaf.path === 'coordinator')
-  const rivals = run.serversAt(from).filter(({ id }) => isCoordinator(id, from))
-  const deposed = rivals.find(({ id }) => !isCoordinator(id, run.to))
-  if (rivals.length > 1 && deposed && isRepair)
-    return `${names(deposed.id)} steps down when a higher id announces itself`
+  const deposed = getCoordinators(from, context).find((id) => id !== winner && isRunningAtEnd(id, context))
+  if (deposed && isRepair) return `${names(deposed)} steps down when a higher id announces itself`
   if (run.notes('getsNoCoordinator').length > 0)
     return 'a node that gets no COORDINATOR in time starts the election again'
 
-  const lost = run.undelivered.find(({ to }) => 'node' in action && to === action.node) ?? run.undelivered[0]
-  const isReceiverRunning = run.serversAt(run.to).some(({ id, up }) => id === lost?.to && up === 'up')
-  if (!lost) return 'its COORDINATOR reaches all lower ids'
-  if (!isReceiverRunning) return `an election needs no response from ${names(lost.to)}`
-  if (lost.message.type === 'coordinator') return `${names(lost.to)} knows the winner from another announcement`
-  if (lost.message.type === 'election')
-    return 'the highest id announces itself to all, whichever node’s ELECTION reaches it'
-  return 'a node gives up after any one ANSWER or COORDINATOR from a higher id'
+  const accepters = run.notes('accepts').flatMap(({ node, values }) => (values['from'] === winner ? node : []))
+  const isAnnounced =
+    accepters.length > 0 &&
+    getRunningServers(run.to, context).every(({ id }) => id === winner || accepters.includes(id))
+  const [lost] = getNewLosses(context)
+  if (lost && !isRunningAtEnd(lost.to, context)) return `an election needs no response from ${names(lost.to)}`
+  if (lost?.message.type === 'coordinator') return `${names(lost.to)} knows the winner without the missing COORDINATOR`
+  if (lost?.message.type === 'answer' && accepters.includes(lost.to))
+    return 'a node gives up after any one ANSWER or COORDINATOR from a higher id'
+  if (!isAnnounced) return undefined
+  return lost?.message.type === 'election'
+    ? 'it announces itself to all, whichever node’s ELECTION reaches it'
+    : 'its COORDINATOR reaches all of them'
 }

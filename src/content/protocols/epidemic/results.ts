@@ -1,15 +1,18 @@
 import {
-  findLasting,
-  getField,
+  describeLossCause,
+  findOnset,
   getRunningServers,
   isClockFault,
   type Micros,
   type NodeId,
-  type Result,
+  type NodeState,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type UndeliveredMessage,
 } from '#kit'
-import type { Config, State } from './protocol.ts'
+import type { Config, Message, State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>
 
@@ -22,78 +25,121 @@ export const results: ResultRules<State, Config> = {
   clocks: () => CLOCK_USE,
 
   find(context) {
-    const { run } = context
-    const running = getRunningServers(run.to, context)
-    const rumors = [...new Set(running.flatMap((site) => site.context.disk.known))]
-    const latest = String(run.notes('planted').at(-1)?.values['name'] ?? rumors.at(-1))
-    const missed = [latest, ...rumors].find(
-      (rumor) => rumors.includes(rumor) && getLacking(rumor, run.to, context).length > 0,
-    )
-    const result = missed === undefined ? findFullSpread(rumors, context) : findGap(missed, context)
-    return result ? [result] : []
+    const gaps = getRumors(context).flatMap((rumor) => findGap(rumor, context) ?? [])
+    return [findTooFewNodes(context) ?? findStrandedRumor(context), ...gaps, findSpread(context)]
   },
 
-  explain: ({ kind }, context) =>
-    kind === 'unchanged' && !context.isRepair && !isClockFault(context)
-      ? {
-          kind: 'tolerated',
-          text: 'no further node misses a rumor, because a rumor can take any path that still works',
-        }
-      : undefined,
+  // Any fault changes who informs whom, and when. `find` compares where the rumors arrive.
+  review: ({ kind, request }) => (kind === 'side-effect' && !request ? null : undefined),
 }
+
+const knows = ({ context }: NodeState<State>, rumor: string): boolean => context.disk.known.includes(rumor)
+
+/** Returns the rumors that a running node has at the end. */
+const getRumors = (context: Context): readonly string[] => [
+  ...new Set(getRunningServers(context.run.to, context).flatMap((site) => site.context.disk.known)),
+]
 
 const getLacking = (rumor: string, at: Micros, context: Context): readonly NodeId[] =>
-  getRunningServers(at, context).flatMap(({ id, context: site }) => (site.disk.known.includes(rumor) ? [] : id))
+  getRunningServers(at, context).flatMap((site) => (knows(site, rumor) ? [] : site.id))
 
-function findGap(rumor: string, context: Context): Result | undefined {
-  const { run, names } = context
-  const lacking = getLacking(rumor, run.to, context)
-  const { length } = getRunningServers(run.to, context)
+const getPlantingTime = (rumor: string, { run, from }: Context): Micros =>
+  run.notes('planted').find(({ values }) => values['name'] === rumor)?.at ?? from
 
-  // It is the same gap if the fault only stops a node that lacks the rumor anyway.
-  const usual = getLacking(rumor, run.to, { ...context, run: context.baseline })
-  const nodes = lacking.every((id) => usual.includes(id)) ? usual : lacking
-  const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
-  const hasDiedOut = (at: Micros) =>
-    getRunningServers(at, context).some((site) => site.context.disk.known.includes(rumor)) &&
-    getRunningServers(at, context).every((site) => site.context.hot.every(({ name }) => name !== rumor))
+function findTooFewNodes(context: Context): OwnFinding | undefined {
+  const nodes = getRunningServers(context.from, context).map(({ id }) => id)
+  if (nodes.length > 1) return undefined
 
-  const text = `${rumor} has not reached ${who}, and no running node spreads it any more`
-  const end = findLasting(context, (at) => (hasDiedOut(at) ? text : undefined))
-  if (end) return { kind: 'diverged', nodes, ...end }
-
-  const lost = run.undelivered.find(
-    ({ message, why }) =>
-      why !== 'dropped' &&
-      why !== 'lost' &&
-      (message.type === 'pull' || (getField(message, 'names') as readonly string[] | undefined)?.includes(rumor)),
-  )
-  const plantedAt = run.notes('planted').find(({ values }) => values['name'] === rumor)?.at ?? 0
-  const reason = 'gossip needs a path of working links and running nodes'
-  return (
-    lost && {
-      kind: 'diverged',
-      nodes,
-      at: Math.max(lost.at, plantedAt),
-      text: `${rumor} does not reach ${who}, because ${reason}`,
-    }
-  )
+  const describe = () => `${nodes.length === 0 ? 'no' : 'only one'} node is running, so no rumor can spread`
+  return { kind: 'blocked', at: context.from, subject: { type: 'rumor' }, nodes, describe }
 }
 
-function findFullSpread(rumors: readonly string[], context: Context): Result | undefined {
-  const { run, from, isRepair } = context
-  const { length } = getRunningServers(run.to, context)
-  if (length === 0) return { kind: 'blocked', at: from, nodes: [], text: 'no node is running, so no rumor can spread' }
-  if (length === 1)
-    return { kind: 'blocked', at: from, nodes: [], text: 'only one node is running, so no rumor can spread' }
-  if (rumors.length === 0) return undefined
-
-  const reason = isRepair
-    ? 'nodes that have a rumor pass it to random peers, including those that missed it'
-    : 'each passes rumors to random peers, so a rumor can take any path that still works'
-  const text = isClockFault(context) ? CLOCK_USE : `all running nodes have the same rumors, because ${reason}`
-  const lasting = findLasting(context, (at) =>
-    rumors.every((rumor) => getLacking(rumor, at, context).length === 0) ? text : undefined,
+/** Finds a rumor whose last running holder the fault has stopped or wiped. */
+function findStrandedRumor(context: Context): OwnFinding | undefined {
+  const { from } = context
+  const kept = getRumors(context)
+  const isKnownAt = (rumor: string, at: Micros) => getRunningServers(at, context).some((site) => knows(site, rumor))
+  const rumor = getRumors({ ...context, run: context.previous }).find(
+    (name) => !kept.includes(name) && isKnownAt(name, from - 1) && !isKnownAt(name, from),
   )
-  return lasting && { kind: isRepair ? 'recovered' : 'tolerated', nodes: [], ...lasting }
+  if (rumor === undefined) return undefined
+
+  const describe = () => `no running node has ${rumor} any more, so it cannot spread`
+  return { kind: 'blocked', at: from, subject: { type: 'rumor', id: rumor }, nodes: [], describe }
+}
+
+function findGap(rumor: string, context: Context): OwnFinding | undefined {
+  const { run, baseline, names } = context
+  const lacking = getLacking(rumor, run.to, context)
+  if (lacking.length === 0) return undefined
+
+  const endedAt = findOnset(context, (time) => hasDiedOut(rumor, time, context))
+  const lost = findStoppedExchange(rumor, lacking, context)
+  const at = endedAt ?? lost?.at
+  if (at === undefined) return undefined
+
+  const describe = () => {
+    const { length } = getRunningServers(run.to, context)
+    const who = lacking.length > MAX_NAMED_NODES ? `${lacking.length} of ${length} running nodes` : names(...lacking)
+    return endedAt === undefined && lost
+      ? `${rumor} does not reach ${who}: gossip needs a working path, but ${describeLossCause(lost, context)}`
+      : `${rumor} has not reached ${who}, and no running node spreads it any more`
+  }
+
+  // It is the same gap if the fault only stops a node that lacks the rumor anyway.
+  const usual = getLacking(rumor, run.to, { ...context, run: baseline })
+  const nodes = lacking.every((id) => usual.includes(id)) ? usual : lacking
+  return { kind: 'diverged', at, subject: { type: 'rumor', id: rumor }, nodes, events: lost && [lost.send], describe }
+}
+
+function hasDiedOut(rumor: string, at: Micros, context: Context): boolean {
+  const holders = getRunningServers(at, context).filter((site) => knows(site, rumor))
+  return holders.length > 0 && holders.every((site) => site.context.hot.every(({ name }) => name !== rumor))
+}
+
+/** Returns the first message that would have brought a rumor to one of `lacking`, but for a lasting fault. */
+function findStoppedExchange(rumor: string, lacking: readonly NodeId[], context: Context) {
+  const plantedAt = getPlantingTime(rumor, context)
+  const wouldInform = ({ from, to, at, message }: UndeliveredMessage) => {
+    const sent = message as Message
+    if (sent.type === 'share') return lacking.includes(to) && sent.names.includes(rumor)
+    if (sent.type !== 'pull' || at < plantedAt || !lacking.includes(from)) return false
+    return context.run.serversAt(at).some((site) => site.id === to && knows(site, rumor))
+  }
+  return context.run.undelivered.find((lost) => lost.why !== 'dropped' && lost.why !== 'lost' && wouldInform(lost))
+}
+
+/** Finds the end of the spreading, if every running node gets the rumors that it gets in the baseline. */
+function findSpread(context: Context): OwnFinding | undefined {
+  const { run, baseline, isRepair } = context
+  const missesNone = (rumor: string) => {
+    const usual = getLacking(rumor, run.to, { ...context, run: baseline })
+    return getLacking(rumor, run.to, context).every((id) => usual.includes(id))
+  }
+  const last = run.notes('hears').at(-1)
+  if (!last || !getRumors(context).every(missesNone)) return undefined
+
+  const rumor = String(last.values['name'])
+  const about = { at: last.at, subject: { type: 'rumor', id: rumor }, nodes: [], events: [last.id] }
+  const lateness = isRepair ? 0 : getLateness(last, context)
+  if (lateness < context.second)
+    return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => describeSpread(last.at, context) }
+
+  const describe = () =>
+    `gossip with random peers still spreads ${rumor}, but takes ${context.formatDuration(lateness)} longer than without this fault`
+  return { ...about, kind: 'delayed', describe }
+}
+
+function describeSpread(at: Micros, context: Context): string {
+  if (isClockFault(context)) return CLOCK_USE
+
+  const isComplete = getRumors(context).every((rumor) => getLacking(rumor, at, context).length === 0)
+  if (!isComplete) return 'gossip still brings each rumor to the running nodes that get it without the fault'
+  return 'all running nodes have the same rumors, because nodes gossip with random peers, so a rumor can take any working path'
+}
+
+/** Returns how much later a rumor reaches its last node, if that node gets it without the action too. */
+function getLateness(last: Note, { previous }: Context): Micros {
+  const usual = previous.notes('hears').filter(({ values }) => values['name'] === last.values['name'])
+  return usual.some(({ node }) => node === last.node) ? last.at - (usual.at(-1) ?? last).at : 0
 }

@@ -1,82 +1,110 @@
 import {
+  because,
   countWithNoun,
   describeObstacle,
-  describeWrongClock,
+  describeTiming,
   explainRuleOff,
-  explainWaitingForClock,
-  findDecisionResults,
+  findDecisionResult,
+  getRunningServers,
   isClockFault,
-  type ComparedResult,
+  plural,
   type Micros,
+  type NodeId,
   type NodeState,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
-import { getSchedule, type Config, type State } from './protocol.ts'
+import { getSchedule, type Config, type Message, type State } from './protocol.ts'
 
 type Context = ResultContext<State, Config>
-
-const clocks = () => 'each node times its rounds by its own clock'
+type Node = NodeState<State>
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Do all correct nodes still decide the same value?',
 
-  clocks,
+  clocks: (context) =>
+    hasUsualDecisions(context)
+      ? 'each node times its rounds by its own clock, and here that changes no decision'
+      : undefined,
 
-  find: (context) =>
-    findDecisionResults<State>(
+  find: (context) => [
+    findDecisionResult<State>(
       {
         notes: ['decides'],
         getDecision: ({ decision }) => decision?.toString(),
         explainAgreement: (nodes, at) => explainAgreement(nodes, at, context),
-        explainWaiting: ({ id }, at) => explainWaitingForClock(id, clocks(), at, context),
       },
       context,
     ),
+  ],
 
-  explain(result, context) {
-    if (result.kind === 'unchanged' && !isClockFault(context))
-      return 'a node decides the minimum of its W, and that is the same with or without this change'
-    return result.check === 'agreement' ? explainDisagreement(result, context) : undefined
+  explain(statement, context) {
+    if (statement.check === 'agreement') return explainDisagreement(statement, context)
+    if (statement.what.is !== 'noDifference' || !hasUsualDecisions(context)) return undefined
+    return 'a node decides the minimum of its W, and that is the same with or without this change'
   },
 }
 
-function explainAgreement(nodes: readonly NodeState<State>[], at: Micros, context: Context): string {
+const getState = (node: NodeId, run: Context['run']) => run.serversAt(run.to).find(({ id }) => id === node)?.context
+
+const hasUsualDecisions = (context: Context): boolean =>
+  getRunningServers(context.run.to, context).every(
+    (node) => node.context.decision === getState(node.id, context.previous)?.decision,
+  )
+
+/** Returns why no message with `value` has reached a node in time. `holders` know that value. */
+function describeMissedValue(value: number, node: NodeId, holders: readonly NodeId[], at: Micros, context: Context) {
+  const needs = ({ to, message }: UndeliveredMessage) => to === node && (message as Message).values.includes(value)
+  const obstacle = describeObstacle({ node, peers: holders, since: 0, until: at, needs }, context)
+
+  const occursIn = (other: Context['run']) => !getState(node, other)?.known.includes(value)
+  return describeTiming({ nodes: [node, ...holders], at, occursIn }, context) ?? obstacle
+}
+
+function explainAgreement(nodes: readonly Node[], at: Micros, context: Context): string | undefined {
   const { run, config, names } = context
+  const [first] = nodes
+  if (!first) return undefined
+
   const servers = run.serversAt(at)
   const smallest = Math.min(...servers.map((server) => server.context.input))
   const rounds = countWithNoun(getSchedule(config).count, 'round')
-
-  const [first] = nodes
-  if (first && !first.context.known.includes(smallest)) {
+  if (!first.context.known.includes(smallest)) {
     const owners = servers.flatMap((server) => (server.context.input === smallest ? server.id : []))
-    const cause = describeObstacle(first.id, owners, at, context) ?? describeWrongClock(owners, at, context)
-    return `the smallest input, ${smallest}, did not reach ${names(...nodes.map(({ id }) => id))} in ${rounds}${cause ? `: ${cause}` : ''}`
+    const cause = describeMissedValue(smallest, first.id, owners, at, context)
+    const missed = `the smallest input, ${smallest}, did not reach ${plural(nodes.length, names(first.id), 'them')} in ${rounds}`
+    return cause ? `${missed}: ${cause}` : missed
   }
 
-  if (first && nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
-  if (isClockFault(context))
-    return 'the wrong clock shifts one node’s rounds, but the smallest input still reaches all in time'
-  return `a correct node sends its W to all in each of ${rounds}, so the smallest input still gets around`
+  if (nodes.length === 1) return `a node decides the minimum of its W after ${rounds}, and waits for no other`
+  if (isClockFault(context)) return 'clocks only time the rounds, and the smallest input still reaches all in time'
+  return `each sends its W to all in ${rounds}, so the smallest input still gets around`
 }
 
-function explainDisagreement({ fact, nodes, at }: ComparedResult, context: Context): string | undefined {
+function explainDisagreement(statement: Statement, context: Context): string | undefined {
+  const { fact, nodes, at } = statement
   const { run, config, names } = context
   const servers = run.serversAt(at)
   const [informed, uninformed] = servers
-    .filter(({ id }) => nodes.includes(id))
-    .toSorted((a, b) => (a.context.decision ?? 0) - (b.context.decision ?? 0))
+    .filter(({ id, context: node }) => nodes.includes(id) && node.decision !== null)
+    .toSorted((a, b) => Number(a.context.decision) - Number(b.context.decision))
   if (!informed || !uninformed) return undefined
 
-  const obstacle = describeObstacle(uninformed.id, [informed.id], at, context)
-  const wrongClock = describeWrongClock(nodes, at, context)
-  if (wrongClock && !obstacle) return `${fact}, because ${wrongClock}, so their rounds are not synchronous`
-
   const { count } = getSchedule(config)
-  const missed = `${informed.context.decision} did not reach ${names(uninformed.id)} in ${countWithNoun(count, 'round')}`
+  const value = Number(informed.context.decision)
+  const missed = `${value} did not reach ${names(uninformed.id)} in ${countWithNoun(count, 'round')}`
+
   const crashes = servers.filter(({ up, context: node }) => up === 'down' || node.hasCrashed).length
-  const cause = crashes >= count ? `${countWithNoun(crashes, 'crash', 'crashes')} need ${crashes + 1} rounds` : obstacle
-  if (cause) return `${fact}, because ${missed}: ${cause}`
+  const isLearnedLast = informed.context.input !== value && !informed.context.history.at(-2)?.includes(value)
+  if (crashes >= count && isLearnedLast)
+    return because(
+      fact,
+      `${missed}: tolerating ${countWithNoun(crashes, 'crash', 'crashes')} takes ${crashes + 1} rounds`,
+    )
+
   const reasons = { 'synchronous-rounds': `${missed}: the rounds end without waiting for slow messages` }
-  return explainRuleOff(fact, reasons, context) ?? `${fact}, because ${missed}`
+  const cause = describeMissedValue(value, uninformed.id, [informed.id], at, context)
+  return explainRuleOff(statement, reasons, context) ?? because(fact, cause ? `${missed}: ${cause}` : missed)
 }

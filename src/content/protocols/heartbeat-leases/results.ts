@@ -1,26 +1,26 @@
 import {
-  describeObstacle,
-  describeSlowLink,
+  because,
   describeStopped,
-  describeUnreachable,
-  explainMissingRule,
+  describeTimeoutCause,
+  describeTiming,
+  explainRuleOff,
   findNextArrival,
   findNoteBeforeResult,
-  getDriftPpm,
   getDropped,
-  getNewLosses,
-  getNewNotes,
+  getNextActionTime,
   getNotesUntil,
   getPeers,
-  getServerIds,
+  getRunningServers,
   isClockFault,
   msToMicros,
-  type ComparedResult,
-  type Micros,
   type NodeId,
-  type Result,
+  type NodeState,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
   type TraceEventOf,
 } from '#kit'
 import type { State } from './server.ts'
@@ -29,194 +29,299 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 const CLOCK_USE =
-  'clocks time the heartbeats, the timeout and the leases, and heartbeats still arrive before the timeout'
+  'clocks time the heartbeats, the timeout and the leases, and this fault gets no further node declared dead'
+const DECLARATIONS = ['dropped', 'droppedAfterProbe']
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Does the failure detector judge every node correctly?',
 
-  clocks: () => CLOCK_USE,
+  clocks: (context) => explainNoMonitor(context) ?? (findDeclaration(context) ? undefined : CLOCK_USE),
 
   find(context) {
-    const harm = [findDeclaration(context), findHandover(context) ?? findStoppedWork(context)]
-    const harmless = context.isRepair ? findRecovery(context) : findTolerance(context)
-    return [...harm, harmless].flatMap((result) => result ?? [])
+    const harm = [findDeclaration(context), findHandover(context) ?? findExpiry(context)]
+    const outage = harm.some(Boolean) ? undefined : findStoppedMonitor(context)
+    if (context.isRepair) return [...harm, outage, findRecovery(context)]
+    if (outage) return [outage]
+
+    return harm.some(Boolean)
+      ? harm
+      : [findIndirectProbe(context) ?? findNextSignal(context) ?? findNoSuspicion(context)]
   },
 
-  explain(result, context) {
-    if (result.check === 'one-owner-per-task') return explainTwoOwners(result, context)
+  // The times of heartbeats and the amount of work differ after any fault.
+  review: ({ what }) => (what.is === 'otherData' ? null : undefined),
 
-    // The heartbeats show more than a client's request does.
-    if (result.kind === 'tolerated' || result.kind === 'recovered') return null
-    const refusal = result.kind === 'rejected' ? findNoteBeforeResult(result, context, 'refuses') : undefined
-    if (!refusal) return undefined
-    return `${result.fact}, because ${context.names(refusal.node)} has declared ${context.names(String(refusal.values['owner']))} dead`
-  },
-}
-
-const MISSING_RULES = {
-  'one-owner-per-task': {
-    leases: 'a timeout cannot tell silence from a crash, and no lease made the old owner stop',
-    'count-from-request': 'the old owner counts its lease from the late grant, so it ends too late',
-    'look-before-work': 'the old owner did not check its lease before it worked',
+  explain(statement, context) {
+    if (statement.check === 'one-owner-per-task')
+      return explainRuleOff(statement, RULE_REASONS, context) ?? explainOverlappingLeases(statement, context)
+    if (statement.what.is === 'noDifference') return explainNoMonitor(context)
+    return statement.kind === 'rejected' ? explainRefusal(statement, context) : undefined
   },
 }
 
-function explainTwoOwners(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, at } = result
-  const hasDrift = getServerIds(at, context).some((id) => getDriftPpm(id, at, context) !== 0)
-  const drift = `${fact}, because the clocks run at different speeds, so the old owner’s lease ended too late`
-  return explainMissingRule(result, context.config.rules, MISSING_RULES) ?? (hasDrift ? drift : undefined)
+const RULE_REASONS = {
+  leases: 'no lease made the old owner stop',
+  'count-from-request': 'the old owner counted its lease from the late grant',
+  'look-before-work': 'the old owner did not check its lease before it worked',
 }
 
-/** Says whether a suspicion is correct. */
-function describeSuspect(monitor: NodeId, peer: NodeId, at: Micros, context: Context): string {
-  const isDown = context.run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
-  if (isDown) return `The suspicion is correct: ${describeStopped([peer], at, context)}.`
-  const obstacle = describeObstacle(monitor, [peer], at, context) ?? describeSlowLink(at, context)
-  if (!obstacle && getDriftPpm(monitor, at, context) > 0)
-    return `The suspicion is false: ${context.names(monitor)}’s fast clock shortens its timeout.`
-  return `The suspicion is false: ${obstacle ?? 'the node was only silent for longer than the timeout'}, and a timeout cannot tell that from a crash.`
+function explainOverlappingLeases({ fact, at, nodes }: Statement, context: Context): string | undefined {
+  const monitor = getMonitor(context)
+  if (!monitor || !context.config.rules.leases || !hasOverlappingLeases(context.history)) return undefined
+
+  const timing = describeTiming({ nodes: [monitor, ...nodes], at, occursIn: hasOverlappingLeases }, context)
+  return timing && because(fact, `${timing}, so their leases overlapped`)
 }
 
-const DECLARATION_NOTES = ['dropped', 'droppedAfterProbe']
+function hasOverlappingLeases(run: ObservedRun<State>): boolean {
+  const holds = ({ up, context }: NodeState<State>, { values }: Note) =>
+    up === 'up' && context.kind === 'worker' && context.lease?.assignments.some(({ task }) => task === values['task'])
+  return run.notes('takesTask').some((note) => run.serversAt(note.at).filter((node) => holds(node, note)).length > 1)
+}
 
-/** Returns true if the node has the same note at about the same time without the fault. */
-const isOnlyShifted = ({ node, note, at, values }: TraceEventOf<'note'>, { baseline, config }: Context): boolean =>
-  baseline
-    .notes(note)
-    .some(
-      (usual) =>
-        usual.node === node &&
-        usual.values['peer'] === values['peer'] &&
-        Math.abs(usual.at - at) < msToMicros(config.timeoutMs) / 2,
-    )
-
-function findDeclaration(context: Context): Result | undefined {
+function explainRefusal(statement: Statement, context: Context): string | undefined {
   const { names } = context
-  // A node that is declared dead without the user's faults too says less about them.
-  const expected = getPeers(context.baseline.notes(...DECLARATION_NOTES))
-  const notes = getNewNotes(context, ...DECLARATION_NOTES).filter((note) => !isOnlyShifted(note, context))
-  const note = notes.find(({ values }) => !expected.includes(String(values['peer']))) ?? notes[0]
-  if (!note) return undefined
-  const { node, at, values } = note
-  const peer = String(values['peer'])
-  const text = `${names(node)} declared ${names(peer)} dead, because it received no heartbeat for ${values['silentMs']} ms on its own clock`
-  return { kind: 'declared-dead', at, nodes: [peer], text, detail: describeSuspect(node, peer, at, context) }
+  const note = findNoteBeforeResult(statement, context, 'refuses')
+  return note && because(statement.fact, `${names(note.node)} has declared ${names(String(note.values['owner']))} dead`)
 }
 
-function findHandover(context: Context): Result | undefined {
-  const { config, names } = context
-  const note = getNewNotes(context, 'handsOver').find((other) => !isOnlyShifted(other, context))
-  if (!note) return undefined
-  const { node, at, values } = note
-  const old = String(values['old'])
-  const wait = config.rules.leases ? 'and waited for its lease to expire' : 'without waiting for a lease'
-  const text = `${names(node)} moves task ${values['task']} to ${names(String(values['next']))}, after it declared ${names(old)} dead ${wait}`
-  return {
-    kind: context.isRepair ? 'recovered' : 'failover',
-    at,
-    nodes: [old],
-    text,
-    detail: describeSuspect(node, old, at, context),
-  }
+const explainNoMonitor = (context: Context): string | undefined =>
+  findStoppedMonitor(context) && 'no monitor is running, so no node watches the heartbeats'
+
+const getMonitor = ({ run, from }: Context): NodeId | undefined =>
+  run.serversAt(from).find(({ context }) => context.kind === 'monitor')?.id
+
+const getPeer = ({ values }: Note): NodeId => String(values['peer'])
+
+const aboutPeer = (note: Note) => ({
+  at: note.at,
+  subject: { type: 'suspicion', id: getPeer(note) },
+  nodes: [getPeer(note)],
+  events: [note.id],
+})
+
+const aboutTask = ({ at, id, node, values }: Note) => ({
+  at,
+  subject: { type: 'task', id: String(values['task']) },
+  nodes: [node],
+  events: [id],
+})
+
+/** A note that a run has this often is periodic, so its times say nothing about the action. */
+const MIN_RECURRENCES = 3
+
+const isAlike = (a: Note, b: Note): boolean =>
+  a.node === b.node && ['peer', 'task'].every((key) => a.values[key] === b.values[key])
+
+const recursIn = (run: ObservedRun<State>, note: Note): boolean =>
+  run.notes(note.note).filter((other) => isAlike(other, note)).length >= MIN_RECURRENCES
+
+/** Returns the notes that the `other` run does not have at about the same time, and that do not recur anyway. */
+function getNotesMissingFrom(other: ObservedRun<State>, context: Context, ...names: readonly string[]) {
+  const { run, previous, config } = context
+  const usual = other.notes(...names)
+  const isSame = (a: Note, b: Note) => isAlike(a, b) && Math.abs(a.at - b.at) < msToMicros(config.timeoutMs) / 2
+  return run
+    .notes(...names)
+    .filter((note) => !usual.some((old) => isSame(old, note)))
+    .filter((note) => !recursIn(previous, note) || !recursIn(run, note))
 }
 
-function findStoppedWork(context: Context): Result | undefined {
-  const { run, from, isRepair, names } = context
-  const monitor = run.serversAt(from).find((server) => server.context.kind === 'monitor')
-  if (!monitor) return undefined
+// Harm
 
-  const [expiry] = getNewNotes(context, 'leaseOver')
-  if (!expiry) {
-    const obstacle = describeStopped([monitor.id], from, context)
-    if (!obstacle) return undefined
+/** Says whether a node was right to declare its peer dead. */
+function judgeDeclaration(note: Note, context: Context): string {
+  const peer = getPeer(note)
+  const isDown = context.run.serversAt(note.at).some(({ id, up }) => id === peer && up === 'down')
+  if (isDown) return `The suspicion is correct: ${describeStopped([peer], note.at, context)}`
+
+  const cause = describeTimeoutCause({ note, peer, types: ['beat'] }, context)
+  const verdict = `The suspicion is false: ${context.names(peer)} is alive`
+  return cause ? `${verdict}, but ${cause}` : `${verdict}, but a timeout cannot tell silence from a crash`
+}
+
+function findDeclaration(context: Context): OwnFinding | undefined {
+  const { baseline, names } = context
+  const notes = getNotesMissingFrom(baseline, context, ...DECLARATIONS)
+
+  // A node that is declared dead without the fault too says less about it.
+  const usual = getPeers(baseline.notes(...DECLARATIONS))
+  const note = notes.find((other) => !usual.includes(getPeer(other))) ?? notes[0]
+  if (!note) return undefined
+
+  const describe = () => ({
+    text: `${names(note.node)} declared ${names(getPeer(note))} dead, because it received no heartbeat for ${note.values['silentMs']} ms on its own clock`,
+    remark: judgeDeclaration(note, context),
+  })
+  return { kind: 'declared-dead', ...aboutPeer(note), describe }
+}
+
+function findHandover(context: Context): OwnFinding | undefined {
+  const { baseline, previous, history, config, isRepair, names } = context
+  const [note] = getNotesMissingFrom(baseline, context, 'handsOver')
+  if (!note) return undefined
+
+  const old = String(note.values['old'])
+  const next = String(note.values['next'])
+  const describe = () => {
+    const declaration = history.notes(...DECLARATIONS).findLast((other) => other.id < note.id && getPeer(other) === old)
+    const wait = config.rules.leases ? 'and waited for its lease to expire' : 'without waiting for a lease'
     return {
-      kind: 'blocked',
-      at: from,
-      nodes: [monitor.id],
-      text: `${obstacle}, so no node detects failures or renews leases`,
+      text: `${names(note.node)} moved task ${note.values['task']} to ${names(next)}, after it declared ${names(old)} dead ${wait}`,
+      remark: declaration && judgeDeclaration(declaration, context),
     }
   }
-  const { node, at, values } = expiry
-  const stop = `${names(node)} stopped working on task ${values['task']}`
-  const resumption = run.notes('takesTask').find((note) => note.node === node && note.at > at)
+
+  // Taking a task from a running worker is no recovery.
+  const isOwnerRunning = getRunningServers(note.at, context).some(({ id }) => id === old)
+  const needsRepair = isRepair && !isOwnerRunning && previous.notes('handsOver').length === 0
+  return { kind: needsRepair ? 'recovered' : 'failover', ...aboutTask(note), nodes: [next, old], describe }
+}
+
+function findExpiry(context: Context): OwnFinding | undefined {
+  const { run, history, baseline, isRepair, names } = context
+  const [expiry] = getNotesMissingFrom(baseline, context, 'leaseOver')
+  if (!expiry) return undefined
+
+  const isOfTask = ({ values }: Note) => values['task'] === expiry.values['task']
+  const resumption = run.notes('takesTask').find((note) => isOfTask(note) && note.id > expiry.id)
   if (resumption && isRepair) return undefined
-  if (resumption)
-    return {
-      kind: 'delayed',
-      at: resumption.at,
-      nodes: [node],
-      text: `${stop} for a while, because its lease expired before the renewal arrived`,
-    }
 
-  const obstacle = describeUnreachable(node, [monitor.id], at, context) ?? describeSlowLink(at, context)
+  const describe = () => {
+    const cause = describeMissedRenewal(expiry, context)
+    const stop = `${names(expiry.node)} stopped working on task ${expiry.values['task']} when its lease expired`
+    return cause ? because(stop, cause) : `${stop} without a renewal`
+  }
+
+  const owner = history.notes('takesTask').findLast((note) => isOfTask(note) && note.id < expiry.id)
+  if (owner && owner.node !== expiry.node) return { kind: 'side-effect', ...aboutTask(expiry), describe }
+
+  const changes = getNotesUntil(getNextActionTime(expiry.at, context), context, 'takesTask', 'leaseOver')
+  const last = changes.findLast(isOfTask) ?? expiry
+  // With a wrong clock, the work can stop and resume without end.
+  const isIntermittent = resumption && last.at > (expiry.at + run.to) / 2
+  if (last.note === 'takesTask' || isIntermittent) return { kind: 'delayed', ...aboutTask(expiry), describe }
+  return { kind: 'blocked', ...aboutTask(last), describe }
+}
+
+const describeMissedRenewal = (note: Note, context: Context): string | undefined =>
+  describeTimeoutCause({ note, peer: getMonitor(context) ?? '', types: ['beat', 'grant'] }, context)
+
+function findStoppedMonitor(context: Context): OwnFinding | undefined {
+  const { from: at } = context
+  const monitor = getMonitor(context)
+  if (monitor === undefined || getRunningServers(at, context).some(({ id }) => id === monitor)) return undefined
+
+  const describe = () => `${describeStopped([monitor], at, context)}, so no node detects failures or renews leases`
+  return { kind: 'blocked', at, subject: { type: 'monitor' }, nodes: [monitor], describe }
+}
+
+// Repairs
+
+function findRecovery(context: Context): OwnFinding | undefined {
+  const { previous, names } = context
+  const [note] = getNotesMissingFrom(previous, context, 'back', 'takesTask')
+  if (!note) return findAvoidedDeclaration(context) ?? findResumedHeartbeat(context)
+
+  if (note.note === 'takesTask') {
+    const describe = () => `${names(note.node)} gets a lease and works on task ${note.values['task']}`
+    return { kind: 'recovered', ...aboutTask(note), describe }
+  }
+  const describe = () =>
+    `${names(note.node)} receives a heartbeat from ${names(getPeer(note))} again and no longer considers it dead`
+  return { kind: 'recovered', ...aboutPeer(note), describe }
+}
+
+/** Finds a node that is declared dead again and again without the repair, and never with it. */
+function findAvoidedDeclaration({ run, previous, names }: Context): OwnFinding | undefined {
+  const declared = getPeers(run.notes(...DECLARATIONS))
+  const usual = previous
+    .notes(...DECLARATIONS)
+    .find((note) => recursIn(previous, note) && !declared.includes(getPeer(note)))
+  if (!usual) return undefined
+
+  const describe = () => `${names(usual.node)} no longer times out between two heartbeats of ${names(getPeer(usual))}`
+  return { kind: 'recovered', ...aboutPeer(usual), events: [], describe }
+}
+
+/** Finds the first heartbeat on a link that carries none without the repair. */
+function findResumedHeartbeat({ run, previous, names }: Context): OwnFinding | undefined {
+  const getBeats = ({ events }: ObservedRun<State>) =>
+    events.filter((event) => event.kind === 'deliver').filter(({ message }) => message.type === 'beat')
+  const toLink = ({ messageId }: TraceEventOf<'deliver'>) => `${messageId.from} ${messageId.to}`
+
+  const usual = new Set(getBeats(previous).map(toLink))
+  const beat = getBeats(run).find((other) => !usual.has(toLink(other)))
+  if (!beat) return undefined
+
+  const { from, to } = beat.messageId
+  const describe = () =>
+    `${names(from)}’s heartbeats reach ${names(to)} again, before a timeout gets ${names(from)} declared dead`
   return {
-    kind: 'blocked',
-    at,
-    nodes: [node],
-    text: `${stop}, because its lease expired without a renewal${obstacle ? `: ${obstacle}` : ''}`,
+    kind: 'recovered',
+    at: beat.at,
+    subject: { type: 'heartbeat' },
+    nodes: [from, to],
+    events: [beat.id],
+    describe,
   }
 }
 
-function findRecovery(context: Context): Result | undefined {
-  const { run, names } = context
-  const note = run.notes('back', 'takesTask').find((other) => !isOnlyShifted(other, context))
-  if (note) {
-    const { node, at, values } = note
-    const text =
-      note.note === 'back'
-        ? `${names(node)} receives a heartbeat from ${names(String(values['peer']))} again, and no longer considers it dead`
-        : `${names(node)} gets a lease, and works on task ${values['task']}`
-    return { kind: 'recovered', at, nodes: [node], text }
-  }
-  const beat = run.events.find((event) => event.kind === 'deliver' && event.message.type === 'beat')
-  return (
-    beat && {
-      kind: 'recovered',
-      at: beat.at,
-      nodes: [],
-      text: 'heartbeats arrive in time, so this fault gets no further node declared dead',
-    }
-  )
+// Faults that cause no declaration and no expiry
+
+function findIndirectProbe(context: Context): OwnFinding | undefined {
+  const { previous, names } = context
+  const [note] = getNotesMissingFrom(previous, context, 'reachedThrough')
+  if (!note) return undefined
+
+  const describe = () =>
+    `${names(note.node)} gets no heartbeat from ${names(getPeer(note))} in time, but an indirect probe through ${names(String(note.values['helper']))} reaches it`
+  return { kind: 'tolerated', ...aboutPeer(note), describe }
 }
 
-function findTolerance(context: Context): Result | undefined {
-  const { run, from, config, names } = context
-  const dropped = getDropped(context)
-  const next = dropped && findNextArrival(dropped, context)
-  if (next && dropped.message.type === 'beat')
-    return {
-      kind: 'tolerated',
-      at: next.at,
-      nodes: [dropped.to],
-      text: `${names(dropped.from)}’s next heartbeat arrives before the timeout, so one lost heartbeat causes no suspicion`,
-    }
-  if (next && dropped.message.type === 'grant')
-    return {
-      kind: 'tolerated',
-      at: next.at,
-      nodes: [dropped.to],
-      text: `every heartbeat renews the lease, so ${names(dropped.to)} gets the next renewal in time`,
-    }
+/** Finds the heartbeat or the renewal that makes up for a dropped or delayed one. */
+function findNextSignal(context: Context): OwnFinding | undefined {
+  const { run, delayed, names } = context
+  const missed = delayed ?? getDropped(context)
+  const next = missed && findNextArrival(missed, context)
+  if (!missed || !next || !['beat', 'grant'].includes(missed.message.type)) return undefined
 
-  const { delayed } = context
-  if (delayed?.message.type === 'beat') {
-    const text = `${names(delayed.from)}’s late heartbeat causes no suspicion, because ${names(delayed.to)} gets one within its timeout of ${config.timeoutMs} ms`
-    const isSuspected = getPeers(getNotesUntil(delayed.at, context, ...DECLARATION_NOTES)).includes(delayed.from)
-    if (!isSuspected) return { kind: 'tolerated', at: delayed.at, nodes: [delayed.from], text }
+  const { from, to } = missed
+  const isBeat = missed.message.type === 'beat'
+  const timeouts = getNotesUntil(next.at, context, ...DECLARATIONS, 'probes', 'back', 'leaseOver')
+  if (timeouts.some((note) => note.node === to && (!isBeat || getPeer(note) === from))) return undefined
+
+  const keepsExpiring = run.notes('leaseOver').some((note) => note.node === to && recursIn(run, note))
+  if (!isBeat && keepsExpiring) return undefined
+
+  const fate = delayed ? 'late' : 'lost'
+  const describe = () =>
+    isBeat
+      ? `${names(from)}’s next heartbeat arrives before the timeout, so one ${fate} heartbeat causes no suspicion`
+      : `every heartbeat renews the lease, so ${names(to)} gets the next renewal, and one ${fate} renewal stops no work`
+  const subject = { type: isBeat ? 'heartbeat' : 'lease' }
+  return {
+    kind: 'tolerated',
+    at: Math.max(next.at, delayed?.at ?? 0),
+    subject,
+    nodes: [from, to],
+    events: [next.id],
+    describe,
   }
+}
 
+function findNoSuspicion(context: Context): OwnFinding | undefined {
+  const { run, previous, from, config } = context
   const at = from + msToMicros(config.timeoutMs)
   if (at > run.to) return undefined
-  return { kind: 'tolerated', at, nodes: [], text: isClockFault(context) ? CLOCK_USE : describeNoSuspicion(context) }
-}
 
-function describeNoSuspicion(context: Context): string {
-  const { do: fault } = context.action
-  if (fault === 'duplicate') return 'a duplicate only repeats what its receiver knows, so it causes no suspicion'
-
-  const stopsNone = ['crash', 'pause', 'cut', 'partition'].includes(fault) && getNewLosses(context).length === 0
-  return stopsNone
-    ? 'the failure detector sees only missing heartbeats, and this fault stops none that would have arrived'
-    : 'this fault gets no further node declared dead, because that takes a whole timeout without news of a trusted node'
+  const countBeats = ({ events }: ObservedRun<State>) =>
+    events.filter((event) => event.kind === 'deliver' && event.message.type === 'beat').length
+  const describe = () => {
+    if (isClockFault(context)) return CLOCK_USE
+    return countBeats(run) >= countBeats(previous)
+      ? 'the failure detector sees only missing heartbeats, and this fault stops none that would have arrived'
+      : 'no further node is declared dead, which would take a whole timeout without a heartbeat from a trusted node'
+  }
+  return { kind: 'tolerated', at, subject: { type: 'heartbeat' }, nodes: [], describe }
 }

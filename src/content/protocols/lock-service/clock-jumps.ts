@@ -1,4 +1,4 @@
-import type { ComparedResult, Micros, NodeId, Result, ResultContext } from '#kit'
+import type { Micros, NodeId, ResultContext, Statement } from '#kit'
 import { DEFAULT_KEY } from './client.ts'
 import { getJumpSinceGrant, type ServerState } from './server.ts'
 
@@ -40,10 +40,7 @@ export function describeEarlyExpiry(token: number, at: Micros, { history, names 
 }
 
 /** Explains a request that waits for a lock whose lease would be over without a jump. */
-export function explainExtendedLease(
-  { fact, request, at }: ComparedResult,
-  context: Context,
-): Partial<Result> | undefined {
+export function explainExtendedLease({ fact, request, at }: Statement, context: Context): string | undefined {
   const server = getLockServer(at, context)
   const { holder, waiters = [] } = server?.locks[request?.op.key ?? DEFAULT_KEY] ?? {}
   if (!server || !holder || !waiters.some(({ id }) => id === request?.op.id)) return undefined
@@ -53,5 +50,5 @@ export function explainExtendedLease(
   if (!isOverdue || getJumpSinceGrant(holder, clock) >= 0) return undefined
 
   const { names } = context
-  return { text: `${fact}, because ${names(id)}’s wall clock jumped back and extended ${names(holder.client)}’s lease` }
+  return `${fact}, because ${names(id)}’s wall clock jumped back and extended ${names(holder.client)}’s lease`
 }

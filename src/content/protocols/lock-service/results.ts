@@ -1,22 +1,29 @@
 import {
+  because,
   describeLossCause,
-  describeSlowLink,
   describeStopped,
-  explainMissingRule,
-  explainNoEffect,
-  findNoteBeforeResult,
-  getNewNotes,
+  describeTiming,
+  explainRuleOff,
+  findNoteOnPath,
+  getField,
+  getNotesOfRequest,
   isClockFault,
+  isIdle,
   msToMicros,
-  type ComparedResult,
+  type Finding,
   type Micros,
   type NodeId,
-  type Result,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
-  type TraceEventOf,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
-import type { ClientState } from './client.ts'
+import { DEFAULT_KEY, type ClientState } from './client.ts'
 import { describeEarlyExpiry, describeJump, explainExtendedLease } from './clock-jumps.ts'
 import type { ServerState } from './server.ts'
 import { EXPIRY_NOTES } from './spec.ts'
@@ -28,192 +35,254 @@ export const results: ResultRules<ServerState> = {
 
   clocks: describeClocks,
 
-  find: (context) =>
-    [findFencedRequest(context), findOutage(context) ?? findLostAcquire(context), findExpiry(context)].flatMap(
-      (result) => result ?? [],
-    ),
+  find: (context) => [findFencedRequest(context), findOutage(context) ?? findLostAcquire(context), findExpiry(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    if (!['blocked', 'rejected', 'outcome-unknown'].includes(finding.kind)) return undefined
+    return isOfStoppedHolder(finding, context) ? null : reviewFailure(finding, context)
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainLostWrite(statement, context)
       case 'violation':
-        return explainViolation(result, context)
-      case 'unchanged':
-        return explainNoEffect(result, 'no client asks for the lock or writes the file any more', context)
+        return explainRuleOff(statement, RULE_REASONS, context)
       case 'split-brain':
-        return explainTwoHolders(result, context)
+        return explainTwoHolders(statement, context)
       case 'blocked':
       case 'rejected':
-      case 'outcome-unknown':
-        return (
-          explainFailure(result, context) ?? explainExtendedLease(result, context) ?? explainRejection(result, context)
-        )
+        return explainExtendedLease(statement, context) ?? explainRejection(statement, context)
       case 'delayed':
+        return explainLeaseWait(statement, context) ?? explainRepeatedAcquire(statement, context)
+      case 'side-effect':
+        return statement.what.is === 'otherOutcome' ? explainLeaseWait(statement, context) : undefined
       case 'tolerated':
       case 'recovered':
-        return result.kind === 'tolerated' && isClockFault(context) ? undefined : explainSuccess(result, context)
+        return explainLeaseWait(statement, context) ?? explainSuccess(statement, context)
       default:
-        return undefined
+        return statement.what.is === 'noDifference' && isIdle(context)
+          ? 'no client asks for the lock or writes the file any more'
+          : undefined
     }
   },
 }
 
-const NO_FENCING = 'the storage does not check fencing tokens'
-
-const MISSING_RULES = {
-  'tokens-are-unique': { 'grants-on-disk': 'the lock service lost its token counter in a crash' },
-  'writes-in-token-order': { fencing: NO_FENCING },
-  'no-lost-update': { fencing: NO_FENCING, 'reads-carry-token': 'a read does not fence off older tokens' },
+const RULE_REASONS = {
+  'grants-on-disk': 'the lock service lost its token counter in a crash',
+  fencing: 'the storage does not check fencing tokens',
+  'reads-carry-token': 'a read does not fence off older tokens',
 }
 
-function explainViolation(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const reason = explainMissingRule(result, context.config.rules, MISSING_RULES)
-  const hasStaleWrite = context.history.notes('wroteLate', 'wroteStale').some(({ at }) => at <= result.at)
-  if (!reason || result.check !== 'no-lost-update' || !hasStaleWrite) return reason
-  return { ...reason, text: `${reason.text}. Fencing would have rejected the write with the older token` }
+function describeClocks(context: Context): string | undefined {
+  const { action, config, history } = context
+  if (action.do === 'skew') return describeJump(action.node, context)
+  if (config.rules['fencing'])
+    return 'clocks time the leases, but the storage compares fencing tokens, which come from a counter and not from a clock'
+
+  const isIntact = history.notes('wroteStale', 'wroteOver').length === 0
+  return isIntact ? 'clocks time the leases, and no client overwrites another’s write' : undefined
 }
 
-function findOutage(context: Context): Result | undefined {
+// The lock
+
+const getClient = ({ values }: Note): NodeId => String(values['client'])
+
+const locateNote = (note: Note) => ({
+  at: note.at,
+  subject: { type: 'lock', id: String(note.values['key']) },
+  nodes: [getClient(note)],
+  events: [note.id],
+})
+
+/** Returns the first of these notes that the baseline does not have for the same token. */
+function findNewNote({ run, baseline }: Context, ...names: readonly string[]): Note | undefined {
+  const usualTokens = new Set(baseline.notes(...names).map(({ values }) => values['token']))
+  return run.notes(...names).find(({ values }) => !usualTokens.has(values['token']))
+}
+
+function findOutage(context: Context): OwnFinding | undefined {
   const { run, from } = context
-  const nodes = run.serversAt(from).flatMap(({ id, context: server }) => (server.kind === 'lockServer' ? id : []))
-  const obstacle = describeStopped(nodes, from, context)
-  if (!obstacle) return undefined
-  return {
-    kind: 'blocked',
-    at: from,
-    nodes,
-    text: `no client can acquire the lock, because only one server grants it, and ${obstacle}`,
-  }
+  const server = run.serversAt(from).find(({ context: { kind } }) => kind === 'lockServer')
+  if (!server || server.up === 'up') return undefined
+
+  const nodes = [server.id]
+  const describe = () =>
+    `no client can acquire the lock, because only one server grants it, and ${describeStopped(nodes, from, context)}`
+  return { kind: 'blocked', at: from, subject: { type: 'lock' }, nodes, describe }
 }
 
 /** After a repair, a wait of more than this many seconds of playback is worth a result. */
 const LONG_WAIT_SECONDS = 20
 
-function findLostAcquire({
-  history,
-  from,
-  isRepair,
-  config,
-  second,
-  names,
-  formatDuration,
-}: Context): Result | undefined {
+function findLostAcquire(context: Context): OwnFinding | undefined {
+  const { history, from, isRepair, config, second, names, formatDuration } = context
   const interval = msToMicros(Number(config['askAgainMs']))
   const lost = history.undelivered.findLast(({ message, at }) => message.type === 'acquire' && at < from)
   if (!isRepair || !lost || lost.at + interval < from + LONG_WAIT_SECONDS * second) return undefined
+  if (getTask(lost.from, from, context)?.op.id !== getField(lost.message, 'id')) return undefined
 
   const client = names(lost.from)
-  const text = `${client}’s request for the lock was lost before the repair, and ${client} asks again only after ${formatDuration(interval)}`
-  return { kind: 'blocked', at: from, nodes: [lost.from], text }
+  const describe = () =>
+    `${client}’s request for the lock was lost before the repair, and ${client} asks again only after ${formatDuration(interval)}`
+  const kind = isMadeUpFor(lost, context) ? 'delayed' : 'blocked'
+  return { kind, at: from, subject: { type: 'lock' }, nodes: [lost.from], events: [lost.send], describe }
 }
 
-function describeClocks(context: Context): string {
-  const { action, config } = context
-  if (action.do === 'skew') return describeJump(action.node, context)
+function findExpiry(context: Context): OwnFinding | undefined {
+  const note = findNewNote(context, ...EXPIRY_NOTES)
+  if (!note || note.note === 'ranOutEarly' || context.isRepair || isClockFault(context)) return undefined
 
-  return config.rules['fencing']
-    ? 'clocks only time the leases. The storage compares fencing tokens, which come from a counter and not from a clock'
-    : 'clocks time the leases, and no client has overwritten another’s write so far'
+  const holder = getClient(note)
+  const isHolderRunning = isRunning(holder, note.at, context)
+  if (isHolderRunning && getTask(holder, note.at, context)?.token === note.values['token']) {
+    const describe = () => `the lock is a lease, so it expires although ${context.names(holder)} has not finished`
+    return { ...locateNote(note), kind: 'side-effect', describe }
+  }
+
+  const describe = () =>
+    `no release arrives from ${context.names(holder)} in time, but the lock is a lease, so it expires`
+  return { ...locateNote(note), kind: isHolderRunning ? 'tolerated' : 'side-effect', describe }
+}
+
+/** That the lease of a stopped client expires says more than that the client's own request does not end. */
+function isOfStoppedHolder({ what }: Finding, context: Context): boolean {
+  const expiry = findExpiry(context)
+  if (what.is !== 'noResponse' || !expiry?.nodes.includes(what.request.client)) return false
+  return !isRunning(what.request.client, expiry.at, context)
+}
+
+// Fencing
+
+function describeFencing(note: Note, { names }: Context): string {
+  const { token, seen } = note.values
+  return `${names(note.node)} has seen fencing token ${seen}, so it rejects ${names(getClient(note))}’s request with the older token ${token}`
+}
+
+function findFencedRequest(context: Context): OwnFinding | undefined {
+  const note = findNewNote(context, 'refused')
+  if (!note) return undefined
+
+  const describe = () => ({
+    text: describeFencing(note, context),
+    remark: describeLostCounter(note, context) ?? describeEarlyExpiry(Number(note.values['token']), note.at, context),
+  })
+  return { ...locateNote(note), kind: 'rejected', describe }
+}
+
+function describeLostCounter({ at, values }: Note, { run, names }: Context): string | undefined {
+  const server = run.serversAt(at).find(({ context }) => context.kind === 'lockServer')
+  const isBehind = server?.up === 'up' && server.context.disk.token < Number(values['seen'])
+  return isBehind ? `${names(server.id)} has lost its token counter` : undefined
 }
 
 /** Names the write that erased the lost one, and the clock jump if that ended the lease of either. */
-function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { history, names } = context
-  const overwrite = history.notes('wroteStale', 'wroteOver').find((note) => note.at >= (request?.calledAt ?? 0))
-  if (!request || !overwrite || overwrite.at > at) return undefined
+function explainLostWrite({ fact, request, at }: Statement, context: Context): Wording | undefined {
+  const { history, names, formatRequest } = context
+  if (!request) return undefined
 
   const getEntries = (time: Micros) =>
-    history
-      .serversAt(time)
-      .flatMap((server) => server.context.disk.files[String(overwrite.values['key'])]?.entries ?? [])
-  const lost = getEntries(overwrite.at - 1).find(({ op }) => op === request.op.id)
-  const written = getEntries(overwrite.at).at(-1)
-  if (!lost || !written) return undefined
+    history.serversAt(time).flatMap((server) => server.context.disk.files[request.op.key ?? DEFAULT_KEY]?.entries ?? [])
+  const findEntry = (time: Micros) => getEntries(time).find(({ op }) => op === request.op.id)
+  const erases = (note: Note) => note.at <= at && findEntry(note.at - 1) && !findEntry(note.at)
+  const overwrite = history.notes('wroteStale', 'wroteOver').findLast(erases)
+  if (!overwrite) return undefined
 
-  const olderToken = Math.min(lost.token, written.token)
-  const cause =
-    describeEarlyExpiry(olderToken, at, context) ??
-    (written.token < lost.token
-      ? 'its lease had expired, and the storage accepted its older token'
-      : 'another client had changed it')
-  return {
-    text: `${fact}. ${names(String(overwrite.values['client']))} wrote back an old copy of the file, after ${cause}`,
-  }
+  const tokens = [findEntry(overwrite.at - 1), getEntries(overwrite.at).at(-1)].flatMap((entry) => entry?.token ?? [])
+  const erasure = `${names(getClient(overwrite))} overwrote ${names(request.client)}’s acknowledged ${formatRequest(request)} with an old copy`
+  const jump = describeEarlyExpiry(Math.min(...tokens), at, context)
+  if (jump) return `${erasure}, after ${jump}`
+  return overwrite.note === 'wroteStale'
+    ? because(erasure, 'the storage accepted an older fencing token')
+    : { text: erasure, remark: fact }
 }
 
-function describeFencing({ node, values }: TraceEventOf<'note'>, { names }: Context): string {
-  const { client, token, seen } = values
-  return `${names(node)} has seen fencing token ${seen}, so it rejects ${names(String(client))}’s request with the older token ${token}`
-}
-
-function findFencedRequest(context: Context): Result | undefined {
-  const isExpected = (token: unknown) =>
-    context.baseline.notes('refused').some(({ values }) => values['token'] === token)
-  const note = context.run.notes('refused').find(({ values }) => !isExpected(values['token']))
-  if (!note) return undefined
-
-  const detail = describeEarlyExpiry(Number(note.values['token']), note.at, context)
-  return {
-    kind: 'rejected',
-    at: note.at,
-    nodes: [String(note.values['client'])],
-    text: describeFencing(note, context),
-    ...(detail && { detail }),
-  }
-}
-
-function findExpiry(context: Context): Result | undefined {
-  const [note] = getNewNotes(context, 'ranOut', 'ranOutLate')
-  if (!note || context.isRepair || isClockFault(context)) return undefined
-  const client = String(note.values['client'])
-  const isLate = context.delayed?.from === client && context.delayed.message.type === 'release'
-  const text = `no release arrives from ${context.names(client)}${isLate ? ' in time' : ''}, but the lock is a lease, so it expires and is free again`
-  return { kind: 'tolerated', at: note.at, nodes: [client], text }
-}
+// Two holders
 
 const getNode = (id: NodeId, at: Micros, { run }: Context) => run.worldAt(at).nodes.find(({ state }) => state.id === id)
 
-/** Returns true if a client still works under a lease that is over by its own clock. */
-function hasOutlivedLease(client: NodeId, at: Micros, context: Context): boolean {
-  const node = getNode(client, at, context)
-  const task = (node?.state.context as ClientState | undefined)?.task
-  return Boolean(node && task && task.token > 0 && task.leaseExpiresAt <= node.clock.mono)
-}
+const isRunning = (id: NodeId, at: Micros, context: Context): boolean => getNode(id, at, context)?.state.up === 'up'
 
-function describeProtection({ config: { rules } }: Context): string {
-  if (!rules['fencing']) return 'Without fencing, the storage accepts writes from both.'
-  const rule = 'the storage rejects the older token once it has seen the newer one'
-  return Object.values(rules).every(Boolean) ? `Fencing protects the file: ${rule}` : rule
-}
+const getTask = (client: NodeId, at: Micros, context: Context) =>
+  (getNode(client, at, context)?.state.context as ClientState | undefined)?.task
 
-function explainTwoHolders({ duration, nodes, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, names } = context
-  const expiry = run
-    .notes(...EXPIRY_NOTES)
-    .findLast((note) => note.at <= at && nodes.includes(String(note.values['client'])))
-  const refusal = run.notes('refused').findLast((note) => note.at <= at && note.at >= (expiry?.at ?? 0))
+function explainTwoHolders({ duration, nodes, at }: Statement, context: Context): Wording {
+  const { history, config, names } = context
   const belief = `${names(...nodes)} both ${duration === undefined ? 'believe that they hold' : 'believed that they held'} the lock`
-  const former = expiry ? String(expiry.values['client']) : nodes.find((id) => hasOutlivedLease(id, at - 1, context))
-  if (former === undefined) return { text: belief }
+  const isStillUsed = (note: Note) =>
+    nodes.includes(getClient(note)) &&
+    [at - 1, at].some((time) => getTask(getClient(note), time, context)?.token === note.values['token'])
+  const expiry = history.notes(...EXPIRY_NOTES).find((note) => note.at <= at && isStillUsed(note))
+  if (!expiry) return belief
 
-  const detail = refusal?.values['client'] === former ? describeFencing(refusal, context) : describeProtection(context)
-  const jump = describeEarlyExpiry(Number(expiry?.values['token']), at, context)
-  return { text: `${belief}, because ${jump ?? `${names(former)}’s lease expired unnoticed`}`, detail }
+  const text = because(belief, describeExpiry(expiry, context))
+  const refusal = history
+    .notes('refused')
+    .find((note) => note.at <= at && note.values['token'] === expiry.values['token'])
+  if (refusal) return { text, remark: describeFencing(refusal, context) }
+  if (!config.rules['fencing']) return { text, remark: 'Without fencing, the storage accepts writes from both' }
+  return { text, remark: 'With fencing, the storage rejects the older token once it has seen the newer one' }
 }
 
-/** Explains a failure whose cause lies before the latest action, from what the client was waiting for. */
-function explainRejection(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { kind, fact, request, at } = result
-  if (kind !== 'rejected' || !request) return undefined
+function describeExpiry(expiry: Note, context: Context): string {
+  const jump = describeEarlyExpiry(Number(expiry.values['token']), expiry.at, context)
+  if (jump) return jump
 
-  const note = findNoteBeforeResult(result, context, 'clientRefused', 'clientStopped')
-  if (note?.node !== request.client || note.at !== at) return undefined
-  if (note.note === 'clientRefused')
-    return { text: `${fact}, because the storage has already seen the newer fencing token ${note.values['seen']}` }
+  const lapse = `${context.names(getClient(expiry))}’s lease expired unnoticed`
+  const occursIn = (other: ObservedRun) =>
+    other.notes(...EXPIRY_NOTES).some((note) => note.values['token'] === expiry.values['token'])
+  const timing = describeTiming({ nodes: [expiry.node, getClient(expiry)], at: expiry.at, occursIn }, context)
+  return timing ? `${timing}, and ${lapse}` : lapse
+}
 
-  const reason = TIMEOUT_REASONS[getNode(request.client, at - 1, context)?.state.leaf.path ?? '']
-  return { text: `${fact}, because it timed out ${reason ?? 'before the write'}`, detail: 'It has written nothing.' }
+// Requests that fail
+
+const NEEDS: Readonly<Record<string, string>> = {
+  acquire: 'it needs the lock first',
+  granted: 'it needs the lock first',
+  fetch: 'it must read the file from the storage',
+  contents: 'it must read the file from the storage',
+}
+
+/** Returns true if a later message of the same type and request arrives. */
+const isMadeUpFor = ({ message, send }: UndeliveredMessage, { history }: Context): boolean =>
+  history.events.some(
+    (event) =>
+      event.kind === 'deliver' &&
+      event.send > send &&
+      event.message.type === message.type &&
+      getField(event.message, 'id') === getField(message, 'id'),
+  )
+
+const getOwnLosses = ({ request, at }: Finding, { history }: Context) =>
+  history.undelivered.filter((lost) => getField(lost.message, 'id') === request?.op.id && lost.at <= at)
+
+/** The client's timeout is long, so the result shows when the message is lost. */
+function reviewFailure(finding: Finding, context: Context): Revision | undefined {
+  const { kind, request } = finding
+  const { from, names, formatRequest } = context
+  const isNeeded = ({ message: { type } }: UndeliveredMessage) => type in NEEDS || type === 'store' || type === 'stored'
+  const losses = getOwnLosses(finding, context).filter((lost) => isNeeded(lost) && !isMadeUpFor(lost, context))
+  // A client repeats its request for the lock, so a lasting fault says more than a single drop.
+  const lasting = losses.filter(({ why }) => why !== 'dropped')
+  const lost = lasting.find(({ at }) => at >= from) ?? lasting.at(-1) ?? losses.at(-1)
+  if (!request || !lost || (kind === 'rejected' && lost.at < from)) return undefined
+
+  const at = Math.max(from, lost.at)
+  const client = names(request.client)
+  const need = NEEDS[lost.message.type]
+  if (need) {
+    const isFinal = context.isRepair && ['fetch', 'contents'].includes(lost.message.type)
+    const describe = () => ({
+      text: `${client}’s ${formatRequest(request)} makes no progress: ${need}, but ${describeLossCause(lost, context)}`,
+      remark: isFinal ? `${client} asks the storage only once` : undefined,
+    })
+    return { kind: 'blocked', at, describe }
+  }
+
+  const describe = () =>
+    `${client} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLossCause(lost, context)}`
+  return { kind: 'outcome-unknown', at, describe }
 }
 
 /** By the state of the client. */
@@ -223,62 +292,59 @@ const TIMEOUT_REASONS: Readonly<Record<string, string>> = {
   'holding.reading': 'waiting for the file from the storage, which it asks only once',
 }
 
-const NEEDS: Readonly<Record<string, string>> = {
-  acquire: 'it needs the lock first',
-  granted: 'it needs the lock first',
-  fetch: 'it must read the file from the storage',
-  contents: 'it must read the file from the storage',
+/** Explains a failure from what the client was waiting for. */
+function explainRejection(statement: Statement, context: Context): Wording | undefined {
+  const { kind, fact, request } = statement
+  const note = findNoteOnPath(request, context, 'clientRefused', 'clientStopped')
+  if (kind !== 'rejected' || !note) return undefined
+  if (note.note === 'clientRefused')
+    return because(fact, `the storage has already seen the newer fencing token ${note.values['seen']}`)
+
+  const lapses = getNotesOfRequest(statement, context, 'lapsed').filter(({ node }) => node === note.node)
+  if (lapses.length > 1)
+    return because(fact, `its lease expired ${lapses.length} times before it could write, and then it timed out`)
+
+  const reason = TIMEOUT_REASONS[getNode(note.node, note.at - 1, context)?.state.leaf.path ?? '']
+  return { text: because(fact, `it timed out ${reason ?? 'before the write'}`), remark: 'It has written nothing' }
 }
 
-/** The client's timeout is long, so the result shows when the message is lost. */
-function explainFailure(result: ComparedResult, context: Context): Partial<Result> | null | undefined {
-  const { request, undelivered } = result
-  const { names, formatRequest } = context
-  if (!request) return undefined
-  const subject = `${names(request.client)}’s ${formatRequest(request)}`
+// Requests that succeed
 
-  const last = undelivered.findLast(({ message }) => message.type !== 'release')
-  const lost = undelivered.find(({ message }) => message.type === last?.message.type)
-  if (!lost || (result.kind === 'rejected' && lost.at < context.from)) return undefined
+function explainLeaseWait(statement: Statement, context: Context): string | undefined {
+  const { fact, kind, request } = statement
+  const { previous, names } = context
+  if (request?.op.op !== 'edit' || request.outcome !== 'ok') return undefined
 
-  const { at, message } = lost
-  const need = NEEDS[message.type]
-  if (need)
-    return {
-      kind: 'blocked',
-      at,
-      text: `${subject} makes no progress: ${need}, but ${describeLossCause(lost, context)}`,
-    }
-  if (message.type !== 'store' && message.type !== 'stored') return undefined
-  const text = `${names(request.client)} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLossCause(lost, context)}`
-  return { kind: 'outcome-unknown', at, text }
+  // What happens at the same time without the action does not explain a delay.
+  const isRelevant = (note: Note) => kind !== 'delayed' || previous.notes(note.note).every(({ at }) => at !== note.at)
+  const lapses = getNotesOfRequest(statement, context, 'lapsed').filter(({ node }) => node === request.client)
+  if (lapses.some(isRelevant)) return because(fact, 'it saw its lease expire and acquired the lock again')
+
+  const expiry = findNoteOnPath(request, context, ...EXPIRY_NOTES)
+  if (!expiry || !isRelevant(expiry) || getClient(expiry) === request.client) return undefined
+
+  const lease = `${names(getClient(expiry))}’s lease`
+  return expiry.note === 'ranOutLate'
+    ? because(fact, `${names(expiry.node)}’s wall clock jumped back, so ${lease} expired late`)
+    : because(fact, `the lock became free when ${lease} expired`)
 }
 
-function explainSuccess(result: ComparedResult, context: Context): string | undefined {
-  const { fact, kind, request, undelivered, at } = result
-  const { names } = context
-  if (request?.op.op !== 'edit')
-    return request && kind !== 'delayed' ? `${fact}, because a read needs only the storage, not the lock` : undefined
+function explainRepeatedAcquire(statement: Statement, context: Context): Wording | undefined {
+  const isOfLock = ({ message, at }: UndeliveredMessage) =>
+    at >= context.from && ['acquire', 'granted', 'free'].includes(message.type)
+  const lost = getOwnLosses(statement, context).find(isOfLock)
+  if (!lost || statement.request?.outcome !== 'ok') return undefined
 
-  const lapse = findNoteBeforeResult(result, context, 'lapsed')
-  if (lapse?.node === request.client)
-    return `${fact}, because its lease expired before the write, so it acquired the lock again`
-  const expiry = findNoteBeforeResult(result, context, ...EXPIRY_NOTES)
-  const holder = String(expiry?.values['client'] ?? request.client)
-  if (holder !== request.client && expiry?.note === 'ranOutLate')
-    return `${fact}, because ${names(expiry.node)}’s wall clock jumped back, so ${names(holder)}’s lease expired late`
-  if (holder !== request.client) return `${fact}, because the lock became free when ${names(holder)}’s lease expired`
+  return because(statement.fact, `${describeLossCause(lost, context)}, so it asked again`)
+}
 
-  if (kind === 'delayed') {
-    const lost = undelivered.find(({ message }) => ['acquire', 'granted', 'free'].includes(message.type))
-    const reason = lost
-      ? `${describeLossCause(lost, context)}, so the client asked for the lock again`
-      : describeSlowLink(at, context)
-    return reason && `${fact}, because ${reason}`
-  }
-  const write = context.run.notes('wrote').findLast((note) => note.at <= at && note.values['client'] === request.client)
+function explainSuccess({ fact, request }: Statement, context: Context): string | undefined {
+  if (request?.outcome !== 'ok') return undefined
+  if (request.op.op === 'read') return because(fact, 'a read needs only the storage, not the lock')
+
+  const write = findNoteOnPath(request, context, 'wrote')
   return (
     write &&
-    `${fact}, because it gets the lock, and the storage has seen no token higher than its token ${write.values['token']}`
+    because(fact, `it got the lock, and the storage has seen no token above its token ${write.values['token']}`)
   )
 }

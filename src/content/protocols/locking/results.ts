@@ -1,41 +1,40 @@
 import {
-  describeLossCause,
-  describeSlowLink,
+  because,
+  describeLoss,
   describeStopped,
-  describeUnreachable,
+  describeTiming,
   explainRuleOff,
-  findCycle,
-  findLasting,
+  findOnset,
   getDropped,
-  getField,
-  getNewNotes,
   getRunningServers,
+  getServerIds,
   getTarget,
   isClockFault,
+  isIdle,
   type Micros,
-  type NodeId,
-  type Result,
-  type ResultContext,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultRules,
+  type Statement,
+  type Wording,
 } from '#kit'
+import { getBlocks, type Block, type Context } from './blocks.ts'
 import type { State } from './deadlock-handling.ts'
 import { getTxnName } from './history.ts'
-import { formatCycle, getTxnNumber, getWaitForEdges, type AttemptName } from './lock-table.ts'
-import { getRequestedKey, isAttemptInProgress, isUnfinished } from './site.ts'
-import { getHomeSite, getSiteOfKey, type Config } from './spec.ts'
-
-type Context = ResultContext<State, Config>
+import { isUnfinished } from './site.ts'
+import type { Config } from './spec.ts'
 
 const BY_NUMBER =
   'compares transaction numbers, not clock readings, so a wrong clock only changes when steps and restarts happen'
 
 const CLOCK_USES = {
-  none: 'two-phase locking orders transactions by their locks and does not use the clock',
+  none: 'two-phase locking orders transactions by their locks, not by clock readings',
   timeout:
     'clocks only time lock waits and restarts, so a wrong clock can abort a transaction early or late, but cannot break serializability',
-  central: 'the detector finds deadlocks in the wait-for graph, not by timeouts, so it does not depend on any clock',
+  central: 'the detector finds deadlocks in the wait-for graph, not by timeouts, so it compares no clock readings',
   'edge-chasing':
-    'probes find deadlocks by following wait-for edges, not by timeouts, so they do not depend on any clock',
+    'probes find deadlocks by following wait-for edges, not by timeouts, so they compare no clock readings',
   'wait-die': `wait-die ${BY_NUMBER}`,
   'wound-wait': `wound-wait ${BY_NUMBER}`,
 }
@@ -45,225 +44,234 @@ export const results: ResultRules<State, Config> = {
 
   clocks: ({ config }) => CLOCK_USES[config.algorithm],
 
-  find(context) {
-    const result = findBlocked(context) ?? findCommit(context) ?? findStoppedSite(context)
-    return result ? [result] : []
+  find: (context) => [findBlocked(context) ?? findLostTransaction(context) ?? findCommit(context)],
+
+  review({ check }, context) {
+    if (check !== 'every-transaction-ends') return undefined
+    return getBlocks(context.run.to, context).length > 0 || findLostTransaction(context) ? null : undefined
   },
 
-  explain({ kind, check, fact, nodes, at }, context) {
-    const { run, history, names } = context
-    if (kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
-    if (check === 'every-transaction-ends')
-      return getBlocks(run.to, context).length > 0 ? null : explainLostTransactions(fact, context)
-    if (kind !== 'violation') return undefined
-
-    const crash = history.notes('lostState').find((note) => note.at <= at && nodes.includes(note.node))
-    const isLockLost = crash && (check === 'no-conflicting-locks' || check === 'no-dirty-reads')
-    if (isLockLost) return `${fact}, after ${names(crash.node)} lost its lock table in a crash`
-    return explainRuleOff(fact, RULE_REASONS, context)
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.check === 'every-transaction-ends') return explainForgotten(statement, context)
+    return statement.what.is === 'noDifference' ? explainUnchanged(context) : undefined
   },
 }
 
+// Violations
+
 const RULE_REASONS = {
   'two-phase': 'a reader releases its lock early',
+  strict: 'a writer releases its lock before it commits',
   'confirm-cycle': 'the detector combined reports from different times',
   'one-victim': 'every initiator that finds the cycle aborts its own transaction',
 }
 
-/** Something that keeps transactions waiting. It keeps its `id` when its reason changes. */
-interface Block {
-  readonly id: string
-  readonly nodes: readonly NodeId[]
-  readonly text: string
+/** By check. The checker's own sentence lists a whole cycle, which leaves no room for a reason. */
+const SHORT_FACTS: Readonly<Record<string, string>> = {
+  'no-conflicting-locks': 'two transactions hold conflicting locks on one key',
+  'conflict-serializable': 'the schedule is not conflict-serializable',
+  'no-phantom-deadlocks': 'a transaction is aborted for a deadlock that never existed',
+  'one-victim-per-cycle': 'one deadlock has two victims',
 }
 
-const DEADLOCK_ID = 'deadlock'
+function explainViolation(statement: Statement, context: Context): Wording {
+  const shortFact = SHORT_FACTS[statement.check ?? '']
+  const short = { ...statement, fact: shortFact ?? statement.fact }
+  const text = explainRuleOff(short, RULE_REASONS, context) ?? explainLostLocks(short, context) ?? short.fact
+  return { text, remark: shortFact && statement.fact }
+}
 
-function getBlocks(at: Micros, context: Context): readonly Block[] {
-  const deadlock = describeDeadlock(at, context)
-  const deadlocks = deadlock === undefined ? [] : [{ id: DEADLOCK_ID, nodes: [], text: deadlock }]
-  return [...getOrphanedLocks(at, context), ...getUnansweredRequests(at, context), ...deadlocks]
+function explainLostLocks({ check, fact, nodes, at }: Statement, { history, names }: Context): string | undefined {
+  // Only the site that grants the second lock is named, and it would not grant it if it knew of the first.
+  if (check !== 'no-conflicting-locks') return undefined
+
+  const crash = history.notes('lostState').find((note) => note.at <= at && nodes.includes(note.node))
+  return crash && because(fact, `${names(crash.node)} lost its lock table in a crash`)
+}
+
+// Transactions that do not end
+
+const isSameBlock = (a: Block, b: Block): boolean => a.subject.type === b.subject.type && a.subject.id === b.subject.id
+
+const getFinalBlocks = (run: ObservedRun<State>, context: Context): readonly Block[] => {
+  const earlier = context.history.undelivered.filter(({ at }) => at < context.from)
+  const history = { ...run, undelivered: [...earlier, ...run.undelivered] }
+  return getBlocks(run.to, { ...context, run, history })
 }
 
 /** Finds the first block that the baseline does not have. */
-function findBlocked(context: Context): Result | undefined {
+function findBlocked(context: Context): OwnFinding | undefined {
   const { run, baseline } = context
-  const usual = getBlocks(baseline.to, { ...context, run: baseline }).map(({ id }) => id)
-  const block = getBlocks(run.to, context).find(({ id }) => !usual.includes(id))
-  if (!block) return undefined
+  const usual = getFinalBlocks(baseline, context)
+  // A transaction in the queue of a lock that is never released is blocked too.
+  const queued = getRunningServers(baseline.to, { ...context, run: baseline })
+    .flatMap((site) => site.context.lockTable)
+    .filter(({ key, isHeld }) => !isHeld && usual.some(({ subject }) => subject.id === key))
+  const isUsual = (block: Block) =>
+    usual.some((other) => isSameBlock(block, other)) || queued.some(({ txn }) => getTxnName(txn) === block.subject.id)
 
-  const lasting = findLasting(context, (at) => getBlocks(at, context).find(({ id }) => id === block.id)?.text)
-  return lasting && { kind: 'blocked', ...lasting, nodes: block.nodes }
+  const final = getBlocks(run.to, context).find((block) => !isUsual(block))
+  if (!final) return undefined
+
+  const findAt = (time: Micros) => getBlocks(time, context).find((block) => isSameBlock(block, final))
+  const at = findOnset(context, (time) => findAt(time) !== undefined) ?? run.to
+  return { ...(findAt(at) ?? final), kind: 'blocked', at }
 }
+
+const getTxn = ({ values }: Note): string => getTxnName(String(values['txn']))
+
+const findSameCommit = (commit: Note, run: ObservedRun) =>
+  run.notes('commits').find((other) => getTxn(other) === getTxn(commit))
+
+/** Finds a transaction that would commit if the action had not stopped or wiped its home site. */
+function findLostTransaction(context: Context): OwnFinding | undefined {
+  const { run, previous, action, from, names } = context
+  const home = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
+  if (!home || !['crash', 'pause', 'wipe'].includes(action.do)) return undefined
+
+  const isKnown = (commit: Note) => home.context.transactions.some(({ name }) => getTxnName(name) === getTxn(commit))
+  const lost = previous.notes('commits').find((commit) => isKnown(commit) && !findSameCommit(commit, run))
+  if (!lost) return undefined
+
+  const describe = () => {
+    const cause = describeStopped([home.id], from, context) ?? `${names(home.id)} was wiped`
+    return `${getTxn(lost)} does not commit: a transaction exists only in the memory of its home site, and ${cause}`
+  }
+  return { kind: 'blocked', at: from, subject: { type: 'transaction', id: getTxn(lost) }, nodes: [home.id], describe }
+}
+
+function explainForgotten({ at }: Statement, { run, names }: Context): string | undefined {
+  for (const stop of run.actions.filter(({ entry }) => entry.do === 'crash' || entry.do === 'wipe')) {
+    const home = run.serversAt(stop.at - 1).find(({ id }) => stop.nodes.includes(id))
+    const lost = home?.context.transactions.find(isUnfinished)
+    if (home && lost && stop.at <= at)
+      return `${getTxnName(lost.name)} never ends, because it was lost with the memory of its home site, ${names(home.id)}`
+  }
+  return undefined
+}
+
+const isNeverServed = (request: Note, run: ObservedRun): boolean =>
+  !run
+    .notes('reads', 'writes')
+    .some((note) => getTxn(note) === getTxn(request) && note.values['key'] === request.values['key'])
 
 function explainUnchanged(context: Context): string | undefined {
-  const { run, from } = context
-  const blocks = getBlocks(run.to, context)
-  if (blocks.some(({ id }) => id === DEADLOCK_ID))
-    return 'the transactions wait for each other’s locks anyway, in a deadlock'
-  if (blocks.length > 0) return 'the same locks are stuck anyway, and a site resends no message about them'
+  const { run, previous, from } = context
+  const hasDeadlock = (side: ObservedRun<State>) =>
+    getFinalBlocks(side, context).some(({ subject }) => subject.type === 'deadlock')
+  if ([run, previous].every(hasDeadlock)) return 'the transactions wait for each other’s locks anyway, in a deadlock'
+
+  const stuck = run.notes('requests').find((request) => [run, previous].every((side) => isNeverServed(request, side)))
+  if (stuck) return `${getTxn(stuck)} does not get the lock on ${stuck.values['key']} anyway`
 
   const isWorking = getRunningServers(from, context).some((site) => site.context.transactions.some(isUnfinished))
-  return isWorking || run.notes('commits').length > 0
-    ? undefined
-    : 'no transaction on a running site needs a lock any more'
+  const isOver = !isWorking && isIdle(context) && run.notes('begins').length === 0
+  return isOver ? 'no transaction on a running site needs a lock any more' : undefined
 }
 
-/** If no running site has an unfinished transaction, those that never end were on a site that stopped. */
-function explainLostTransactions(fact: string, context: Context): string | undefined {
-  const isWorking = getRunningServers(context.run.to, context).some((site) =>
-    site.context.transactions.some(isUnfinished),
-  )
-  return isWorking
-    ? undefined
-    : `${fact}, because a transaction exists only in the memory of its home site, which was stopped`
+// Transactions that commit
+
+const locateNote = (note: Note) => ({
+  at: note.at,
+  subject: { type: 'transaction', id: getTxn(note) },
+  nodes: [note.node],
+  events: [note.id],
+})
+
+function findCommit(context: Context): OwnFinding | undefined {
+  const { run, previous, isRepair } = context
+  if (isRepair) return findRecoveredCommit(context)
+  if (run.notes('commits').length !== previous.notes('commits').length) return findOtherCommit(context)
+  return findDelayedCommit(context) ?? findNewAbort(context) ?? findToleratedCommit(context)
 }
 
-/** Returns true if a message about the transaction is still moving, so that the transaction may continue. */
-const hasMessageInFlight = (txn: AttemptName, at: Micros, { run }: Context): boolean =>
-  run.worldAt(at).inFlight.some(({ message, heldAt }) => getField(message, 'txn') === txn && heldAt === undefined)
+function findRecoveredCommit({ run, previous }: Context): OwnFinding | undefined {
+  const commit = run.notes('commits').find((note) => note.at < (findSameCommit(note, previous)?.at ?? Infinity))
+  if (!commit) return undefined
 
-/** Returns a fault between two sites that keeps the transaction waiting. A cut does so only if it holds a message. */
-function describeObstacleTo(txn: AttemptName, site: NodeId, peer: NodeId, at: Micros, context: Context) {
-  const isHeld = context.run.worldAt(at).inFlight.some(({ message }) => getField(message, 'txn') === txn)
-  return isHeld ? describeUnreachable(site, [peer], at, context) : describeStopped([peer], at, context)
+  const describe = () => `${getTxn(commit)} commits, because the sites that manage its keys have granted all its locks`
+  return { ...locateNote(commit), kind: 'recovered', describe }
 }
 
-function describeLostMessage(txn: AttemptName, types: readonly string[], at: Micros, context: Context) {
-  const lost = context.run.undelivered.find(
-    ({ message, at: lostAt }) => lostAt <= at && getField(message, 'txn') === txn && types.includes(message.type),
-  )
-  return lost && describeLossCause(lost, context)
+/** Finds a transaction that commits in only one of the two runs. */
+function findOtherCommit({ run, previous }: Context): OwnFinding | undefined {
+  const isMissing = run.notes('commits').length < previous.notes('commits').length
+  const [more, fewer] = isMissing ? [previous, run] : [run, previous]
+  const commit = more.notes('commits').find((note) => !findSameCommit(note, fewer))
+  if (!commit) return undefined
+
+  const describe = () =>
+    isMissing
+      ? `${getTxn(commit)} has not committed, as it would have without this fault`
+      : `${getTxn(commit)} gets its locks and commits, which it does not without this fault`
+  return { ...locateNote(commit), ...(isMissing && { events: [] }), kind: 'different-result', describe }
 }
 
-/** Returns the locks that their transactions will not release. */
-function getOrphanedLocks(at: Micros, context: Context): readonly Block[] {
-  const { run, names } = context
-  const blocks: Block[] = []
-  for (const { id, context: site } of getRunningServers(at, context)) {
-    for (const { txn, key, isHeld } of site.lockTable) {
-      const home = run.serversAt(at).find((other) => other.id === getHomeSite(site.placement, getTxnNumber(txn)))
-      const attempt = home?.context.transactions.find(({ name }) => name === txn)
-      const isAlive = home?.up === 'up' && attempt !== undefined && isAttemptInProgress(attempt)
-      if (!isHeld || !home || isAlive || hasMessageInFlight(txn, at, context)) continue
+function findDelayedCommit(context: Context): OwnFinding | undefined {
+  const { run, previous, second, formatDuration } = context
+  const getDelay = (note: Note, other: ObservedRun) => note.at - (findSameCommit(note, other) ?? note).at
+  const commit = run.notes('commits').find((note) => getDelay(note, previous) >= second)
+  if (!commit) return undefined
 
-      const isForgotten = !home.context.transactions.some(({ number }) => number === getTxnNumber(txn))
-      const reason =
-        describeObstacleTo(txn, id, home.id, at, context) ??
-        describeLostMessage(txn, ['release'], at, context) ??
-        (isForgotten
-          ? `${names(home.id)} lost the transaction in a crash`
-          : 'that attempt has ended, and a lost RELEASE is not resent')
-      const text = `${key} stays locked for ${getTxnName(txn)} on ${names(id)}: only a RELEASE from ${names(home.id)} frees it, but ${reason}`
-      blocks.push({ id: `${key} ${getTxnName(txn)}`, nodes: [id], text })
-    }
+  const describe = () => {
+    const { at } = commit
+    const fact = `${getTxn(commit)} commits ${formatDuration(getDelay(commit, previous))} later than without this fault`
+    if (hasMoreAborts(commit, context)) return because(fact, 'it is aborted and has to restart')
+
+    const occursIn = (other: ObservedRun) => getDelay(commit, other) < second
+    return because(fact, describeTiming({ nodes: getServerIds(at, context), at, occursIn }, context))
   }
-  return blocks
+  return { ...locateNote(commit), kind: 'delayed', describe }
 }
 
-/** Returns the transactions that wait for a lock manager, and not for another transaction. */
-function getUnansweredRequests(at: Micros, context: Context): readonly Block[] {
-  const { run, names } = context
-  const blocks: Block[] = []
-  for (const { id, context: site } of getRunningServers(at, context)) {
-    for (const txn of site.transactions) {
-      const isWaiting = txn.status === 'requesting' || txn.status === 'blocked'
-      if (!isWaiting || hasMessageInFlight(txn.name, at, context)) continue
+const countAborts = (txn: string, run: ObservedRun): number =>
+  run.notes('aborts').filter((abort) => getTxn(abort) === txn).length
 
-      const key = getRequestedKey(txn)
-      const manager = getSiteOfKey(site.placement, key)
-      const obstacle = describeObstacleTo(txn.name, id, manager, at, context)
-      const table = run.serversAt(at).find((other) => other.id === manager)?.context.lockTable ?? []
-      if (!obstacle && table.some((entry) => entry.txn === txn.name && !entry.isHeld)) continue
+const hasMoreAborts = (note: Note, { run, previous }: Context): boolean =>
+  countAborts(getTxn(note), run) > countAborts(getTxn(note), previous)
 
-      const loss = describeLostMessage(txn.name, ['lock', 'granted', 'abort'], at, context)
-      const reason = obstacle ?? `${loss ?? 'its request or the response was lost'}, and nothing is resent`
-      const text = `T${txn.number} waits for the lock on ${key}, which only ${names(manager)} can grant, but ${reason}`
-      blocks.push({ id: `T${txn.number}`, nodes: [id], text })
-    }
-  }
-  return blocks
+function findNewAbort({ run, previous }: Context): OwnFinding | undefined {
+  const abort = run.notes('aborts').find((note) => countAborts(getTxn(note), previous) === 0)
+  if (!abort) return undefined
+
+  const describe = () =>
+    `${getTxn(abort)} aborts because ${abort.values['reason']}, which does not happen without this fault`
+  return { ...locateNote(abort), kind: 'side-effect', describe }
 }
 
-function describeDeadlock(at: Micros, context: Context): string | undefined {
-  const { run, config } = context
-  const cycle = findCycle(getRunningServers(at, context).flatMap((site) => getWaitForEdges(site.context.lockTable)))
-  if (!cycle) return undefined
-
-  const deadlock = `the deadlock ${formatCycle(cycle.map(getTxnName))} is not resolved`
-  if (config.algorithm === 'none') return `${deadlock}, because plain two-phase locking has no deadlock handling`
-  const lost = run.undelivered.find(
-    ({ message, at: lostAt }) => lostAt <= at && ['edges', 'confirm', 'probe', 'wait', 'abort'].includes(message.type),
-  )
-  if (lost)
-    return `${deadlock}: that needs every ${context.formatMessage(lost.message)} message, but ${describeLossCause(lost, context)}`
-  // A deadlock that is about to be resolved is no result.
-  const isIdle = run.worldAt(run.to).idleSince !== undefined
-  return isIdle ? `${deadlock}, because the sites do not repeat their messages about it` : undefined
+function findToleratedCommit(context: Context): OwnFinding | undefined {
+  const since = getDropped(context)?.at ?? context.delayed?.at ?? 0
+  const commit = context.run.notes('commits').find(({ at }) => at >= since)
+  return commit && { ...locateNote(commit), kind: 'tolerated', describe: () => describeTolerance(commit, context) }
 }
 
-function findCommit(context: Context): Result | undefined {
-  const { run, config, isRepair } = context
+function describeTolerance(commit: Note, context: Context): string {
+  const { run, action, from, config, names } = context
+  const txn = getTxn(commit)
+  if (isClockFault(context)) return CLOCK_USES[config.algorithm]
+
+  const mishap = describeMessageFault(commit.at, context)
+  if (mishap) return `${txn} gets each of its locks and commits, although ${mishap}`
+  if (action.do === 'slow') return `${txn} gets each of its locks and commits, although ${names(action.node)} is slow`
+  if (action.do !== 'wipe')
+    return `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
+
+  const site = run.serversAt(from - 1).find(({ id }) => id === action.node)
+  const loss = `${names(action.node)} lost its lock table`
+  return site?.context.lockTable.some(({ isHeld }) => isHeld)
+    ? `${loss}, but ${txn} still commits`
+    : `${loss}, but no transaction held a lock there, and ${txn} commits`
+}
+
+function describeMessageFault(at: Micros, context: Context): string | undefined {
+  const { run, action, delayed, names, formatMessage } = context
   const dropped = getDropped(context)
-  const commits = isRepair ? getNewNotes({ ...context, baseline: context.previous }, 'commits') : run.notes('commits')
-  const note = commits.find(({ at }) => at >= (dropped?.at ?? 0))
-  if (!note) return undefined
+  if (dropped) return describeLoss(dropped, context)
+  if (delayed) return `${delayed.name} is delayed`
+  if (action.do !== 'duplicate') return undefined
 
-  const { at } = note
-  const nodes = [note.node]
-  const txn = getTxnName(String(note.values['txn']))
-  if (isRepair)
-    return { kind: 'recovered', at, nodes, text: `${txn} commits, because it reaches the sites that manage its locks` }
-  if (isClockFault(context)) return { kind: 'tolerated', at, nodes, text: CLOCK_USES[config.algorithm] }
-
-  const slowLink = describeSlowLink(at, context)
-  const expected = context.baseline.notes('commits').find(({ values }) => values['txn'] === txn)
-  if (slowLink && expected && expected.at < at)
-    return {
-      kind: 'delayed',
-      at,
-      nodes,
-      text: `${txn} commits later, because it must wait for each lock, and ${slowLink}`,
-    }
-  return { kind: 'tolerated', at, nodes, text: describeToleratedCommit(txn, at, context) }
-}
-
-function describeToleratedCommit(txn: string, at: Micros, context: Context): string {
-  const { run, action, from, names, formatMessage } = context
-  const dropped = getDropped(context)
-  if (dropped)
-    return `${txn} commits although ${describeLossCause(dropped, context)}, because it still gets each of its locks`
-
-  if (action.do === 'wipe') {
-    const site = run.serversAt(from - 1).find(({ id }) => id === action.node)
-    const loss = `${names(action.node)} lost its lock table`
-    return site?.context.lockTable.some(({ isHeld }) => isHeld)
-      ? `${loss}, but no conflicting lock has been granted so far, and ${txn} commits`
-      : `${loss}, but no transaction held a lock there, and ${txn} commits`
-  }
-
-  const copy = run.events.find((event) => event.kind === 'deliver' && event.messageId.copy > 0 && event.at <= at)
-  if (action.do === 'duplicate' && copy?.kind === 'deliver')
-    return `${txn} commits although ${names(copy.node)} receives ${formatMessage(copy.message)} twice, because the copy only repeats what it already knows`
-  return `${txn} commits, because it needs only the sites that manage its own keys, and they grant its locks`
-}
-
-function findStoppedSite(context: Context): Result | undefined {
-  const { run, from } = context
-  const site = run.serversAt(run.to).find(({ id, up }) => up !== 'up' && id === getTarget(context))
-  const obstacle = site && describeStopped([site.id], from, context)
-  if (!site || !obstacle || isClockFault(context)) return undefined
-
-  const hasWork = (at: Micros) => run.serversAt(at).some((other) => other.context.transactions.some(isUnfinished))
-  if (!hasWork(from - 1) && !hasWork(run.to) && context.baseline.notes('commits').length === 0) {
-    const detail = `A new transaction that needs a key of ${context.names(site.id)} would block, because no other site can grant that lock.`
-    return { kind: 'unchanged', at: from, nodes: [site.id], text: 'no transaction holds or awaits a lock', detail }
-  }
-
-  return {
-    kind: 'blocked',
-    at: from,
-    nodes: [site.id],
-    text: `${obstacle}, and no other site can grant the locks on its keys`,
-  }
+  const arrivals = run.events.filter((event) => event.kind === 'deliver')
+  const copy = arrivals.find((event) => event.node === action.to && event.messageId.copy > 0 && event.at <= at)
+  return copy && `${names(copy.node)} receives ${formatMessage(copy.message)} twice`
 }

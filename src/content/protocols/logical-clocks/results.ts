@@ -1,21 +1,27 @@
 import {
+  because,
   countWithNoun,
   describeLossCause,
-  describeObstacle,
-  describeWipe,
-  explainNoEffect,
+  explainRuleOff,
   findLongestLasting,
   findNoteAtArrival,
+  findNoteAtCopy,
   getDropped,
   getNewLosses,
+  getRunningServers,
   getTarget,
   isClockFault,
+  isIdle,
+  isSameJsonValue,
   measureLateness,
   type Micros,
-  type Result,
+  type NodeId,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
-  type TraceEventOf,
+  type Statement,
+  type Wording,
 } from '#kit'
 import {
   formatVector,
@@ -28,6 +34,8 @@ import {
 } from './process.ts'
 
 type Context = ResultContext<State, Config>
+
+const RECEIPT_NOTES = ['receives', 'receivesTimed']
 
 function clocks({ config }: Context): string {
   if (config.clock === 'none')
@@ -47,261 +55,331 @@ export const results: ResultRules<State, Config> = {
     const hasCheckpoints = context.config.checkpointing !== 'off'
     const orphan = hasCheckpoints ? findOrphan(context) : undefined
     const recovery = hasCheckpoints && !orphan ? findRecoveryResult(context) : undefined
-    const result = recovery ?? findDelayedReceipt(context) ?? findMessageResult(context)
-    const target = getTarget(context)
-    return [orphan, result && { nodes: target === undefined ? [] : [target], ...result }].flatMap(
-      (found) => found ?? [],
-    )
+    return [orphan, recovery ?? findDelayedReceipt(context) ?? findMessageResult(context)]
   },
 
-  explain(result, context) {
-    const { kind, check, fact, nodes } = result
-    const idle =
-      context.config.clock === 'none' ? 'so no new orphan can arise' : 'and past events keep their timestamps'
-    if (kind === 'unchanged') return explainNoEffect(result, `no further message is sent, ${idle}`, context)
-    if (check === 'no-orphans') return null
-    if (kind !== 'violation') return undefined
+  // `find` reports an orphan.
+  review: ({ check }) => (check === 'no-orphans' ? null : undefined),
 
-    if (check === 'no-domino-effect') return `${fact}, which is the domino effect`
-    const restart = describeWipe(nodes, context)
-    if (restart) return `${fact}: ${restart}, including its clock`
-    return context.config.rules['merge-on-receive']
-      ? undefined
-      : `${fact}, because a receiver ignores the sender’s timestamp`
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.what.is !== 'noDifference' || !isIdle(context)) return undefined
+    return `no further message is sent, ${context.config.clock === 'none' ? 'so no new orphan can arise' : 'and past events keep their timestamps'}`
   },
 }
+
+function explainViolation(statement: Statement, context: Context): Wording {
+  const { check, nodes, at } = statement
+  const { run, names } = context
+  if (check === 'no-domino-effect') return `${statement.fact}, which is the domino effect`
+
+  const fact = 'two timestamps contradict the happened-before relation'
+  const reasons = { 'merge-on-receive': 'a receiver ignores the sender’s timestamp' }
+  const wipe = run.actions.findLast(
+    (action) => action.entry.do === 'wipe' && action.at <= at && action.nodes.some((id) => nodes.includes(id)),
+  )
+  const text =
+    explainRuleOff({ ...statement, fact }, reasons, context) ??
+    because(fact, wipe && `${names(...wipe.nodes)} lost its disk, including its clock`)
+  return { text, remark: statement.fact }
+}
+
+const getHarmlessKind = ({ isRepair }: Context) => (isRepair ? 'recovered' : 'tolerated')
+
+const getProcessEvents = (node: NodeId, at: Micros, run: Context['run']) =>
+  run.serversAt(at).find(({ id }) => id === node)?.context.disk.events ?? []
+
+function aboutNote({ id, at, node, values: { message } }: Note) {
+  const subject = message === undefined ? { type: 'recovery' } : { type: 'message', id: String(message) }
+  return { at, subject, nodes: [node], events: [id] }
+}
+
+const aboutRecovery = (node: NodeId, at: Micros) => ({ at, subject: { type: 'recovery' }, nodes: [node] })
 
 // Timestamps and cuts
 
-function findMessageResult(context: Context): Result | undefined {
-  const { run, from, isRepair, names } = context
-  if (run.serversAt(run.to).every(({ up }) => up !== 'up'))
-    return { kind: 'blocked', at: from, nodes: [], text: 'no process is left running that could execute an event' }
+function findMessageResult(context: Context): OwnFinding | undefined {
+  const { run, from, isRepair } = context
+  if (getRunningServers(run.to, context).length === 0) {
+    const describe = () => 'no process is left running that could execute an event'
+    return { kind: 'blocked', at: from, subject: { type: 'process' }, nodes: [], describe }
+  }
 
-  const receipt = run.notes('receives', 'receivesTimed')[0]
+  const receipt = findNoteAtCopy(context, ...RECEIPT_NOTES) ?? run.notes(...RECEIPT_NOTES)[0]
   if (isClockFault(context))
-    return { kind: 'tolerated', at: receipt?.at ?? run.undelivered[0]?.at ?? from, text: clocks(context) }
+    return receipt && { ...aboutNote(receipt), kind: 'tolerated', describe: () => clocks(context) }
 
-  const missing = (isRepair ? run.undelivered : getNewLosses(context)).filter(({ message }) => message.type === 'msg')
-  const lost = missing.find(({ why }) => why === 'dropped') ?? missing[0]
+  const missing = isRepair && receipt ? undefined : findMissingMessage(context)
+  if (missing || !receipt) return missing
+
+  const kind = getHarmlessKind(context)
+  const rollback = run.notes('rollsBack').find(({ values }) => values['message'] === receipt.values['message'])
+  if (rollback) return { ...aboutNote(rollback), kind, describe: () => describeRollback(rollback, context) }
+  return { ...aboutNote(receipt), kind, describe: () => describeReceipt(receipt, context) }
+}
+
+function findMissingMessage(context: Context): OwnFinding | undefined {
+  const losses = context.isRepair ? context.run.undelivered : getNewLosses(context)
+  const lost = losses.find(({ message }) => message.type === 'msg')
   const message = lost?.message as Message | undefined
-  if (lost && message?.type === 'msg' && !(isRepair && receipt))
-    return { kind: 'tolerated', at: lost.at, ...describeMissingMessage(names(lost.to), message, context) }
-  if (!receipt) return undefined
+  if (!lost || message?.type !== 'msg') return undefined
 
-  const { message: name, calculation } = receipt.values
-  const rollback = run.notes('rollsBack').find(({ values }) => values['message'] === name)
-  if (rollback)
-    return { kind: isRepair ? 'recovered' : 'tolerated', at: rollback.at, text: describeRollback(rollback, context) }
-
-  const fact = `${names(receipt.node)} receives ${name}${calculation ? ` and computes ${calculation}` : ''}`
-  return { kind: isRepair ? 'recovered' : 'tolerated', at: receipt.at, text: `${fact}. ${describeRule(context)}` }
-}
-
-/** A delay matters only if it changes the order of the receiver's events. */
-function findDelayedReceipt(context: Context): Result | undefined {
-  const { run, previous, config, names } = context
-  const receipt = findNoteAtArrival(context, 'receives', 'receivesTimed')
-  if (!receipt) return undefined
-
-  const { node, at, values } = receipt
-  const { message: name, calculation } = values
-  const getEarlierEvents = (side: Context['run'], time: Micros) => {
-    const events = side.serversAt(time).find(({ id }) => id === node)?.context.disk.events ?? []
-    return events.slice(
-      0,
-      Math.max(
-        0,
-        events.findLastIndex(({ received }) => received?.message === name),
-      ),
-    )
-  }
-  const usual = previous.notes(receipt.note).find((note) => note.node === node && note.values['message'] === name)
-  const usualNames = getEarlierEvents(previous, usual?.at ?? at).map((event) => event.name)
-  const passed = getEarlierEvents(run, at).flatMap((event) => (usualNames.includes(event.name) ? [] : event.name))
-
-  const fact = `${names(node)} receives ${name}`
-  const computes = calculation ? ` and computes ${calculation}` : ''
-  if (config.clock === 'none') return { kind: 'tolerated', at, text: `${fact} late, but a delay alone makes no orphan` }
-  if (!usual || passed.length === 0)
-    return { kind: 'tolerated', at, text: `${fact}${computes}. ${describeRule(context)}` }
+  const describe = () => describeMissingMessage(context.names(lost.to), message, context)
   return {
-    kind: 'different-result',
-    at,
-    text: `${fact} only after its event ${passed.at(-1)}${computes}`,
-    detail: 'Timestamps depend on the order of events, and the delay has changed that order.',
+    kind: 'tolerated',
+    at: lost.at,
+    subject: { type: 'message', id: message.name },
+    nodes: [lost.to],
+    events: [lost.send],
+    describe,
   }
 }
 
-function describeMissingMessage(receiver: string, message: Extract<Message, { type: 'msg' }>, { config }: Context) {
+function describeMissingMessage(
+  receiver: string,
+  message: Extract<Message, { type: 'msg' }>,
+  { config }: Context,
+): Wording {
   const { name, lamport, vector } = message
   const fact = `${receiver} does not receive ${name}`
   if (config.clock === 'none') {
     const text = `${fact}, but only a received message can become an orphan, so ${name} cannot force a rollback`
-    return { text, detail: 'Checkpoints do not save or resend messages in transit.' }
+    return { text, remark: 'Checkpoints do not save or resend messages in transit' }
   }
 
-  const timestamp = showsTimestamps(config) ? ` or its timestamp ${vector ? formatVector(vector) : lamport}` : ''
-  if (!vector)
-    return {
-      text: `${fact}${timestamp}. A message that does not arrive orders no events, so it cannot violate the clock condition`,
-    }
+  const value = vector ? formatVector(vector) : lamport
+  const timestamp = showsTimestamps(config) ? ` or its timestamp ${value}` : ''
+  if (!vector) return `${fact}${timestamp}, so ${name} orders no events and cannot violate the clock condition`
   return {
-    text: `${fact}${timestamp}. A message that does not arrive orders no events, so no vector has to count it`,
-    detail: `In a cut that contains its send, ${name} is in transit. Only a receipt without its send makes a cut inconsistent.`,
+    text: `${fact}${timestamp}, so ${name} orders no events and no vector has to count it`,
+    remark: `In a cut that contains its send, ${name} is in transit: only a receipt without its send makes a cut inconsistent`,
   }
 }
 
-function describeRule({ action, config, names }: Context): string {
-  if (action.do === 'wipe') return `${names(action.node)} has lost its disk, and starts again from its initial state`
-  if (['cut', 'partition', 'crash', 'pause'].includes(action.do))
-    return 'This fault stops none of the messages that are sent'
-  if (config.clock === 'none') return 'A message that is late or repeated is no orphan, so no process rolls back for it'
-  if (action.do === 'restart')
+const formatCalculation = ({ values: { calculation } }: Note): string =>
+  calculation ? ` and computes ${calculation}` : ''
+
+function describeReceipt(receipt: Note, context: Context): Wording {
+  const fact = `${context.names(receipt.node)} receives ${receipt.values['message']}${context.delayed?.at === receipt.at ? ' late' : ''}`
+  const calculated = fact + formatCalculation(receipt)
+  const rule = describeRule(receipt, context)
+  if (!rule) return calculated
+  return { text: `${fact}, and ${rule}`, remark: receipt.values['calculation'] ? calculated : undefined }
+}
+
+/** Returns why the action does no harm to a receipt. */
+function describeRule(receipt: Note, context: Context): string | undefined {
+  const { run, previous, action, config, isRepair, names } = context
+  const usual = previous.notes(receipt.note).find(({ values }) => values['message'] === receipt.values['message'])
+  const isRepeated = findNoteAtCopy(context, ...RECEIPT_NOTES) !== undefined
+  const isLate = usual !== undefined && usual.at < receipt.at
+
+  if (action.do === 'wipe') return `${names(action.node)} starts again from its initial state, without its disk`
+  if (!isRepair && !isLate && !isRepeated) {
+    const stopsNone = getNewLosses(context).length === 0 && run.late.length <= previous.late.length
+    return stopsNone ? 'this fault stops none of the messages that are sent' : undefined
+  }
+  if (config.clock === 'none') return 'a message becomes an orphan only if its send is undone'
+  if (action.do === 'restart' && getProcessEvents(action.node, context.from, run).length > 0)
     return `${names(action.node)} kept its logical clock on disk, so its timestamps keep growing`
-  if (!config.rules['merge-on-receive']) return 'With its safety rule off, a receiver ignores the sender’s timestamp'
-  if (action.do === 'heal')
-    return 'Logical clocks need no repair, because each message carries its sender’s whole timestamp'
-  if (action.do === 'duplicate') return 'A duplicate is just one more receive event'
-  return 'Timestamps depend on the order of events, not on how long a message takes'
+  if (!config.rules['merge-on-receive']) return 'with its safety rule off, it ignores the sender’s timestamp'
+  if (isRepair) return 'logical clocks need no repair, because each message carries its sender’s whole timestamp'
+  if (isRepeated) return 'a duplicate is just one more receive event'
+  return 'timestamps depend on the order of events, not on how long a message takes'
+}
+
+/** Returns the names of the receiver's events before a receipt. */
+function getEarlierEvents({ node, at, values }: Note, run: Context['run']): readonly string[] {
+  const events = getProcessEvents(node, at, run)
+  const index = events.findLastIndex(({ received }) => received?.message === values['message'])
+  return events.slice(0, Math.max(0, index)).map(({ name }) => name)
+}
+
+/** A delay matters only if it changes the order of the receiver's events. */
+function findDelayedReceipt(context: Context): OwnFinding | undefined {
+  const { run, previous, config, names } = context
+  const receipt = findNoteAtArrival(context, ...RECEIPT_NOTES)
+  if (!receipt) return undefined
+
+  const name = receipt.values['message']
+  const usual = previous
+    .notes(receipt.note)
+    .find(({ node, values }) => node === receipt.node && values['message'] === name)
+  const passed =
+    usual && getEarlierEvents(receipt, run).findLast((event) => !getEarlierEvents(usual, previous).includes(event))
+  if (!passed || config.clock === 'none')
+    return { ...aboutNote(receipt), kind: 'tolerated', describe: () => describeReceipt(receipt, context) }
+
+  const describe = () => ({
+    text: `${names(receipt.node)} receives ${name} only after its event ${passed}${formatCalculation(receipt)}`,
+    remark: 'Timestamps depend on the order of events, and the delay has changed that order',
+  })
+  return { ...aboutNote(receipt), kind: 'different-result', describe }
 }
 
 // Rollback recovery
 
-function getOrphans(at: Micros, context: Context) {
-  const { run, history, names, config } = context
-  const processes = run.serversAt(at)
-  return processes.flatMap(({ id, up, context: { disk } }) =>
-    disk.events.flatMap(({ received }) => {
-      if (!received || up === 'down') return []
-      const { from, serial, message } = received
-      const undone = processes.find((sender) => sender.id === from)?.context.disk.undone[from] ?? []
-      if (!undone.some(([after, upTo]) => after < serial && serial <= upTo)) return []
+/** Returns the received messages whose sends are undone, each with the lost ROLLBACK that would have reported it. */
+function getOrphans(at: Micros, { run, history }: Context) {
+  const isUndone = (from: NodeId, serial: number, time: Micros) => {
+    const undone = run.serversAt(time).find(({ id }) => id === from)?.context.disk.undone[from] ?? []
+    return undone.some(([after, upTo]) => after < serial && serial <= upTo)
+  }
+  const rollbacks = history.undelivered.filter((lost) => lost.at <= at && lost.message.type === 'rollback')
 
-      const lost = history.undelivered.find(
-        (sent) => sent.from === from && sent.to === id && sent.at <= at && sent.message.type === 'rollback',
-      )
-      const obstacle = lost ? describeLossCause(lost, context) : describeObstacle(id, [from], at, context)
-      const cause = config.rules['roll-back-orphans'] ? obstacle : 'rolling back is switched off'
-      return {
-        id,
-        text: `${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone, because ${cause ?? 'it has no ROLLBACK for it'}`,
-      }
+  return run.serversAt(at).flatMap(({ id, up, context: { disk } }) =>
+    disk.events.flatMap(({ received }) => {
+      if (!received || up === 'down' || !isUndone(received.from, received.serial, at)) return []
+
+      const { from, serial, message } = received
+      const lost = rollbacks.find((sent) => sent.from === from && sent.to === id && isUndone(from, serial, sent.sentAt))
+      return { id, from, message, lost }
     }),
   )
 }
 
-function findOrphan(context: Context): Result | undefined {
-  const lasting = findLongestLasting(context, (at) => getOrphans(at, context).map(({ text }) => text))
-  return lasting && { kind: 'blocked', nodes: getOrphans(context.run.to, context).map(({ id }) => id), ...lasting }
+function findOrphan(context: Context): OwnFinding | undefined {
+  const { run, config, names } = context
+  const lasting = findLongestLasting(context, (at) => getOrphans(at, context))
+  if (!lasting) return undefined
+
+  const { id, from, message, lost } = lasting.fact
+  const describe = () => {
+    const cause = config.rules['roll-back-orphans']
+      ? lost && describeLossCause(lost, context)
+      : 'rolling back is switched off'
+    return because(`${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone`, cause)
+  }
+  const nodes = [...new Set(getOrphans(run.to, context).map((orphan) => orphan.id))]
+  return {
+    kind: 'blocked',
+    at: lasting.at,
+    subject: { type: 'message', id: message },
+    nodes,
+    events: lost && [lost.send],
+    describe,
+  }
 }
 
-function describeRollback({ node, values }: TraceEventOf<'note'>, { names }: Context): string {
+function describeRollback({ node, values }: Note, { names }: Context): string {
   const { from: sender, message, restored } = values
   const cause = `${names(String(sender))} has undone the send of ${message}`
   return `${cause}, so ${names(node)} rolls back to ${restored} to remove that orphan from the recovery line`
 }
 
-/** Says what the receiver does with a delayed ROLLBACK, or with a delayed message whose send has been undone. */
-function findDelayedRecovery(context: Context): Result | undefined {
-  const { names } = context
+function findRecoveryResult(context: Context): OwnFinding | undefined {
+  const { action } = context
+  if (isClockFault(context)) return undefined
+  if (action.do === 'wipe') return findLostCheckpoints(action.node, context)
+  if (context.delayed) return findDelayedRecovery(context)
+  return findNeedlessRollback(context) ?? findRecoveryLine(context) ?? findUnsavedEvents(context)
+}
+
+/** Finds what the receiver does with a delayed ROLLBACK, or with a delayed message whose send has been undone. */
+function findDelayedRecovery(context: Context): OwnFinding | undefined {
   const note = findNoteAtArrival(context, 'discards', 'rollsBack', 'hasNoOrphan')
   if (!note) return undefined
 
-  const { at, values } = note
-  const receiver = names(note.node)
-  const sender = names(String(values['from']))
-  if (note.note === 'hasNoOrphan')
-    return {
-      kind: 'tolerated',
-      at,
-      text: `${receiver} has no orphan from ${sender}, so the late ROLLBACK undoes nothing`,
-    }
-  if (note.note === 'discards') {
-    const text = `${receiver} discards the late ${values['message']}, because it already knows that ${sender} has undone its send`
-    return { kind: 'tolerated', at, text, detail: `So ${values['message']} does not become an orphan.` }
+  const lateness = note.note === 'rollsBack' ? measureLateness(note, 'message', context) : undefined
+  return {
+    ...aboutNote(note),
+    kind: lateness?.kind ?? 'tolerated',
+    describe: () => describeDelayedRecovery(note, context),
   }
-
-  const lateness = measureLateness(note, 'message', context)
-  const text = `${receiver} keeps the orphan ${values['message']} until ${sender}’s delayed ROLLBACK arrives, and then rolls back to ${values['restored']}`
-  return { kind: lateness?.kind ?? 'tolerated', at, text }
 }
 
-function findRecoveryResult(context: Context): Result | undefined {
-  const { run, action, from, names } = context
-  if (isClockFault(context)) return undefined
-  if (action.do === 'wipe') return describeLostCheckpoints(action.node, context)
-  if (context.delayed) return findDelayedRecovery(context)
+function describeDelayedRecovery({ note, node, values }: Note, { names }: Context): Wording {
+  const { from, message, restored } = values
+  const receiver = names(node)
+  const sender = names(String(from))
 
+  if (note === 'hasNoOrphan') return `${receiver} has no orphan from ${sender}, so the late ROLLBACK undoes nothing`
+  if (note === 'rollsBack')
+    return `${receiver} keeps the orphan ${message} until ${sender}’s delayed ROLLBACK arrives, and then rolls back to ${restored}`
+  return {
+    text: `${receiver} discards the late ${message}, because it already knows that ${sender} has undone its send`,
+    remark: `So ${message} does not become an orphan`,
+  }
+}
+
+/** Assumes that no orphan remains. */
+function findNeedlessRollback(context: Context): OwnFinding | undefined {
+  const { run, names } = context
   const dropped = getDropped(context)
-  if (dropped?.message.type === 'rollback') {
-    const text = `${names(dropped.to)} is left with no orphan from ${names(dropped.from)}, so it does not need the lost ROLLBACK`
-    return { kind: 'tolerated', at: dropped.at, text }
-  }
+  if (dropped?.message.type !== 'rollback') return undefined
 
-  const target = getTarget(context)
-  const restore = run.notes('restores').find(({ node }) => node === target)
-  const rollback = run.notes('rollsBack')[0]
+  const at = Math.max(dropped.at, run.notes('rollsBack').findLast(({ node }) => node === dropped.to)?.at ?? 0)
+  const describe = () =>
+    `${names(dropped.to)} is left with no orphan from ${names(dropped.from)}, so it does not need the lost ROLLBACK`
+  return { ...aboutRecovery(dropped.to, at), kind: 'tolerated', events: [dropped.send], describe }
+}
+
+function findRecoveryLine(context: Context): OwnFinding | undefined {
+  const { run, from, isRepair, names } = context
+  const restore = run.notes('restores').find(({ node }) => node === getTarget(context))
+  const [rollback] = run.notes('rollsBack')
   const at = run.notes('restores', 'rollsBack', 'hasNoOrphan').at(-1)?.at ?? from
-  const kind = context.isRepair ? 'recovered' : 'tolerated'
+  const kind = getHarmlessKind(context)
 
-  if (rollback && (restore || context.isRepair)) return { kind, at, text: describeRollback(rollback, context) }
-  if (restore) {
-    const text = `${names(restore.node)} restarts from ${restore.values['restored']}. No running process has an orphan message, so no other rolls back`
-    return { kind, at, text, detail: `${names(restore.node)} loses ${restore.values['events']}.` }
-  }
-  return action.do === 'crash' ? describeCrash(action.node, context) : undefined
+  if (rollback && (restore || isRepair))
+    return { ...aboutNote(rollback), kind, at, describe: () => describeRollback(rollback, context) }
+  if (!restore) return undefined
+
+  const describe = () => ({
+    text: `${names(restore.node)} restarts from ${restore.values['restored']}, and no other running process rolls back, because none has an orphan message`,
+    remark: `${names(restore.node)} loses ${restore.values['events']}`,
+  })
+  return { ...aboutNote(restore), kind, at, describe }
 }
 
 /** A wiped process has no record of the sends that it undoes, so its own notes do not count them. */
-function describeLostCheckpoints(id: string, { run, from, names }: Context): Result {
+function findLostCheckpoints(id: NodeId, { run, from, names }: Context): OwnFinding | undefined {
+  if (!run.actions.some(({ entry, at }) => entry.do === 'wipe' && at === from)) return undefined
+
   const getReceipts = (at: Micros) =>
     run
       .serversAt(at)
-      .flatMap((process) =>
-        process.context.disk.events.flatMap(({ received }) =>
-          received?.from === id && process.id !== id ? `${names(process.id)} keeps the orphan ${received.message}` : [],
+      .flatMap(({ id: node, context: { disk } }) =>
+        disk.events.flatMap(({ received }) =>
+          received?.from === id && node !== id ? { node, name: received.message } : [],
         ),
       )
-  const fact = `${names(id)} loses its events and checkpoints with its disk`
+  const describeWipe = () => `${names(id)} loses its events and checkpoints with its disk`
+
   const earlier = getReceipts(from)
-  const orphan = getReceipts(run.to).find((receipt) => earlier.includes(receipt))
-  if (orphan !== undefined) {
-    const text = `${fact}, and ${orphan}, whose send is now undone`
-    return {
-      kind: 'diverged',
-      at: from,
-      text,
-      detail: 'Rollback recovery assumes that checkpoints are on stable storage',
-    }
+  const orphan = getReceipts(run.to).find((receipt) => earlier.some((other) => isSameJsonValue(other, receipt)))
+  if (orphan) {
+    const describe = () => ({
+      text: `${describeWipe()}, and ${names(orphan.node)} keeps the orphan ${orphan.name}, whose send is now undone`,
+      remark: 'Rollback recovery assumes that checkpoints are on stable storage',
+    })
+    return { ...aboutRecovery(id, from), kind: 'diverged', describe }
   }
 
-  const [rollback] = run.notes('rollsBack')
+  const rollback = run.notes('rollsBack').find(({ values }) => values['from'] === id)
   if (rollback) {
-    const text = `${fact}, so ${names(rollback.node)} rolls back to remove the orphan ${rollback.values['message']}`
-    return { kind: 'tolerated', at: rollback.at, text }
+    const describe = () =>
+      `${describeWipe()}, so ${names(rollback.node)} rolls back to remove the orphan ${rollback.values['message']}`
+    return { ...aboutNote(rollback), kind: 'tolerated', describe }
   }
-  return {
-    kind: 'tolerated',
-    at: from,
-    text: `${fact}, but no other process had received a message from it, so there is no orphan`,
-  }
+  if (earlier.length > 0) return undefined
+
+  const describe = () => `${describeWipe()}, but no other process had received a message from it, so there is no orphan`
+  return { ...aboutRecovery(id, from), kind: 'tolerated', describe }
 }
 
-function describeCrash(id: string, { run, from, names }: Context): Result | undefined {
-  const disk = run.serversAt(from).find((process) => process.id === id)?.context.disk
-  if (!disk) return undefined
+function findUnsavedEvents({ run, action, from, names }: Context): OwnFinding | undefined {
+  const crashed = run.serversAt(from).find(({ id, up }) => action.do === 'crash' && id === action.node && up === 'down')
+  if (!crashed) return undefined
 
+  const { disk } = crashed.context
   const { number, serial } = getLatestCheckpoint(disk)
-  const saved = number === 0 ? 'its initial state' : `its checkpoint C${number}`
   const { length } = disk.events.filter((event) => event.serial > serial)
-  if (length === 0)
-    return {
-      kind: 'tolerated',
-      at: from,
-      text: `${names(id)} has no event after ${saved}, so its crash undoes no send and creates no orphan`,
-    }
-
-  const text = `${names(id)} loses ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
-  return { kind: 'blocked', at: from, text }
+  const describe = () => {
+    const saved = number === 0 ? 'its initial state' : `its checkpoint C${number}`
+    if (length === 0)
+      return `${names(crashed.id)} has no event after ${saved}, so its crash undoes no send and creates no orphan`
+    return `${names(crashed.id)} loses ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
+  }
+  return { ...aboutRecovery(crashed.id, from), kind: length === 0 ? 'tolerated' : 'blocked', describe }
 }

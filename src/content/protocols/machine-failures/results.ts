@@ -1,54 +1,69 @@
-import { countWithNoun, describeStopped, getTarget, type Result, type ResultContext, type ResultRules } from '#kit'
+import {
+  countWithNoun,
+  describeStopped,
+  getDriftPpm,
+  getTarget,
+  type NodeState,
+  type OwnFinding,
+  type ResultContext,
+  type ResultRules,
+} from '#kit'
 import { getServices, isServiceUp, type State } from './rack.ts'
 
 type Context = ResultContext<State>
+type Rack = NodeState<State>
 
 export const results: ResultRules<State> = {
   question: () => 'How many services are up?',
 
-  clocks: () => 'failures and repairs take the same time, whatever time of day a clock shows',
+  clocks: ({ action }) =>
+    action.do === 'skew' ? 'failures and repairs take the same time, whatever time of day a clock shows' : undefined,
 
-  find: (context) => [...findOutages(context), ...findChange(context)],
+  find: (context) =>
+    context.run
+      .serversAt(context.from)
+      .map((rack) => (rack.up === 'up' ? findChange(rack, context) : toOutage(rack, context))),
 
-  explain: ({ kind }, { action }) =>
-    kind === 'unchanged' && !('node' in action)
+  explain: ({ what }, { action }) =>
+    what.is === 'noDifference' && ['partition', 'cut', 'slowLink', 'heal'].includes(action.do)
       ? 'a service and its spares are in one place, so no failover or repair needs the network'
       : undefined,
 }
 
-function findOutages(context: Context): readonly Result[] {
-  const { run, from, names } = context
-  return run.serversAt(from).flatMap(({ id, context: rack }): Result | [] => {
-    const obstacle = describeStopped([id], from, context)
-    if (!obstacle) return []
+const about = ({ id }: Rack, { from }: Context) => ({ at: from, subject: { type: 'rack', id }, nodes: [id] })
 
-    const services = getServices(rack)
+function toOutage(rack: Rack, context: Context): OwnFinding {
+  const { from, names } = context
+  const describe = () => {
+    const services = getServices(rack.context)
     const hasSpares = services.some(({ machines }) => machines.length > 1)
-    const reason = hasSpares ? `the spares are in ${names(id)} too, and fail with it` : 'there is no spare elsewhere'
-    const text = `${obstacle}, which takes down its ${countWithNoun(services.length, 'service')} at once: ${reason}`
-    return { kind: 'blocked', at: from, nodes: [id], text }
-  })
+    const reason = hasSpares ? `the spares are in ${names(rack.id)} too` : 'there is no spare elsewhere'
+    return `${describeStopped([rack.id], from, context)}, which takes down its ${countWithNoun(services.length, 'service')} at once, because ${reason}`
+  }
+  return { ...about(rack, context), kind: 'blocked', describe }
 }
 
-/** Describes a fault or a repair after which its rack is running. */
-function findChange(context: Context): readonly Result[] {
-  const { run, action, from, isRepair, names } = context
-  const rack = run.serversAt(from).find(({ id, up }) => id === getTarget(context) && up === 'up')
-  if (!rack) return []
+/** Finds a fault or a repair after which its rack is running. */
+function findChange(rack: Rack, context: Context): OwnFinding | undefined {
+  const { previous, action, from, names } = context
+  if (rack.id !== getTarget(context)) return undefined
 
   const name = names(rack.id)
-  const about = { at: from, nodes: [rack.id] }
-  if (action.do === 'wipe')
-    return [
-      { ...about, kind: 'different-result', text: `${name} starts again with new machines, which fail at other times` },
-    ]
-  if (action.do === 'drift') {
-    const text = `in this model, ${name}’s clock times its machines’ failures and repairs, so both happen at another rate`
-    return [{ ...about, kind: 'different-result', text }]
+  if (action.do === 'wipe') {
+    const describe = () => `${name} starts again with new machines, which fail at other times`
+    return { ...about(rack, context), kind: 'different-result', describe }
   }
-  if (!isRepair || action.do === 'skew') return []
+  if (getDriftPpm(rack.id, from, context) !== getDriftPpm(rack.id, from, { ...context, run: previous })) {
+    const describe = () =>
+      `in this model, ${name}’s clock times its machines’ failures and repairs, so both happen at another rate`
+    return { ...about(rack, context), kind: 'different-result', describe }
+  }
+
+  const wasRunning = previous.serversAt(from).some(({ id, up }) => id === rack.id && up === 'up')
+  if (wasRunning) return undefined
 
   const services = getServices(rack.context)
-  const text = `${name} runs again, so ${services.filter(isServiceUp).length} of its ${countWithNoun(services.length, 'service')} came back at once`
-  return [{ ...about, kind: 'recovered', text }]
+  const describe = () =>
+    `${name} runs again, so ${services.filter(isServiceUp).length} of its ${countWithNoun(services.length, 'service')} came back at once`
+  return { ...about(rack, context), kind: 'recovered', describe }
 }

@@ -1,20 +1,32 @@
 import {
+  because,
+  describeLoss,
   describeLossCause,
-  describeSlowLink,
   describeStopped,
-  describeUnreachable,
-  explainMissingRule,
-  findLasting,
-  getDriftPpm,
+  describeTimeoutCause,
+  describeTiming,
+  explainRuleOff,
+  findOnset,
+  getDropped,
+  getField,
   getNewLosses,
-  getReachableNodes,
-  getTarget,
+  getNotesUntil,
+  getRunningServers,
+  getServerIds,
   isClockFault,
   joinWithAnd,
+  msToMicros,
   type Micros,
-  type Result,
+  type NodeId,
+  type NodeState,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import { listTasks, type CoordinatorState } from './coordinator.ts'
 import type { State } from './protocol.ts'
@@ -23,6 +35,10 @@ import { formatTask, type Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 const CLOCK_USE = 'the output does not depend on clocks, which only time the pings and, in this model, the tasks'
+const STRAGGLER = 'it waits for its slowest task'
+const JOB = { type: 'job' }
+/** A result that takes more than this many seconds of playback is preceded by an earlier one. */
+const LONG_WAIT_SECONDS = 11
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Can the job finish with the correct output?',
@@ -31,194 +47,339 @@ export const results: ResultRules<State, Config> = {
 
   find(context) {
     const stuck = findStuckJob(context)
-    const usual = stuck && findStuckJob({ ...context, run: context.baseline })
-    // A job that is stuck anyway still reacts to the fault.
-    const found = stuck ? [stuck, usual && findRerun(context)] : [findFinishedJob(context), findWait(context)]
-    return found.flatMap((result) => result ?? [])
+    if (context.isRepair) return [stuck ?? findResumedJob(context)]
+
+    const rerun = findRerun(context)
+    const forgotten = findForgottenJob(context) ?? findErasedOutput(context)
+    if (!stuck) return [forgotten, rerun ?? findFinishedJob(context), findWait(rerun, context)]
+
+    // A failover would hide that the job is stuck, which is news unless it is stuck anyway.
+    const isUsual = findStuckJob({ ...context, run: context.baseline }) !== undefined
+    return [stuck, forgotten, rerun && { ...rerun, kind: isUsual ? 'failover' : 'delayed' }]
   },
 
-  explain(result, context) {
-    const { kind, check } = result
-    // `find` gives the reason why a job does not finish.
-    if (kind === 'blocked' && check === 'job-finishes') return null
-    if (kind === 'violation') {
-      const summary = check === 'sequential-output' ? 'the job’s word counts are wrong' : undefined
-      return explainMissingRule(result, context.config.rules, MISSING_RULES, summary)
-    }
-    if (kind !== 'unchanged' || isClockFault(context)) return undefined
+  review({ kind, check }, context) {
+    if (kind === 'blocked' && check === 'job-finishes' && findStuckJob(context)) return null
+    // Which worker runs a task, and when, matters only for the end of the job.
+    return kind === 'side-effect' && context.run.notes('finishes').length > 0 ? null : undefined
+  },
 
-    const isStuck = findStuckJob({ ...context, run: context.previous })
-    if (isStuck) return `the job cannot finish without this ${context.isRepair ? 'repair' : 'fault'} either`
-    return findCoordinator(context.from, context)?.leaf.path.startsWith('running')
-      ? undefined
-      : 'no job is running, so no task depends on a worker'
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainWrongOutput(statement, context)
+    if (statement.what.is !== 'noDifference') return undefined
+
+    if (findStuckJob(context) && findStuckJob({ ...context, run: context.previous }))
+      return `the job cannot finish without this ${context.isRepair ? 'repair' : 'fault'} either`
+    const hasJob = getRunningJob(context.from, context) ?? context.run.notes('startsJob')[0]
+    return hasJob ? undefined : 'no job is running, so no task depends on a worker'
   },
 }
 
-const DIRECT_WRITE = 'a reduce task writes directly to the final file, without an atomic rename'
-
-const MISSING_RULES = {
-  'sequential-output': {
-    'ignore-second-done': 'a map task ran twice, and the coordinator passed on the output of both executions',
-    'wait-for-all-maps': 'a reduce task did not wait for the output of every map task',
-    'atomic-rename': DIRECT_WRITE,
-  },
-  'atomic-output': { 'atomic-rename': DIRECT_WRITE },
+const WRONG_OUTPUTS: Readonly<Record<string, string>> = {
+  'sequential-output': 'the job’s word counts are wrong',
+  'atomic-output': 'an output file is corrupt',
 }
 
-const findCoordinator = (at: Micros, { run }: Context) => run.serversAt(at).find(({ context }) => 'workers' in context)
-
-function findStuckJob(context: Context): Result | undefined {
-  const lasting = findLasting(context, (at) => describeStuckJob(at, context))
-  const coordinator = findCoordinator(context.run.to, context)
-  if (!lasting || !coordinator) return undefined
-
-  // Losing the coordinator or the last worker is news, even if the job was stuck.
-  const { workers } = coordinator.context as CoordinatorState
-  const lostWorkers = workers.every(({ isFailed }) => isFailed) ? workers.map(({ id }) => id) : []
-  return { kind: 'blocked', nodes: coordinator.up === 'up' ? lostWorkers : [coordinator.id], ...lasting }
+const RULE_REASONS = {
+  'ignore-second-done': 'a map task ran twice, and the coordinator passed on both outputs',
+  'wait-for-all-maps': 'a reduce task did not wait for the output of every map task',
+  'atomic-rename': 'a reduce task writes directly to the final file, without an atomic rename',
 }
 
-/** A result that takes more than this many seconds of playback is preceded by an earlier one. */
-const LONG_WAIT_SECONDS = 11
-
-/** Finds the cause of a late end of the job when it happens, because a ping can take long to time out. */
-function findWait(context: Context): Result | undefined {
-  const { run, baseline, from, isRepair, second } = context
-  const [end] = run.notes('finishes')
-  const [usual] = baseline.notes('finishes')
-  if (isRepair || !usual || !end || end.at < usual.at + second) return undefined
-
-  const nodes = [getTarget(context) ?? []].flat()
-  const stopped = describeStopped(nodes, from, context)
-  const lost = getNewLosses(context).find(({ message }) => message.type in NEEDS)
-  const straggler = nodes.find((id) => getDriftPpm(id, from, context) < 0 && id !== findCoordinator(from, context)?.id)
-  const slowness = straggler && `${context.names(straggler)}’s slow clock stretches its tasks`
-  const cause = stopped ?? (lost ? describeLossCause(lost, context) : slowness)
-  if (!cause) return undefined
-
-  const at = stopped || !lost ? from : lost.at
-  const rerun = findRerun(context)
-  if (!rerun)
-    return {
-      kind: 'delayed',
-      at,
-      nodes,
-      text: `the job takes longer, because it waits for its slowest task, and ${cause}`,
-    }
-  if (cause === slowness) return undefined
-
-  const text = `${cause}, which holds up the job until the coordinator’s ping times out`
-  return rerun.at > at + LONG_WAIT_SECONDS * second ? { kind: 'blocked', at, nodes, text } : undefined
+function explainWrongOutput(statement: Statement, context: Context): Wording | undefined {
+  const fact = WRONG_OUTPUTS[statement.check ?? '']
+  return fact && { text: explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ?? fact, remark: statement.fact }
 }
 
-function describeStuckJob(at: Micros, context: Context): string | undefined {
-  const { run, history, names } = context
-  const coordinator = findCoordinator(at, context)
-  if (!coordinator) return undefined
-  const crash = describeStopped([coordinator.id], at, context)
-  if (crash) return `no job can run, because only the coordinator assigns tasks, and ${crash}`
-  if (!coordinator.leaf.path.startsWith('running')) return undefined
+const getCoordinator = (at: Micros, { run }: Context) => run.serversAt(at).find(({ context }) => 'workers' in context)
 
-  const state = coordinator.context as CoordinatorState
-  const world = run.worldAt(at)
-  const reached = getReachableNodes(
-    world,
-    coordinator.id,
-    state.workers.map(({ id }) => id),
+/** Returns the coordinator's state while it runs a job. */
+function getRunningJob(at: Micros, context: Context): CoordinatorState | undefined {
+  const coordinator = getCoordinator(at, context)
+  const isRunning = coordinator?.up !== 'down' && coordinator?.leaf.path.startsWith('running')
+  return isRunning ? (coordinator?.context as CoordinatorState) : undefined
+}
+
+const getWorker = ({ values }: Note): NodeId => String(values['worker'])
+
+const getTasks = ({ values }: Note): readonly string[] => String(values['tasks']).split(', ')
+
+// A job that does not finish
+
+/** Losing the coordinator or the last worker is news even if the job was stuck, so only those findings have nodes. */
+const STUCK = { kind: 'blocked', subject: JOB, nodes: [] } as const
+
+function findStuckJob(context: Context): OwnFinding | undefined {
+  const outage = findStoppedCoordinator(context)
+  const job = getRunningJob(context.run.to, context)
+  if (outage || !job) return outage
+
+  return (
+    findNoWorkers(job, context) ??
+    findLostOutput(job, context) ??
+    findStuckTask(job, context) ??
+    findNoProgress(job, context)
   )
-  const [worker] = reached
-  if (worker === undefined) return 'the coordinator reaches no running worker, so it cannot assign the remaining tasks'
-  if (reached.every((id) => getReachableNodes(world, id, [state.store]).length === 0))
-    return `the job cannot finish: ${OUTPUT}, but ${describeUnreachable(worker, [state.store], at, context)}`
+}
 
-  const failed = state.workers.flatMap(({ id, isFailed }) => (isFailed ? id : []))
-  if (failed.length === state.workers.length)
-    return 'the coordinator has marked every worker as failed, so it cannot assign the remaining tasks'
+function findStoppedCoordinator(context: Context): OwnFinding | undefined {
+  const coordinator = getCoordinator(context.from, context)
+  const at = findOnset(context, (time) => getCoordinator(time, context)?.up !== 'up')
+  if (!coordinator || at === undefined) return undefined
 
-  const kept = history.notes('keepsCompleted').find((note) => note.at <= at)
-  if (kept)
-    return `the output of ${kept.values['tasks']} is on the failed worker ${names(String(kept.values['worker']))}, and completed map tasks do not run again`
+  const nodes = [coordinator.id]
+  const describe = () =>
+    `no job can finish, because only the coordinator assigns tasks, and ${describeStopped(nodes, at, context)}`
+  return { ...STUCK, at, nodes, describe }
+}
 
-  const lost = history.undelivered.find(
-    ({ from, to, message, at: lostAt }) =>
-      lostAt <= at && message.type in NEEDS && !failed.includes(from) && !failed.includes(to),
-  )
-  if (lost) return `the job cannot finish: ${NEEDS[lost.message.type]}, but ${describeLossCause(lost, context)}`
+function findNoWorkers({ workers }: CoordinatorState, context: Context): OwnFinding | undefined {
+  const { run, from } = context
+  const revivedAt = run.notes('revives').at(-1)?.at ?? from
+  const hasNone = (time: Micros) => getRunningJob(time, context)?.workers.every(({ isFailed }) => isFailed) ?? false
+  const at = findOnset(context, (time) => time >= revivedAt && hasNone(time))
+  if (at === undefined || revivedAt > (from + run.to) / 2) return undefined
 
-  const tasks = listTasks(state)
-    .filter((task) => task.state === 'in progress')
-    .map(formatTask)
-  // Only a job that has made no progress for half of the observed time is stuck.
-  const isStuck = run.notes('completes').every((note) => note.at <= Math.min(at, (context.from + run.to) / 2))
-  if (!isStuck || tasks.length === 0) return undefined
-  return `the coordinator keeps waiting for ${joinWithAnd(tasks)}, because it reassigns a task only if its worker stops answering pings`
+  const describe = () => 'no worker answered its ping in time, so the coordinator cannot assign the remaining tasks'
+  return { ...STUCK, at, nodes: workers.map(({ id }) => id), describe }
+}
+
+function findLostOutput({ workers }: CoordinatorState, { run, history, from, names }: Context): OwnFinding | undefined {
+  const note = history.notes('keepsCompleted', 'startsJob').at(-1)
+  const isWaiting = ({ id, leaf }: NodeState<State>) =>
+    leaf.path === 'shuffling' && workers.some((worker) => worker.id === id && !worker.isFailed)
+  if (note?.note !== 'keepsCompleted' || !run.serversAt(run.to).some(isWaiting)) return undefined
+
+  const describe = () =>
+    `the output of ${joinWithAnd(getTasks(note))} is on the failed worker ${names(getWorker(note))}, and completed map tasks do not run again`
+  return { ...STUCK, at: Math.max(from, note.at), events: [note.id], describe }
 }
 
 const ASSIGNMENT = 'a task is reassigned only if its worker misses a ping'
 const SHUFFLE = 'a reduce task needs the output of every map task'
-const OUTPUT = 'a reduce task must commit its output to the store'
 
-const NEEDS: Readonly<Record<string, string>> = {
-  assign: ASSIGNMENT,
-  done: ASSIGNMENT,
-  location: SHUFFLE,
-  fetch: SHUFFLE,
-  partition: SHUFFLE,
-  commit: OUTPUT,
-  committed: 'a reduce task waits for the store to acknowledge its output',
+/** For each message of a task: why the task needs it, and at which of its ends the task runs. */
+const NEEDS: Readonly<Record<string, { readonly why: string; readonly worker: 'from' | 'to' }>> = {
+  assign: { why: ASSIGNMENT, worker: 'to' },
+  done: { why: ASSIGNMENT, worker: 'from' },
+  location: { why: SHUFFLE, worker: 'to' },
+  fetch: { why: SHUFFLE, worker: 'from' },
+  partition: { why: SHUFFLE, worker: 'to' },
+  commit: { why: 'a reduce task must commit its output to the store', worker: 'from' },
+  committed: { why: 'a reduce task waits for the store’s acknowledgement', worker: 'to' },
 }
+
+/** Returns true if a message belongs to an execution that the job still waits for, and nothing has replaced it. */
+function isStillNeeded(lost: UndeliveredMessage, job: CoordinatorState, context: Context): boolean {
+  const { run, history } = context
+  const need = NEEDS[lost.message.type]
+  if (!need || getField(lost.message, 'job') !== job.job) return false
+
+  const worker = lost[need.worker]
+  const kind = getField(lost.message, 'kind') ?? 'reduce'
+  const task = listTasks(job).find(
+    (one) => one.kind === kind && one.state === 'in progress' && one.workers.includes(worker),
+  )
+  if (!task) return false
+
+  const isReassignment = (note: Note) =>
+    note.at > lost.sentAt && getWorker(note) === worker && note.values['task'] === formatTask(task)
+  if (history.notes('assigns', 'assignsBackup').some(isReassignment)) return false
+
+  const entry = getField(lost.message, 'entry')
+  const state = run.serversAt(run.to).find(({ id }) => id === worker)?.context
+  return !(state?.role === 'worker' && state.reduce?.inputs.some((input) => input.entry === entry))
+}
+
+function findStuckTask(job: CoordinatorState, context: Context): OwnFinding | undefined {
+  const { run, history, from } = context
+  const earlier = history.undelivered.filter(({ at }) => at < from)
+  const lost = [...earlier, ...run.undelivered].find((other) => isStillNeeded(other, job, context))
+  if (!lost) return undefined
+
+  const describe = () =>
+    `the job cannot finish: ${NEEDS[lost.message.type]?.why}, but ${describeLossCause(lost, context)}`
+  return { ...STUCK, at: Math.max(from, lost.at), events: [lost.send], describe }
+}
+
+/** Finds a job whose tasks have stayed with the same workers for half of the observed time. */
+function findNoProgress(job: CoordinatorState, { run, from }: Context): OwnFinding | undefined {
+  const at = run.notes('completes', 'assigns', 'marksFailed').at(-1)?.at ?? from
+  const tasks = listTasks(job).filter(({ state }) => state === 'in progress')
+  if (at > (from + run.to) / 2 || tasks.length === 0) return undefined
+
+  const describe = () =>
+    `the coordinator keeps waiting for ${joinWithAnd(tasks.map(formatTask))}, because ${ASSIGNMENT}`
+  return { ...STUCK, at, describe }
+}
+
+function findForgottenJob(context: Context): OwnFinding | undefined {
+  const { run, from } = context
+  const job = getRunningJob(from - 1, context)
+  const restart = run.events.find((event) => event.kind === 'start' && event.node === job?.self && event.at === from)
+  if (!job || !restart) return undefined
+
+  const kind = run.notes('startsJob').length > 0 ? 'delayed' : 'blocked'
+  const describe = () => 'the running job is lost, because the coordinator kept its task table only in memory'
+  return { kind, at: from, subject: { type: 'task table' }, nodes: [job.self], events: [restart.id], describe }
+}
+
+function findErasedOutput({ run, action, from, names }: Context): OwnFinding | undefined {
+  if (action.do !== 'wipe') return undefined
+
+  const store = run.serversAt(from - 1).find(({ id }) => id === action.node)?.context
+  if (store?.role !== 'store' || !store.disk?.writes.length) return undefined
+
+  const describe = () =>
+    `${names(action.node)} loses the committed output, and completed reduce tasks do not run again, because MapReduce assumes a replicated file system`
+  return { kind: 'different-result', at: from, subject: { type: 'output' }, nodes: [action.node], describe }
+}
+
+// A job that goes on
 
 /** Finds the first tasks that run again, unless their worker fails without the fault too. */
-function findRerun({ run, baseline, names }: Context): Result | undefined {
-  const getResets = (side: Context['run']) => side.notes('resetsRunning', 'resetsCompleted')
-  const usual = new Set(getResets(baseline).map(({ values }) => values['worker']))
-  const notes = getResets(run).filter(({ values }) => !usual.has(values['worker']))
-  const [first] = notes
+function findRerun(context: Context): OwnFinding | undefined {
+  const { run, baseline, names } = context
+  const getResets = (side: ObservedRun<State>) => side.notes('resetsRunning', 'resetsCompleted')
+  const usual = new Set(getResets(baseline).map(getWorker))
+  const first = getResets(run).find((note) => !usual.has(getWorker(note)))
   if (!first) return undefined
 
-  const worker = String(first.values['worker'])
-  const resets = notes.filter(({ step, values }) => step === first.step && values['worker'] === worker)
-  const tasks = joinWithAnd(resets.flatMap(({ values }) => String(values['tasks']).split(', ')))
-  const isRestart = run.notes('seesRestart').some(({ step }) => step === first.step)
-  const text = `${names(worker)} ${isRestart ? 'has restarted' : 'missed a ping'}, so the coordinator schedules ${tasks} to run again`
-  const hasOutput = resets.some(({ note }) => note === 'resetsCompleted')
-  const detail = hasOutput
-    ? 'Completed map tasks run again too, because their output is on that worker’s local disk.'
-    : ''
-  return { kind: 'failover', at: first.at, nodes: [first.node, worker], text, detail }
+  const worker = getWorker(first)
+  const resets = getResets(run).filter((note) => note.step === first.step && getWorker(note) === worker)
+  const tasks = resets.flatMap(getTasks)
+  const describe = () => ({
+    text: `${names(worker)} ${describeFailure(first, context)}, so the coordinator schedules ${joinWithAnd(tasks)} to run again`,
+    remark: resets.some(({ note }) => note === 'resetsCompleted')
+      ? 'Completed map tasks run again too, because their output is on that worker’s local disk'
+      : undefined,
+  })
+
+  const subject = { type: 'task', id: tasks[0] }
+  return {
+    kind: 'failover',
+    at: first.at,
+    subject,
+    nodes: [first.node, worker],
+    events: resets.map(({ id }) => id),
+    describe,
+  }
 }
 
-function findFinishedJob(context: Context): Result | undefined {
-  const { run, from, isRepair, second, names } = context
+function describeFailure(reset: Note, context: Context): string {
+  if (context.run.notes('seesRestart').some(({ step }) => step === reset.step)) return 'has restarted'
+
+  const cause = describeTimeoutCause({ note: reset, peer: getWorker(reset), types: ['ping', 'pong'] }, context)
+  return cause ? `missed a ping because ${cause}` : 'missed a ping'
+}
+
+/** Returns how much later the job finishes than without the action. */
+function getLateness({ run, previous }: Context): Micros | undefined {
+  const [end] = run.notes('finishes')
+  const [usual] = previous.notes('finishes')
+  return end && usual && end.at - usual.at
+}
+
+const findStoppedStep = (context: Context) => getNewLosses(context).find(({ message }) => message.type in NEEDS)
+
+/** Finds the start of a long wait for a rerun, because a ping can take long to time out. */
+function findWait(rerun: OwnFinding | undefined, context: Context): OwnFinding | undefined {
+  const { from, second } = context
+  const worker = rerun?.nodes[1]
+  if (!rerun || worker === undefined || (getLateness(context) ?? 0) < second) return undefined
+
+  const isStopped = getRunningServers(from, context).every(({ id }) => id !== worker)
+  const lost = isStopped ? undefined : findStoppedStep(context)
+  const at = lost?.at ?? from
+  const isOfWorker = isStopped || lost?.from === worker || lost?.to === worker
+  if (!isOfWorker || rerun.at <= at + LONG_WAIT_SECONDS * second) return undefined
+
+  const describe = () => {
+    const cause = lost ? describeLossCause(lost, context) : describeStopped([worker], at, context)
+    return `${cause}, which holds up the job until the coordinator’s ping times out`
+  }
+  return { kind: 'delayed', at, subject: JOB, nodes: [worker], describe }
+}
+
+function findFinishedJob(context: Context): OwnFinding | undefined {
+  const { run, second, formatDuration } = context
   const [end] = run.notes('finishes')
   if (!end) return undefined
 
-  const { at } = end
-  const about = { at, nodes: [end.node] }
-  const recovery = 'the job finishes, because every remaining task now gets its input and delivers its output'
-  const [task] = run.notes('completes')
-  if (isRepair && task && at > from + LONG_WAIT_SECONDS * second) {
-    const text = `the job goes on: ${names(String(task.values['worker']))} completes ${task.values['task']}, and the coordinator assigns the rest to workers that respond`
-    return { ...about, kind: 'recovered', at: task.at, text }
-  }
-  if (isRepair) return { ...about, kind: 'recovered', text: recovery }
-
-  const rerun = findRerun(context)
-  if (rerun && rerun.at <= at) return rerun
-  if (isClockFault(context)) return { ...about, kind: 'tolerated', text: CLOCK_USE }
-
-  const slowLink = describeSlowLink(at, context)
-  const [expected] = context.baseline.notes('finishes')
-  if (slowLink && expected && expected.at < at)
+  const about = { at: end.at, subject: JOB, nodes: [end.node], events: [end.id] }
+  const lateness = getLateness(context)
+  if (lateness === undefined)
     return {
       ...about,
-      kind: 'delayed',
-      text: `the job finishes later, because it waits for its slowest task, and ${slowLink}`,
+      kind: 'side-effect',
+      describe: () => 'the job finishes, but is still unfinished without this fault',
     }
-  return {
-    ...about,
-    kind: 'tolerated',
-    text: 'the job finishes, because each task needs only one worker to deliver its output, and the coordinator assigns tasks to workers that respond',
+  if (lateness >= second) return { ...about, kind: 'delayed', ...explainLateEnd(end, lateness, context) }
+  if (lateness > -second) return { ...about, kind: 'tolerated', describe: () => describeTimelyEnd(context) }
+
+  const describe = () => ({
+    text: `the job finishes ${formatDuration(-lateness)} earlier than without this fault`,
+    remark: isClockFault(context) ? 'In this model, a worker’s clock also times its tasks' : undefined,
+  })
+  return { ...about, kind: 'side-effect', describe }
+}
+
+/** A stopped message shows the delay before the job ends. */
+function explainLateEnd({ at }: Note, lateness: Micros, context: Context): Pick<OwnFinding, 'at' | 'describe'> {
+  const { from, second, formatDuration } = context
+  const lost = findStoppedStep(context)
+  if (lost && lost.at <= at)
+    return {
+      at: lost.at,
+      describe: () => `the job takes longer, because ${STRAGGLER}, and ${describeLossCause(lost, context)}`,
+    }
+
+  const occursIn = (other: ObservedRun<State>) =>
+    other.notes('finishes').every((end) => end.at < from || end.at > at - second)
+  const describe = () => {
+    const cause = describeTiming({ nodes: getServerIds(at, context), at, occursIn }, context)
+    const fact = `the job finishes ${formatDuration(lateness)} later`
+    return cause ? because(fact, `${STRAGGLER}, and ${cause}`) : `${fact} than without this fault`
   }
+  return { at, describe }
+}
+
+function describeTimelyEnd(context: Context): string {
+  const { run, config, names } = context
+  if (isClockFault(context)) return CLOCK_USE
+
+  const fact = 'the job finishes on time, and this fault makes no further worker lose its tasks'
+  const dropped = getDropped(context)
+  if (!dropped || !['ping', 'pong'].includes(dropped.message.type)) return fact
+
+  const worker = dropped.message.type === 'ping' ? dropped.to : dropped.from
+  const deadline = dropped.sentAt + msToMicros(config.timeoutMs)
+  const isReported = getNotesUntil(deadline, context, 'completes').map(getWorker).includes(worker)
+  const isFailed = run.notes('marksFailed').map(getWorker).includes(worker)
+  if (!isReported || isFailed) return fact
+  return `${describeLoss(dropped, context)}, but a completed task also shows that ${names(worker)} is alive, so the job finishes`
+}
+
+function findResumedJob(context: Context): OwnFinding | undefined {
+  const { run, from, second, names } = context
+  const [end] = run.notes('finishes')
+  const [task] = run.notes('completes')
+  if (!end || !task) return undefined
+
+  const lateness = getLateness(context)
+  if (lateness !== undefined && lateness > 0) {
+    const describe = () => `the job finishes ${context.formatDuration(lateness)} later than without this repair`
+    return { kind: 'side-effect', at: end.at, subject: JOB, nodes: [end.node], events: [end.id], describe }
+  }
+  if (lateness === 0 && getRunningJob(from, context)) {
+    const describe = () => 'the running job does not need this repair, and finishes at the same time without it'
+    return { kind: 'tolerated', at: end.at, subject: JOB, nodes: [end.node], events: [end.id], describe }
+  }
+
+  const note = end.at > from + LONG_WAIT_SECONDS * second ? task : end
+  const describe = () =>
+    note === end
+      ? 'the job finishes, because every reduce task has read its input and committed its output'
+      : `${names(getWorker(task))} completes ${task.values['task']}, and the coordinator assigns the remaining tasks to workers that respond`
+  return { kind: 'recovered', at: note.at, subject: JOB, nodes: [end.node], events: [note.id], describe }
 }

@@ -1,22 +1,26 @@
 import {
+  because,
   chunkedListSlice,
-  countWithNoun,
-  describeSlowLink,
-  describeStopped,
-  describeUnreachable,
-  describeWipe,
+  describeLossCause,
+  formatTimingFault,
   explainLostResponse,
-  explainNoEffect,
-  findNoteBeforeResult,
+  explainRuleOff,
+  getArrivals,
+  getCopy,
   getDropped,
   getField,
-  getServerIds,
-  isClockFault,
-  type ComparedResult,
+  getNewLosses,
+  getNotesOfRequest,
+  getNotesUntil,
+  isIdle,
+  isSameJsonValue,
   type Micros,
-  type Result,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { ServerState } from './server.ts'
 import type { Config } from './spec.ts'
@@ -26,100 +30,165 @@ type Context = ResultContext<ServerState, Config>
 export const results: ResultRules<ServerState, Config> = {
   question: () => 'Does each message take effect exactly once?',
 
-  clocks: () => 'clocks only time the retries and the expiry of idempotency keys, and here that changes no outcome',
-
-  find(context) {
-    const dropped = getDropped(context)
-    const isStream = dropped?.message.type === 'data' || dropped?.message.type === 'ack'
-    const ack =
-      isStream &&
-      context.run.events.find(
-        (event) => event.kind === 'return' && event.op === getField(dropped.message, 'id') && event.outcome === 'ok',
-      )
-    if (!ack) return []
-    const duplicates = context.config.rules.numbers ? ', and sequence numbers reveal duplicates' : ''
-    return [
-      {
-        kind: 'tolerated',
-        at: ack.at,
-        nodes: [dropped.to],
-        text: `the sender retransmits a message until it is acknowledged${duplicates}`,
-      },
-    ]
+  clocks({ run, previous }) {
+    if (!isSameJsonValue(listEffects(run), listEffects(previous))) return undefined
+    return 'clocks only time the retries and the expiry of idempotency keys, and here that changes no outcome'
   },
 
-  explain(result, context) {
-    switch (result.kind) {
+  find: (context) => [findRetransmission(context), findFinalLoss(context)],
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
-        return explainViolation(result, context)
+        return explainViolation(statement, context)
       case 'different-result':
-      case 'lost-write': {
-        const wipe = describeWipe(getServerIds(result.at, context), context)
-        if (wipe) return `${result.fact}, because ${wipe}, with its charges and idempotency keys`
-        if (result.kind === 'lost-write' || context.config.rules.keys) return undefined
-        return `${result.fact}, because without an idempotency key every copy of a request that arrives is charged`
-      }
+      case 'lost-write':
+        return explainOtherBalance(statement, context)
       case 'unchanged':
-        return explainNoEffect(result, 'the sender has nothing left to send, and resends nothing', context)
+        return statement.what.is === 'noDifference' && isIdle(context)
+          ? 'no further message is sent or retried, with or without this change'
+          : undefined
       case 'blocked':
       case 'outcome-unknown':
-        return explainNoResponse(result, context) ?? explainLostResponse(result, context)
+        return explainLostResponse(statement, context) ?? explainNoResponse(statement, context)
       case 'delayed':
       case 'tolerated':
       case 'recovered':
-        return result.kind === 'tolerated' && isClockFault(context) ? undefined : explainSuccess(result, context)
+        return explainSuccess(statement, context)
       default:
         return undefined
     }
   },
 }
 
-function explainViolation({ fact, check, at }: ComparedResult, { config: { rules }, history }: Context) {
-  if (check === 'no-silent-gaps')
-    return rules.numbers ? undefined : `${fact}, because the messages have no sequence numbers`
+/** Returns the id of a request once for each time that it has taken effect. */
+const listEffects = (run: Context['run'], at = run.to): readonly string[] =>
+  run.serversAt(at).flatMap(({ context }) => chunkedListSlice(context.disk.effects).map(({ id }) => id))
+
+function findRetransmission(context: Context): OwnFinding | undefined {
+  const { run, config, names } = context
+  const dropped = getDropped(context)
+  if (!dropped || !['data', 'ack'].includes(dropped.message.type)) return undefined
+
+  const id = String(getField(dropped.message, 'id'))
+  const ack = run.events.find((event) => event.kind === 'return' && event.op === id && event.outcome === 'ok')
+  const resend = run.events
+    .filter((event) => event.kind === 'send')
+    .find(({ at, message }) => at > dropped.sentAt && message.type === 'data' && getField(message, 'id') === id)
+  if (!ack || !resend) return undefined
+
+  const describe = () => {
+    const isRecognized = config.rules.numbers && getNotesUntil(ack.at, context, 'repetition').length > 0
+    const duplicates = isRecognized ? ', and sequence numbers reveal duplicates' : ''
+    return `${names(resend.node)} retransmits a message until it is acknowledged${duplicates}`
+  }
+  return {
+    kind: 'tolerated',
+    at: ack.at,
+    subject: { type: 'request', id },
+    nodes: [dropped.to],
+    events: [resend.id, ack.id],
+    describe,
+  }
+}
+
+/** A sender that expects no acknowledgement has the same outcome whether or not its message arrives. */
+function findFinalLoss(context: Context): OwnFinding | undefined {
+  const { run, previous, isRepair, names } = context
+  const getId = ({ message }: UndeliveredMessage) => String(getField(message, 'id'))
+  const isUnawaited = (sent: UndeliveredMessage) =>
+    run.worldAt(sent.at).operations.some(({ op, returnedAt }) => op.id === getId(sent) && returnedAt === sent.sentAt)
+  const isMissed = (sent: UndeliveredMessage) =>
+    listEffects(previous).includes(getId(sent)) && !listEffects(run).includes(getId(sent))
+  const lost = getNewLosses(context).find((sent) => sent.message.type === 'data' && isUnawaited(sent) && isMissed(sent))
+  if (!lost || isRepair) return undefined
+
+  const describe = () =>
+    `${names(lost.to)} misses a message, because ${describeLossCause(lost, context)}, and ${names(lost.from)} does not wait for an acknowledgement`
+  const subject = { type: 'message', id: getId(lost) }
+  return { kind: 'different-result', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe }
+}
+
+function explainViolation(statement: Statement, context: Context): string | undefined {
+  const { fact, check, at, nodes } = statement
+  const { config, history, run } = context
+  const isCharge = history.notes('charged').some((note) => note.at === at)
+  if (!isCharge) return explainRuleOff(statement, { numbers: 'the messages have no sequence numbers' }, context)
   if (check !== 'no-duplicate-effects') return undefined
+  if (!config.rules.keys) return because(fact, 'without an idempotency key a repeated request looks like a new one')
 
-  if (!rules.keys) return `${fact}, because without an idempotency key a repeated request looks like a new one`
-  const hasExpired = history.notes('keyExpired').some((note) => note.at <= at)
-  return `${fact}, because ${hasExpired ? 'its idempotency key had expired' : 'the repeated request matched no stored idempotency key'}`
+  const repeated = listEffects(run, at).at(-1) ?? ''
+  const hasExpired = history
+    .notes('keyExpired')
+    .some((note) => note.at <= at && nodes.includes(note.node) && listEffects(run, note.at).includes(repeated))
+  return because(
+    fact,
+    hasExpired ? 'its idempotency key had expired' : 'the repeated request matched no stored idempotency key',
+  )
 }
 
-/** Returns the server of a request. A client that names none uses the first. */
-const findServer = ({ op }: NonNullable<ComparedResult['request']>, at: Micros, { run }: Context) =>
-  run.serversAt(at).find(({ id }) => id === (op.to ?? id))
+function explainOtherBalance({ kind, fact, at }: Statement, context: Context): string | undefined {
+  const { run, previous, from, config, names } = context
+  const effects = listEffects(run, at)
+  const erasesCharge = (time: Micros) => listEffects(run, time - 1).some((id) => !effects.includes(id))
+  const since = kind === 'lost-write' ? 0 : from
+  const wipe = run.actions.findLast(
+    (action) => action.entry.do === 'wipe' && action.at >= since && action.at <= at && erasesCharge(action.at),
+  )
+  if (wipe) return because(fact, `${names(...wipe.nodes)} lost its disk, with its charges and idempotency keys`)
+  if (kind === 'lost-write' || config.rules.keys) return undefined
 
-function explainNoResponse({ kind, fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { config, names } = context
-  const server = request && findServer(request, at, context)
-  if (!request || !server) return undefined
-
-  const obstacle =
-    describeUnreachable(request.client, [server.id], at, context) ?? describeStopped([request.client], at, context)
-  if (!obstacle) return undefined
-  const retries =
-    config.clientRetries > 0
-      ? `up to ${countWithNoun(config.clientRetries, 'retry', 'retries')} cannot help, because`
-      : 'it is not retried, and'
-  const detail = `Without a response, ${names(request.client)} cannot tell whether the request took effect.`
-  return { text: `${fact}: ${retries} ${obstacle}`, ...(kind === 'blocked' && { detail }) }
+  const countRepeats = (ids: readonly string[]) => ids.length - new Set(ids).size
+  if (countRepeats(effects) === countRepeats(listEffects(previous, at))) return undefined
+  return because(fact, 'without an idempotency key every copy of a request that arrives is charged')
 }
 
-function explainSuccess(result: ComparedResult, context: Context): string | undefined {
-  const { fact, kind, request, at } = result
-  const { run, action, config, names } = context
-  const server = request && findServer(request, run.to, context)
-  if (!request || !server) return undefined
-  const charges = chunkedListSlice(server.context.disk.effects).filter(({ id }) => id === request.op.id)
+function explainNoResponse({ fact, request, at }: Statement, context: Context): Wording | undefined {
+  const { history, config, names } = context
+  const isAttempt = ({ message }: Pick<UndeliveredMessage, 'message'>) =>
+    message.type === 'charge' && getField(message, 'id') === request?.op.id
+  const attempts = history.undelivered.filter(isAttempt)
+  const lost = attempts.findLast((attempt) => attempt.at <= at)
+  if (!request || !lost) return undefined
 
-  const slowLink = describeSlowLink(at, context)
-  if (kind === 'delayed' && slowLink) return `${fact}, because ${slowLink}`
-  if (charges.length !== 1) return undefined
-  if (findNoteBeforeResult(result, context, 'recognised'))
-    return `${fact}: ${names(server.id)} recognized the repeated idempotency key, and charged only once`
-  if (findNoteBeforeResult(result, context, 'askedAgain', 'resumed'))
-    return `${fact}, because ${names(request.client)} retried after a timeout. The account is charged only once`
+  const cause = describeLossCause(lost, context)
+  const remark = `Without a response, ${names(request.client)} cannot tell whether the request took effect`
+  if (config.clientRetries === 0) return { text: because(fact, `${cause} and the request is not retried`), remark }
+
+  const hasArrived = getArrivals(lost.to, { since: lost.sentAt, until: history.to }, context).some(isAttempt)
+  const stopsAll = !hasArrived && attempts.filter(({ why }) => why === lost.why).length > 1
+  return { text: because(fact, stopsAll ? `${cause}, and retries do not help` : cause), remark }
+}
+
+function explainSuccess(statement: Statement, context: Context): Wording | undefined {
+  const { fact, kind, request } = statement
+  const { run, config, names } = context
+  const isChargedOnce = listEffects(run).filter((id) => id === request?.op.id).length === 1
+  const charge = context.history.notes('charged', 'recognised').find(({ values }) => values['from'] === request?.client)
+  if (!request || !charge || !isChargedOnce) return undefined
+
+  const repeat = getNotesOfRequest(statement, context, 'recognised').find(
+    ({ values }) => values['from'] === request.client,
+  )
+  if (repeat) {
+    const remark = `${names(repeat.node)} recognized the repeated idempotency key, and charged only once`
+    const fault = run.actions.find(({ entry }) => entry === context.action)
+    const timing = kind === 'delayed' && fault && formatTimingFault(fault, context)
+    return timing ? { text: because(fact, timing), remark } : `${fact}: ${remark}`
+  }
+
+  const retry = getNotesOfRequest(statement, context, 'askedAgain', 'resumed').findLast(
+    ({ node }) => node === request.client,
+  )
+  if (retry) {
+    const reason = `${names(request.client)} retried after ${retry.note === 'resumed' ? 'a restart' : 'a timeout'}`
+    return { text: because(fact, reason), remark: 'The account is charged only once' }
+  }
   if (kind === 'delayed') return undefined
-  return action.do === 'duplicate' && config.rules.keys
-    ? `${fact}, and is charged only once, because a duplicate has the same idempotency key`
-    : `${fact} and is charged once, because both the request and its response arrive`
+
+  const copy = getCopy(context)?.message
+  const isCopied = copy?.type === 'charge' && getField(copy, 'id') === request.op.id
+  if (isCopied && config.rules.keys)
+    return `${fact}, and is charged only once, because a duplicate has the same idempotency key`
+  return `${fact} and is charged once, because both the request and its response arrive`
 }

@@ -1,25 +1,38 @@
 import {
+  because,
+  describeLoss,
   explainWithLeader,
-  getNotesOfRequest,
+  findFailingElections,
+  findUsualRequest,
+  getDropped,
+  getField,
+  getNewNotes,
   getNotesUntil,
-  getReachableServers,
+  ifDecided,
+  ifInTime,
+  ifResent,
+  isRepeated,
   majorityOf,
+  reviewWithLeader,
   withGuarantee,
-  type ComparedResult,
   type LeaderAlgorithm,
   type Micros,
-  type NodeId,
-  type Result,
+  type NodeState,
+  type OwnFinding,
+  type Quorum,
   type ResultContext,
   type ResultRules,
+  type Statement,
 } from '#kit'
+import type { Txn } from './log.ts'
 import type { State } from './protocol.ts'
 import { isLeader } from './server.ts'
 import type { Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
-const TIMEOUT_NOTES = ['prepares']
+const ATTEMPT_NOTES = ['prepares']
+const SIGNALS = ['heartbeat', 'accept']
 
 export const results: ResultRules<State, Config> = {
   question: ({ config }) =>
@@ -27,7 +40,8 @@ export const results: ResultRules<State, Config> = {
       ? 'Can a leader get a majority to choose a value for each slot?'
       : 'Can each group keep a leader, and agree on commit or abort?',
 
-  clocks({ config, run }) {
+  clocks(context) {
+    const { config } = context
     if (config.algorithm !== 'multi-paxos')
       return withGuarantee(
         'the groups use clocks only for timeouts, so a wrong clock can cause an election or an abort',
@@ -35,7 +49,7 @@ export const results: ResultRules<State, Config> = {
         config.rules,
       )
 
-    if (run.notes(...TIMEOUT_NOTES).length === 0)
+    if (getNewNotes(context, ...ATTEMPT_NOTES).length === 0)
       return 'Multi-Paxos uses clocks only for timeouts, and the wrong clock starts no new ballot in this run'
 
     return withGuarantee(
@@ -45,27 +59,41 @@ export const results: ResultRules<State, Config> = {
     )
   },
 
-  explain(result, context) {
-    const aboutTransfer = context.config.algorithm === 'multi-paxos' ? undefined : explainTransfer(result, context)
-    const explanation =
-      aboutTransfer ?? explainDuel(result, context) ?? explainWithLeader(result, context, describeMultiPaxos(context))
-    const locks = explanation && result.kind === 'blocked' && describeHeldLocks(result.at, context)
-    if (!locks) return explanation
-    return { ...(typeof explanation === 'string' ? { text: explanation } : explanation), detail: locks }
+  find: (context) => [findFailingElections(context, describeMultiPaxos(context)), findLateSlot(context)],
+
+  review: (finding, context) => reviewWithLeader(finding, context, describeMultiPaxos(context)),
+
+  explain(statement, context) {
+    const wording =
+      explainTransfer(statement, context) ?? explainWithLeader(statement, context, describeMultiPaxos(context))
+    const locks = statement.kind === 'blocked' && describeHeldLocks(statement.at, context)
+    if (!wording || !locks) return wording
+    return { text: typeof wording === 'string' ? wording : wording.text, remark: locks }
   },
 }
 
-/** Explains a takeover across a cut link, after which the old leader takes over again. */
-function explainDuel({ kind }: ComparedResult, { action, run, names }: Context): Partial<Result> | undefined {
-  if (kind !== 'failover' || action.do !== 'cut') return undefined
+/** Finds a slot whose majority is completed only after the dropped message has been resent. No request may show that. */
+function findLateSlot(context: Context): OwnFinding | undefined {
+  const { run, previous, second, names, formatDuration } = context
+  const lost = getDropped(context)
+  if (!lost) return undefined
 
-  const [first, second] = run.notes('becameLeader')
-  const [deposed] = run.notes('stepsDown')
-  if (!first || !second || deposed?.node !== second.node) return undefined
-  if (![action.from, action.to].every((end) => end === first.node || end === second.node)) return undefined
+  const slot = getField(lost.message, 'slot')
+  const ends = [lost.from, lost.to]
+  const [chosen, usual] = [run, previous].map((side) =>
+    side.notes('chosen').find(({ node, values }) => values['slot'] === slot && ends.includes(node)),
+  )
+  if (!chosen || !usual || chosen.at - usual.at < second || !isRepeated(lost, 'slot', chosen.at, context))
+    return undefined
 
-  const text = `${names(first.node)} took over as leader, and then ${names(second.node)} again: each missed the other’s heartbeats and preempted it with a higher ballot`
-  return { text, at: second.at, nodes: [first.node, second.node] }
+  const lastReply = run.eventAt(chosen.cause)
+  if (lastReply?.kind !== 'deliver' || !ends.includes(lastReply.messageId.from)) return undefined
+
+  const subject = { type: 'slot', id: String(slot) }
+  const wait = `slot ${subject.id} must wait ${formatDuration(chosen.at - usual.at)} for a retransmission`
+  const describe = () =>
+    because(wait, `${describeLoss(lost, context)} and the majority needs ${names(lastReply.messageId.from)}`)
+  return { kind: 'delayed', at: usual.at, subject, nodes: [chosen.node], events: [lost.send], describe }
 }
 
 /** Names the leaders that are in doubt at `at`, unless a lock is released. */
@@ -79,21 +107,45 @@ function describeHeldLocks(at: Micros, context: Context): string | undefined {
   return nodes.length > 0 ? `${names(...nodes)} cannot release the locks without the coordinator’s decision` : undefined
 }
 
-const RESENDS = 'a value needs only a majority of the acceptors, and the leader resends its request if too few respond'
-const ASKS_AGAIN = 'a follower asks again if the next heartbeat shows that it lacks a chosen value'
-const RETRIES = 'a group’s leader repeats its request until the other group responds'
+const ifPromised = ifDecided('becameLeader', 'ballot', 'a majority promises the ballot without that acceptor')
+const ifChosen = ifDecided('chosen', 'slot', 'a majority accepts the value without that acceptor')
+const ifAskedAgain = ifResent('the follower asks again for the chosen values that it lacks')
+
+const ifRetried: typeof ifChosen = (lost, at, context) =>
+  isRepeated(lost, 'txn', at, context)
+    ? 'a group’s leader repeats its request until the other group responds'
+    : undefined
+
+function getMajority({ id, context: { members, groups, group } }: NodeState<State>, reply: string): Quorum {
+  const noun = groups.length > 1 ? `servers of G${group}` : 'servers'
+  return {
+    node: id,
+    voters: members,
+    need: majorityOf(members.length),
+    noun,
+    isReply: ({ message }) => message.type === reply,
+  }
+}
 
 function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
   const { names } = context
   return {
     words: {
-      leader: context.config.algorithm === 'multi-paxos' ? 'leader' : 'coordinator',
+      leader: 'leader',
       epoch: 'ballot',
       quorum: 'a majority',
-      signal: 'heartbeats',
-      election: 'to complete phase 1',
+      election: 'an election',
+      failure: 'elections keep failing',
+      goal: 'to complete phase 1',
     },
-    timeoutNotes: TIMEOUT_NOTES,
+    signals: SIGNALS,
+    attemptNotes: ATTEMPT_NOTES,
+    epochKey: 'ballot',
+    shortFacts: {
+      'one-value-per-slot': 'two values are chosen for one slot',
+      'executed-prefixes-agree': 'servers execute different sequences of commands',
+      'all-or-nothing': 'only some of the groups commit a transfer',
+    },
     unsafeSteps: {
       ignoresAccepted: 'ignored the accepted values that phase 1 reported',
       executesEarly: 'executed a slot before an earlier one',
@@ -102,87 +154,68 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
       forgetsLock: 'became leader without restoring the lock of a prepared transaction',
     },
     lost: {
-      catchUp: ASKS_AGAIN,
-      chosen: ASKS_AGAIN,
-      heartbeat: 'the next message from the leader arrives before the election timeout',
-      prepare: RESENDS,
-      promise: RESENDS,
-      accept: RESENDS,
-      accepted: RESENDS,
-      txnPrepare: RETRIES,
-      vote: RETRIES,
-      decision: RETRIES,
-      ack: RETRIES,
-      inquiry: RETRIES,
+      catchUp: ifAskedAgain,
+      chosen: ifAskedAgain,
+      heartbeat: ifInTime(
+        SIGNALS,
+        ATTEMPT_NOTES,
+        'the next message from the leader arrives before the election timeout',
+      ),
+      prepare: ifPromised,
+      promise: ifPromised,
+      accept: ifChosen,
+      accepted: ifChosen,
+      ...Object.fromEntries(['txnPrepare', 'vote', 'decision', 'ack', 'inquiry'].map((type) => [type, ifRetried])),
     },
-    duplicated: 'the messages are idempotent: a copy has the same ballot and slot, and an acceptor counts only once',
+    duplicated: ({ message }) =>
+      'ballot' in message ? 'the copy has the same ballot, and an acceptor counts only once' : undefined,
 
     isLeader,
     getEpoch: ({ context: { promised } }) => promised,
-    getQuorum: ({ id, context: { members, groups, group } }) => ({
-      node: id,
-      voters: members,
-      need: majorityOf(members.length),
-      noun: groups.length > 1 ? `servers of G${group}` : 'servers',
-    }),
+    getElectionQuorum: (server) => getMajority(server, 'promise'),
+    getCommitQuorum: (server) => getMajority(server, 'accepted'),
     // Each of the sandbox's transfers involves G1, which therefore coordinates it.
     servesClients: ({ context: { group } }) => group === 1,
 
-    describeElection({ id, context: { groups, group } }, at) {
-      const { count, members, ballot } = getNotesUntil(at, context, 'becameLeader').at(-1)?.values ?? {}
-      if (ballot === undefined) return undefined
-
-      const acceptors = groups.length > 1 ? `acceptors of G${group}` : 'acceptors'
-      return `${count} of ${members} ${acceptors} promised ${names(id)}’s ballot ${ballot}`
+    describeElection(id, at) {
+      const election = getNotesUntil(at, context, 'becameLeader').findLast(({ node }) => node === id)
+      const { count, members, ballot } = election?.values ?? {}
+      return election && `${count} of ${members} acceptors promised ${names(id)}’s ballot ${ballot}`
     },
-    describeCatchUp: ({ id }) => `a follower asks its leader, ${names(id)}, for any chosen values that it lacks`,
+
+    describeCatchUp(nodes, at) {
+      const request = getNotesUntil(at, context, 'catchesUp').find(({ node }) => nodes.includes(node))
+      return (
+        request &&
+        `${names(request.node)} asked its leader, ${names(String(request.values['from']))}, for the chosen values that it lacked`
+      )
+    },
   }
 }
 
-function explainTransfer(result: ComparedResult, context: Context) {
-  const { kind, fact, at, request } = result
-  const { names } = context
+/** Explains a transfer by the decision of its coordinator. */
+function explainTransfer({ kind, fact, at, request }: Statement, context: Context): string | undefined {
+  const { history, from } = context
+  if (!request || (kind !== 'rejected' && kind !== 'recovered')) return undefined
 
-  if (kind === 'rejected') return explainAbort(result, context)
-  if (kind === 'recovered') return explainRecoveredTransfer(result, context)
+  const txn = history.events
+    .flatMap((event) => (event.kind === 'send' ? ((getField(event.message, 'txn') as Txn | undefined) ?? []) : []))
+    .find(({ id }) => id === request.op.id)
+  const decision = history
+    .notes('abortsUnanswered', 'abortsUnknown', 'abortsRefused', 'decidesCommit')
+    .findLast((note) => note.at <= at && note.values['txn'] === txn?.name)
+  if (!decision) return undefined
 
-  const isUnanswered = kind === 'blocked' || kind === 'outcome-unknown'
-  if (!isUnanswered || !request) return undefined
-
-  const isCutOff = getReachableServers(request.client, at, context).length === 0
-  if (isCutOff || reachesFirstGroup(request.client, at, context)) return undefined
-  return `${fact}, because G1 coordinates the transaction, and ${names(request.client)} reaches none of its servers`
-}
-
-function explainAbort(result: ComparedResult, context: Context): string | undefined {
-  const { fact } = result
-
-  const [timeout] = getNotesOfRequest(result, context, 'abortsUnanswered')
-  if (timeout) {
-    return `${fact}, because a commit needs the vote of every group, and the coordinator timed out waiting for ${timeout.values['groups']}`
+  if (request.outcome === 'ok') {
+    const needsRepair = decision.at >= from && findUsualRequest(request, context)?.outcome !== 'ok'
+    return needsRepair ? because(fact, 'the coordinator now has the vote of every group') : undefined
   }
-
-  const wasUndecided = getNotesOfRequest(result, context, 'abortsUnknown').length > 0
-  if (!wasUndecided) return undefined
-  return `${fact}, because the coordinator’s new leader found no decision in its log and aborted the transaction`
-}
-
-function reachesFirstGroup(client: NodeId, at: Micros, context: Context): boolean {
-  const reached = getReachableServers(client, at, context)
-  return context.run.serversAt(at).some(({ id, context: { group } }) => group === 1 && reached.includes(id))
-}
-
-function explainRecoveredTransfer(result: ComparedResult, context: Context): string | undefined {
-  const { fact, request } = result
-  const { from, names } = context
-  if (!request) return undefined
-
-  const wasWaiting = request.calledAt < from
-  const wasCutOff = wasWaiting && !reachesFirstGroup(request.client, from - 1, context)
-  if (wasCutOff) return `${fact}, because ${names(request.client)} reaches the coordinating group, G1, again`
-
-  const wasMissingVote = wasWaiting && getNotesOfRequest(result, context, 'decidesCommit').length > 0
-  if (wasMissingVote) return `${fact}, because the coordinator now has the vote of every group`
-
-  return `${fact}, because each group that it involves has a leader that reaches a majority`
+  if (decision.note === 'abortsUnanswered')
+    return because(
+      fact,
+      `a commit needs every group’s vote, and the coordinator timed out waiting for ${decision.values['groups']}`,
+    )
+  return decision.note === 'abortsUnknown'
+    ? because(fact, 'the coordinator’s new leader found no decision in its log and aborted')
+    : undefined
 }

@@ -1,27 +1,25 @@
 import {
-  areConnected,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainSlowLink,
+  because,
+  describeLossCause,
   explainToleratedMessage,
-  explainUnreachableReplica,
   findReadAt,
-  getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
+  findResponse,
+  getDriftPpm,
+  getField,
   getRunningServers,
-  isClockFault,
+  getServerIds,
   msToMicros,
-  type ComparedResult,
+  type MessageReasons,
   type Micros,
+  type NodeId,
   type OperationRecord,
-  type Result,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
 import type { State } from './protocol.ts'
-import { DEFAULT_KEY, usesCommitWait, type Config } from './spec.ts'
+import { DEFAULT_KEY, usesCommitWait, type Config, type KeyedVersion } from './spec.ts'
 import { formatAssignment, mergeVersion, type Version } from './versions.ts'
 
 type Context = ResultContext<State, Config>
@@ -34,219 +32,282 @@ export const results: ResultRules<State, Config> = {
 
   clocks: describeClocks,
 
-  find(context) {
-    // No request depends on a single round of anti-entropy.
-    const { action, run } = context
-    const dropped = run.undelivered.find(({ why, message }) => why === 'dropped' && message.type === 'sync')
-    if (action.do !== 'drop' || !dropped || dropped.to !== action.to) return []
-    return [{ kind: 'tolerated', at: dropped.at, nodes: [dropped.to], text: `a sync message is lost, but ${RESENDS}` }]
-  },
-
-  explain(result, context) {
-    switch (result.kind) {
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainWipedTie(result, context) ?? explainLostWrite(result, context)
+        return explainWipedTie(statement, context) ?? explainLowerTimestamp(statement, context)
       case 'unavailable-write':
-        return `${result.fact}. A replica acknowledges a write without waiting for the others`
+        return because(statement.fact, 'replication is asynchronous')
       case 'violation':
-        return explainStaleRead(result, context) ?? explainTie(result, context)
+        return statement.check === 'linearizable'
+          ? explainStaleRead(statement, context)
+          : explainTie(statement, context)
       case 'different-result':
-        return (
-          explainStaleRead(result, context) ??
-          `${result.fact}, because a replica answers from its own data, and this fault changes which write wins there`
-        )
-      case 'blocked':
-        return explainUnreachableReplica(result, context) ?? explainCutOffClient(result, context)
-      case 'outcome-unknown':
-        // A replica responds without the others, so their lost messages do not make it late.
-        if (context.delayed) return undefined
-        return result.request?.late && (explainSlowLink(result, 'the response comes too late', context) ?? result.fact)
+        return explainStaleRead(statement, context) ?? explainLocalRead(statement, context)
       case 'diverged':
-        return `${result.fact}, because a replica acknowledges a write without waiting for the others, and replication between them fails`
-      case 'delayed':
-        return explainDelay(result, context)
+        return explainDiverged(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
+        )
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(result, MESSAGE_REASONS, 'any replica serves requests on its own', context)
+        return explainConvergence(statement, context) ?? explainServed(statement, context)
       default:
         return undefined
     }
   },
 }
 
-const RESENDS = 'each round of anti-entropy sends all stored data again'
-
-/** Returns how far the clock of each node is from the true time. */
-const getOffsets = (at: Micros, { run }: Context) =>
-  new Map(run.worldAt(at).nodes.map(({ state, clock }) => [state.id, clock.offset]))
-
-function describeClocks(context: Context): string {
-  const { config, run, from, formatDuration } = context
-  const { order, waitOutMs } = config
-  if (order === 'version vector') return 'version vectors count writes and do not use the clock'
-  if (order === 'client clock')
-    return 'timestamps come from the clients’ clocks, and this fault has lost no write so far'
-  if (order === 'hybrid') return 'a hybrid clock moves past every timestamp that it receives, even from a fast clock'
-  if (order !== 'server clock') return 'these timestamps come from counters and do not use the clock'
-
-  const allOffsets = getOffsets(from, context)
-  const offsets = run.serversAt(from).map(({ id }) => allOffsets.get(id) ?? 0)
-  const spread = Math.max(...offsets) - Math.min(...offsets)
-  const difference = `the clocks differ by up to ${formatDuration(spread)}`
-  if (usesCommitWait(config) && spread <= msToMicros(waitOutMs))
-    return `${difference}, and the commit wait of ${waitOutMs} ms outlasts that, so a later write gets a higher timestamp`
-  const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
-  return `${difference}${excess}, but this fault has lost no write so far. A later write loses only if its timestamp is lower`
-}
+// Reading the run
 
 const getKey = (request: OperationRecord | undefined): string => request?.op.key ?? DEFAULT_KEY
 
-const getVersions = (key: string, at: Micros, { run }: Context): readonly Version[] =>
-  run.serversAt(at).flatMap(({ up, context }) => (up === 'up' ? (context.disk.store[key] ?? []) : []))
+const getVersions = (key: string, at: Micros, context: Context): readonly Version[] =>
+  getRunningServers(at, context).flatMap((server) => server.context.disk.store[key] ?? [])
+
+const getStored = (node: NodeId, key: string, at: Micros, { run }: Context): readonly Version[] =>
+  run.serversAt(at).find(({ id }) => id === node)?.context.disk.store[key] ?? []
 
 const findWrite = ({ op }: Version, { run }: Context) =>
   run.worldAt(run.to).operations.find((record) => record.op.id === op)
 
+/** Returns how far a node's clock is from the true time. */
+const getOffset = (node: NodeId, at: Micros, { run }: Context): Micros =>
+  run.worldAt(at).nodes.find(({ state }) => state.id === node)?.clock.offset ?? 0
+
+// Clocks
+
+function describeClocks(context: Context): string | undefined {
+  const { order, rules } = context.config
+  switch (order) {
+    case 'version vector':
+      return 'version vectors count writes and do not use the clock'
+    case 'client clock':
+      return 'timestamps come from the clients’ clocks, and this fault has lost no write so far'
+    case 'hybrid':
+      return rules['learn-from-messages']
+        ? 'a hybrid clock moves past every timestamp that it receives, even from a fast clock'
+        : undefined
+    case 'server clock':
+      return describeServerClocks(context)
+    default:
+      return 'these timestamps come from counters and do not use the clock'
+  }
+}
+
+function describeServerClocks(context: Context): string | undefined {
+  const { config, from, formatDuration } = context
+  const servers = getServerIds(from, context)
+  if (servers.some((id) => getDriftPpm(id, from, context) !== 0))
+    return 'the clocks drift apart, but this fault has lost no write so far'
+
+  const offsets = servers.map((id) => getOffset(id, from, context))
+  const spread = Math.max(...offsets) - Math.min(...offsets)
+  if (spread === 0) return 'timestamps come from the servers’ clocks, which all show the same time'
+
+  const difference = `the clocks differ by up to ${formatDuration(spread)}`
+  if (usesCommitWait(config) && spread <= msToMicros(config.waitOutMs))
+    return `${difference}, and the commit wait of ${config.waitOutMs} ms outlasts that, so a later write gets a higher timestamp`
+
+  const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
+  return `${difference}${excess}, but this fault has lost no write so far`
+}
+
 /** Explains a write that loses to an earlier write from a clock that was ahead. */
-function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+function explainLowerTimestamp({ fact, request, at }: Statement, context: Context) {
   const { config, names, formatDuration } = context
-  const server = request?.responder ?? request?.op.to
+  const server = request && findResponse(request, context)?.from
   if (!request || server === undefined || config.order !== 'server clock') return undefined
 
   const key = getKey(request)
   for (const version of getVersions(key, at, context)) {
     const earlier = findWrite(version, context)
-    if (!earlier || earlier.calledAt >= request.calledAt) continue
-    const lead =
-      (getOffsets(earlier.calledAt, context).get(version.by) ?? 0) -
-      (getOffsets(request.calledAt, context).get(server) ?? 0)
-    if (lead < request.calledAt - earlier.calledAt || version.by === server) continue
+    if (!earlier || earlier.calledAt >= request.calledAt || version.by === server) continue
 
-    const excess = usesCommitWait(config) ? ', more than the commit wait' : ''
-    const skew = `${names(version.by)}’s clock was ${formatDuration(lead)} ahead of ${names(server)}’s${excess}`
-    return `${fact}. ${skew}, so the earlier ${formatAssignment(key, version)} has a higher timestamp`
+    const lead = getOffset(version.by, earlier.calledAt, context) - getOffset(server, request.calledAt, context)
+    if (lead < request.calledAt - earlier.calledAt) continue
+
+    const skew = `${names(version.by)}’s clock was ${formatDuration(lead)} ahead of ${names(server)}’s`
+    const exceedsWait = usesCommitWait(config) && lead > msToMicros(config.waitOutMs)
+    if (!exceedsWait)
+      return because(fact, `${skew}, so the earlier ${formatAssignment(key, version)} has a higher timestamp`)
+    return {
+      text: because(fact, `${skew}, more than the commit wait`),
+      remark: `The earlier ${formatAssignment(key, version)} has a higher timestamp`,
+    }
   }
   return undefined
 }
 
+// Ties
+
+function isTie(stored: Version, version: Version, { config }: Context): boolean {
+  const { outcome } = mergeVersion([stored], version, config)
+  return outcome === 'tieWon' || outcome === 'tieLost'
+}
+
 /** Explains a write that only the wiped replica stored, because the replicas broke a tie differently. */
-function explainWipedTie({ fact, request }: ComparedResult, context: Context): string | undefined {
-  const { action, history, from, config, names } = context
-  if (action.do !== 'wipe') return undefined
+function explainWipedTie({ fact, request, at }: Statement, context: Context) {
+  const { action, history, from, names } = context
+  if (action.do !== 'wipe' || at !== from) return undefined
 
   const key = getKey(request)
-  const getStored = (node: string) =>
-    history.serversAt(from - 1).find(({ id }) => id === node)?.context.disk.store[key] ?? []
-  const lost = getStored(action.node).find(({ op }) => op === request?.op.id)
-  const tie = history.notes('tieKeeps', 'tieTakes').findLast(({ node, at }) => node !== action.node && at < from)
-  const rival = tie && getStored(tie.node).find(({ op }) => op !== lost?.op)
-  if (!lost || !tie || !rival) return undefined
+  const lost = getStored(action.node, key, from - 1, context).find(({ op }) => op === request?.op.id)
+  const tie = history.notes('tieKeeps', 'tieTakes').findLast((note) => note.node !== action.node && note.at < from)
+  const rival = tie && getStored(tie.node, key, from - 1, context).find(({ op }) => op !== lost?.op)
+  if (!lost || !rival || !isTie(rival, lost, context)) return undefined
 
-  const { outcome } = mergeVersion([rival], lost, config)
-  if (outcome !== 'tieWon' && outcome !== 'tieLost') return undefined
-  return `${fact}. ${formatAssignment(key, rival)} has the same timestamp and won the tie on ${names(tie.node)}. Only ${names(action.node)} kept ${formatAssignment(key, lost)}, and its disk was wiped`
+  return {
+    text: because(fact, `only ${names(action.node)} kept it after a tie, and its disk was wiped`),
+    remark: `The write ${formatAssignment(key, rival)} has the same timestamp and won the tie on ${names(tie.node)}`,
+  }
 }
 
-/** Explains a read from a replica that has not received an acknowledged write. */
-function explainStaleRead(result: ComparedResult, context: Context): string | undefined {
-  const { kind, check, at } = result
-  const { run, names } = context
-  const read = findReadAt(at, context)
-  const replica = run.serversAt(at).find(({ id }) => id === (read?.responder ?? read?.op.to))
-  if ((kind === 'violation' && check !== 'linearizable') || !read || !replica) return undefined
+function explainTie({ fact, check, at }: Statement, context: Context) {
+  const { ties } = context.config
+  if (check !== 'replicas-converge' || (ties !== 'keep' && ties !== 'take')) return undefined
+
+  const keys = getRunningServers(at, context).flatMap((server) => Object.keys(server.context.disk.store))
+  const hasTie = (versions: readonly Version[]) => versions.some((a) => versions.some((b) => isTie(a, b, context)))
+  if (!keys.some((key) => hasTie(getVersions(key, at, context)))) return undefined
+
+  const text = `the replicas do not converge, because two writes have the same timestamp, and each replica keeps the one that arrives ${ties === 'keep' ? 'first' : 'last'}`
+  return { text, remark: fact }
+}
+
+// Requests
+
+/** Explains a read from a replica that has not received an acknowledged write, or has discarded it. */
+function explainStaleRead(statement: Statement, context: Context) {
+  const { config, run, names } = context
+  const read = findReadAt(statement.at, context)
+  const response = read && findResponse(read, context)
+  if (!response) return undefined
 
   const key = getKey(read)
-  const stored = replica.context.disk.store[key] ?? []
+  const stored = getStored(response.from, key, response.sentAt, context)
+  const writes = run
+    .worldAt(read.calledAt)
+    .operations.filter((other) => other.op.op === 'write' && other.outcome === 'ok' && getKey(other) === key)
+  const isMissed = (version: Version) =>
+    writes.some(({ op }) => op.id === version.op) &&
+    ['newer', 'concurrent'].includes(mergeVersion(stored, version, config).outcome)
 
-  const missed = getVersions(key, at, context).find((version) => {
-    const { outcome, returnedAt = Infinity } = findWrite(version, context) ?? {}
-    const { outcome: merged } = mergeVersion(stored, version, context.config)
-    return (merged === 'newer' || merged === 'concurrent') && outcome === 'ok' && returnedAt <= read.calledAt
-  })
-  if (!missed) {
-    const write = run
-      .worldAt(read.calledAt)
-      .operations.findLast((other) => other.op.op === 'write' && other.outcome === 'ok' && getKey(other) === key)
-    const isOverruled = kind === 'violation' && write && !stored.some(({ op }) => op === write.op.id)
-    return isOverruled
-      ? explainLostWrite({ ...result, fact: `${names(read.client)}’s read is stale`, request: write }, context)
-      : undefined
-  }
-  return `${names(read.client)}’s read is stale, because ${names(replica.id)} answers from its own data and has not received ${formatAssignment(key, missed)}, which already got an OK`
-}
-
-function explainTie({ fact, check }: ComparedResult, { config: { ties }, run }: Context): string | undefined {
-  const hasTie = run.notes('tieKeeps', 'tieTakes').length > 0
-  if (check !== 'replicas-converge' || !hasTie) return undefined
-  return `${fact}. Two writes have the same timestamp, and each replica keeps the one that arrives ${ties === 'keep' ? 'first' : 'last'}`
-}
-
-const MESSAGE_REASONS = {
-  lost: { replicate: RESENDS, sync: RESENDS },
-  duplicated: 'a replica recognizes a write that it already stores',
-}
-
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at } = result
-  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
-  if (aboutMessage || getNotesUntil(at, context, 'asksFirst').length > 0) return aboutMessage
-
-  const reached = getReachableServers(result.request?.op.to ?? '', at, context)
-  const away = context.run.serversAt(at).flatMap(({ id }) => (reached.includes(id) ? [] : id))
-  const isMissed = away.length > 0 && result.request?.op.op === 'write'
-  const [wait] = result.request?.op.op === 'write' ? getNotesOfRequest(result, context, 'waitsOut') : []
-  const reason = wait
-    ? `commit wait needs no other replica: ${context.names(wait.node)} only waits ${wait.values['waitMs']} ms on its own clock`
-    : 'any replica serves requests on its own, and replicates writes in the background'
-  return {
-    text: `${fact}, because ${reason}`,
-    detail: isMissed ? `The write cannot go directly to ${context.names(...away)}, and is left to anti-entropy` : '',
-  }
-}
-
-function explainRecovered(
-  { fact, at, request }: ComparedResult,
-  context: Context,
-): string | Partial<Result> | undefined {
-  const { config, run, from } = context
-  const key = getKey(request ?? run.worldAt(at).operations.at(-1))
-  const versions = getVersions(key, at, context)
-  const [winner] = versions
-  if (!winner) return undefined
-
-  const before = getVersions(key, from, context)
-  const isChanged = JSON.stringify(before) !== JSON.stringify(versions)
-  if (!isChanged) {
-    const stores = run.serversAt(at).map((server) => JSON.stringify(server.context.disk.store))
-    if (new Set(stores).size === 1)
-      return `${fact}. The replicas store the same data, so anti-entropy has nothing to repair`
-    if (getNotesUntil(at, context, 'asksFirst').length > 0) return undefined
-    return request && `${fact}, because any replica serves requests on its own`
-  }
-  if (config.order === 'version vector') {
-    return getNotesUntil(at, context, 'keepsBoth').length > 0
-      ? `${fact}. The version vectors show that the writes are concurrent, so the replicas keep them as siblings`
-      : `${fact}, because anti-entropy delivered the missing write, whose version vector supersedes the old value`
-  }
-  if (versions.some(({ op }) => op !== winner.op) || versions.length < getRunningServers(at, context).length)
-    return undefined
-
-  const discarded = before.find((version) => {
-    const write = findWrite(version, context)
-    return (
-      write?.outcome === 'ok' &&
-      version.op !== winner.op &&
-      !areConnected(run.worldAt(write.calledAt), version.by, winner.by)
+  const fact = `${names(read.client)}’s read is stale`
+  const missed = getServerIds(response.sentAt, context)
+    .flatMap((id) => getStored(id, key, response.sentAt, context))
+    .find(isMissed)
+  if (missed)
+    return because(
+      fact,
+      `${names(response.from)} answers from its own data, which lacks the acknowledged ${formatAssignment(key, missed)}`,
     )
-  })
-  const text = `${fact} on ${formatAssignment(key, winner)}`
-  if (!discarded)
-    return `${fact}. Every running replica now has ${formatAssignment(key, winner)}, the write with the highest timestamp`
+
+  const request = writes.at(-1)
+  if (statement.kind !== 'violation' || stored.some(({ op }) => op === request?.op.id)) return undefined
+  return explainLowerTimestamp({ ...statement, fact, request }, context)
+}
+
+function explainLocalRead({ fact, what }: Statement, context: Context) {
+  const response = what.is === 'otherValue' ? findResponse(what.request, context) : undefined
+  return (
+    response &&
+    because(fact, `${context.names(response.from)} answers from its own data, without asking another replica`)
+  )
+}
+
+function explainServed(statement: Statement, context: Context) {
+  const { fact, request, what, at } = statement
+  const { run, names, delayed } = context
+  const findNote = (name: string) =>
+    context.history
+      .notes(name)
+      .findLast(
+        (note) => note.at <= at && note.at >= (request?.calledAt ?? at) && note.values['client'] === request?.client,
+      )
+  if (what.is !== 'success' || delayed || findNote('asksFirst')) return undefined
+
+  const wait = findNote('waitsOut')
+  const reason = wait
+    ? `commit wait needs no other replica: ${names(wait.node)} only waits ${wait.values['waitMs']} ms on its own clock`
+    : 'any replica serves requests on its own, and replicates writes in the background'
+
+  const isOfWrite = ({ message }: UndeliveredMessage) =>
+    (getField(message, 'version') as Version | undefined)?.op === what.request.op.id
+  const missed = run.undelivered.filter(isOfWrite).map(({ to }) => to)
+  const remark =
+    missed.length > 0 ? `The write does not go directly to ${names(...missed)}, and is left to anti-entropy` : undefined
+  return { text: because(fact, reason), remark }
+}
+
+// Replication
+
+function getMessageReasons(context: Context): MessageReasons {
+  const ifStored = ({ to, message }: Pick<UndeliveredMessage, 'to' | 'message'>, at: Micros) => {
+    const sent = (getField(message, 'held') ?? [message]) as readonly KeyedVersion[]
+    const isKnownAt = (time: Micros) =>
+      sent.every(({ key, version }) =>
+        ['same', 'older'].includes(mergeVersion(getStored(to, key, time, context), version, context.config).outcome),
+      )
+
+    const name = context.names(to)
+    if (message.type === 'sync' && isKnownAt(context.from))
+      return `anti-entropy only repeats stored data, and ${name} lacked none of it`
+    return isKnownAt(at) ? `${name} got that data, or a newer version, from another message` : undefined
+  }
+
   return {
-    text: `${text}, which wins by its timestamp. ${formatAssignment(key, discarded)} from the other side is discarded, although it got an OK`,
-    detail: 'Last write wins keeps only one of two concurrent writes',
+    lost: { replicate: ifStored, sync: ifStored },
+    duplicated: ({ message }) =>
+      message.type === 'replicate' || message.type === 'sync'
+        ? 'a replica ignores a write that is not newer than its own'
+        : undefined,
+  }
+}
+
+function explainDiverged({ fact, undelivered }: Statement, context: Context) {
+  const lost = undelivered.findLast(({ message }) => message.type === 'replicate' || message.type === 'sync')
+  return (
+    lost &&
+    because(fact, `each replica accepts writes on its own, and ${describeLossCause(lost, context, undelivered)}`)
+  )
+}
+
+/** Explains the merge with which the replicas agree again. */
+function explainConvergence(statement: Statement, context: Context) {
+  const { fact, at, what } = statement
+  const hasNote = (name: string) => context.run.notes(name).some((note) => note.at === at)
+  if (what.is !== 'convergence') return undefined
+
+  if (hasNote('keepsBoth'))
+    return `${fact}, and the writes are kept as siblings, because their version vectors show that they are concurrent`
+  if (hasNote('supersedes')) return because(fact, 'a write arrived whose version vector supersedes the old value')
+  return context.config.order === 'version vector' ? undefined : explainWinner(statement, context)
+}
+
+function explainWinner({ fact, at }: Statement, context: Context) {
+  const { run, from } = context
+  const key = getKey(run.worldAt(at).operations.at(-1))
+  const [winner, ...others] = getVersions(key, at, context)
+  const write = winner && findWrite(winner, context)
+  const losers = getVersions(key, from, context).filter(({ op }) => op !== winner?.op)
+  if (!write || losers.length === 0 || others.some(({ op }) => op !== winner.op)) return undefined
+
+  const known = getStored(winner.by, key, write.calledAt, context)
+  const isConcurrent = (version: Version) =>
+    version.by !== winner.by &&
+    findWrite(version, context)?.outcome === 'ok' &&
+    mergeVersion(known, version, context.config).outcome === 'newer'
+  const discarded = losers.find(isConcurrent)
+
+  const outcomes = losers.map((loser) => mergeVersion([loser], winner, context.config).outcome)
+  if (outcomes.some((outcome) => outcome !== 'newer' && outcome !== 'tieWon')) return undefined
+
+  const ground = outcomes.includes('tieWon') ? 'the tie between equal timestamps' : 'by its higher timestamp'
+  const text = because(fact, `${formatAssignment(key, winner)} wins ${ground}`)
+  if (!discarded) return text
+  return {
+    text: `${text}, and ${formatAssignment(key, discarded)} is discarded although it got an OK`,
+    remark: 'Last write wins keeps only one of two concurrent writes',
   }
 }

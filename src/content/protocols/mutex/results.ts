@@ -1,35 +1,45 @@
 import {
-  describeActiveObstacle,
+  because,
+  describeAmnesia,
   describeLoss,
-  describeRestart,
-  describeUnreachable,
+  describeLossCause,
+  describeStopped,
   explainRuleOff,
-  explainSlowLink,
   findLongestLasting,
+  findMissing,
   findNewHarm,
+  findNextArrival,
+  findNoteAtCopy,
+  findOnset,
+  getArrivals,
+  getCopy,
+  getDropped,
+  getEvents,
   getNewNotes,
+  getObstacle,
+  getRunningServers,
+  getTarget,
   isClockFault,
-  type ComparedResult,
   type Micros,
   type NodeId,
   type NodeState,
-  type Result,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wait,
+  type Wording,
 } from '#kit'
-import {
-  findDeadlock,
-  getPermissionsNeeded,
-  getPhase,
-  getWaitForEdges,
-  type SeekerState,
-  type State,
-} from './invariants.ts'
+import { findDeadlock, getPermissionsNeeded, getPhase, getWaitForEdges, type State } from './invariants.ts'
 import { usesClocks } from './settings.ts'
 import type { Config } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 type Node = NodeState<State>
+
+const subject = { type: 'lock' }
 
 function clocks({ config }: Context): string {
   const stay = 'the clock only times a node’s stay in the critical section'
@@ -47,238 +57,34 @@ export const results: ResultRules<State, Config> = {
 
   clocks,
 
-  find(context) {
-    const result = findNewHarm(context, findBlocked) ?? findEntry(context)
-    return result ? [result] : []
+  find: (context) => [findNewHarm(context, findBlocked) ?? findEntry(context)],
+
+  review({ kind, check, what }, { config }) {
+    const ordersByTimestamp = config.algorithm === 'lamport' || config.algorithm === 'ricart-agrawala'
+    if (check === 'happened-before-order' && !ordersByTimestamp) return null
+
+    // `find` reports the nodes that keep waiting, and a token that stops.
+    if (check === 'every-request-granted' || what.is === 'noOutput' || what.is === 'standstill') return null
+    // A node that still waits ignores a further request, so any change of timing changes the number of entries.
+    return kind === 'different-result' && what.is === 'output' ? null : undefined
   },
 
-  explain(result, context) {
-    if (result.kind === 'violation') return explainViolation(result, context)
-    if (result.kind === 'unchanged') return isClockFault(context) ? undefined : explainUnchanged(context)
-    if (result.kind !== 'delayed') return null
-    const regeneration = context.run.notes('regenerates').find(({ at }) => at <= result.at)
-    if (regeneration)
-      return `${result.fact}, because ${context.names(regeneration.node)} had to time out and create a new token`
-    if (isClockFault(context)) return `${result.fact}, because a node times its stay inside by its own clock`
-    if (context.delayed) return undefined
-
-    const node = context.run.serversAt(result.at).find(({ id }) => id === result.nodes[0])
-    const wait = node && `${result.fact}, because it has to wait for ${describePermissions(node.context, context)}`
-    return explainSlowLink(result, 'a node waits without a timeout', context) ?? wait
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.kind === 'side-effect') return explainOtherStay(statement, context)
+    if (statement.kind === 'delayed') return explainLateEntry(statement, context)
+    return statement.what.is === 'noDifference' ? explainUnchanged(context) : undefined
   },
 }
 
-const getWaiting = (at: Micros, run: Context['run']): readonly Node[] =>
-  run.serversAt(at).filter((node) => node.up === 'up' && getPhase(node) === 'wanted')
+const getNode = (id: NodeId, at: Micros, { run }: Context) => run.serversAt(at).find((node) => node.id === id)
 
-function explainUnchanged(context: Context): string {
-  const { run, names } = context
-  const [first] = getWaiting(run.to, run)
-  if (describeDeadlock(run.to, context).length > 0)
-    return 'the requests deadlock anyway: each node holds a vote that another needs'
-  if (first) return `${names(first.id)} cannot get ${describePermissions(first.context, context)} anyway`
-  if (findStoppedToken(context)) return 'the token cannot get around the ring anyway'
+/** Returns the nodes that still wait at the end. */
+const getWaiting = (run: Context['run']): readonly Node[] =>
+  run.serversAt(run.to).filter((node) => node.up === 'up' && getPhase(node) === 'wanted')
 
-  const [lost] = run.undelivered
-  return `no running node is waiting to enter${lost ? `, so no request notices that ${describeLoss(lost, context)}` : ''}`
-}
-
-const RULE_REASONS = {
-  'durable-coordinator': 'the coordinator forgot the holder when it crashed',
-  'tie-break': 'nothing orders two requests with equal timestamps, so neither waits for the other',
-  'advance-clock': 'a node does not advance its Lamport clock, so a later request can get a lower timestamp',
-  'fifo-links': 'an ACK can overtake an older REQUEST, which is then missing from the receiver’s queue',
-  'one-vote': 'the common member of their voting sets voted for both',
-  'sets-intersect': 'their voting sets have no member in common',
-}
-
-function explainViolation({ check, fact, nodes, at }: ComparedResult, context: Context): string | null | undefined {
-  const { config, action, run, history } = context
-  const ordersByTimestamp = config.algorithm === 'lamport' || config.algorithm === 'ricart-agrawala'
-  if (check === 'happened-before-order' && !ordersByTimestamp) return null
-
-  if (history.notes('regenerates').some((note) => note.at <= at))
-    return `${fact}: a timeout cannot tell a slow token from a lost one`
-  const ruleOff = explainRuleOff(fact, RULE_REASONS, context)
-  if (ruleOff) return ruleOff
-  if (action.do === 'duplicate') return `${fact}: the algorithm assumes that the network duplicates no message`
-
-  const isOrder = check?.endsWith('-order')
-  const restart = describeRestart(isOrder ? nodes : run.serversAt(at).map(({ id }) => id), context)
-  return restart && `${fact}: ${restart}${isOrder ? ', including its Lamport clock' : ''}`
-}
-
-// A request is never granted
-
-/** `cause` is the fault that keeps the node waiting, if the run shows it. */
-interface Wait {
-  readonly text: string
-  readonly cause: string | undefined
-}
-
-function findBlocked(context: Context): Result | undefined {
-  const { run, baseline, config, from } = context
-  if (run.serversAt(run.to).every((node) => node.up !== 'up' || node.context.kind === 'coordinator'))
-    return {
-      kind: 'blocked',
-      at: from,
-      nodes: [],
-      text: 'no process is left running that could request the critical section',
-    }
-
-  // The sentence is about a node that the latest action has blocked, if there is one.
-  const nodes = getWaiting(run.to, run).map(({ id }) => id)
-  const usual = getWaiting(baseline.to, baseline).map(({ id }) => id)
-  const added = nodes.filter((id) => !usual.includes(id))
-  const stuck = added.length > 0 ? added : nodes
-  const find = (describe: (wait: Wait) => string | undefined) =>
-    findLongestLasting(context, (at) =>
-      getWaiting(at, run).flatMap((node) => (stuck.includes(node.id) && describe(getWait(node, at, context))) || []),
-    )
-
-  const deadlock = config.deadlockHandling
-    ? undefined
-    : findLongestLasting(context, (at) => describeDeadlock(at, context))
-  if (deadlock)
-    return {
-      kind: 'blocked',
-      ...deadlock,
-      nodes,
-      detail: 'Without deadlock handling, overlapping requests can deadlock even without a fault.',
-    }
-
-  // Without a safety rule, nodes can wait for each other although no message is lost.
-  const loss = Object.values(config.rules).every(Boolean) ? ', and no node resends a message that was lost' : ''
-  const found =
-    findStoppedToken(context) ??
-    find(({ text, cause }) => cause && `${text}, but ${cause}`) ??
-    find(({ text }) => text + loss) ??
-    findBlockedNextRequest(context)
-  const detail = 'The algorithm assumes that no node crashes, and that links eventually deliver every message.'
-  return found && { kind: 'blocked', nodes, ...found, detail }
-}
-
-function getNeededNodes(node: State): readonly NodeId[] {
-  if ('permissions' in node) return getPermissionsNeeded(node)
-  if (node.kind === 'central') return [node.coordinator]
-  return node.kind === 'token-ring' && node.successor !== null ? [node.successor] : []
-}
-
-/** Finds a node that does not wait yet, but cannot reach a node whose permission it needs. */
-function findBlockedNextRequest(context: Context): Pick<Result, 'at' | 'text' | 'nodes'> | undefined {
-  const { run, from, names } = context
-  for (const { id, up, context: node } of run.serversAt(run.to)) {
-    const needed = getNeededNodes(node)
-    const cause = up === 'up' && describeUnreachable(id, needed, run.to, context)
-    if (!cause) continue
-
-    const at = run.notes('enters').findLast((note) => note.node === id)?.at ?? from
-    if (node.kind === 'token-ring') return { at, text: `no token can get around the ring, because ${cause}` }
-    return {
-      at,
-      nodes: [id],
-      text: `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${cause}`,
-    }
-  }
-  return undefined
-}
-
-function describeDeadlock(at: Micros, { run, names }: Context): readonly string[] {
-  const cycle = findDeadlock(getWaitForEdges(run.serversAt(at))).map(({ from }) => from)
-  return cycle.length > 0
-    ? [`${names(...cycle)} are deadlocked, because each holds a vote that another of them needs`]
-    : []
-}
-
-function getWait({ id, context: node }: Node, at: Micros, context: Context): Wait {
-  if (node.kind === 'central') return getCentralWait(id, node.coordinator, at, context)
-  if ('permissions' in node) return getPermissionWait(node, at, context)
-  const text = `${context.names(id)} needs the token, which must pass every node on the ring`
-  return { text, cause: describeUnreachable(id, node.members, at, context) }
-}
-
-/** Returns why `id` gets no message from `peers`. */
-function describeCause(id: NodeId, peers: readonly NodeId[], at: Micros, context: Context): string | undefined {
-  const { action, names } = context
-  const hasRestarted = (action.do === 'restart' || action.do === 'wipe') && peers.includes(action.node)
-  const restart = hasRestarted ? `${names(action.node)} has restarted without a record of it` : undefined
-  return describeActiveObstacle(id, peers, at, context) ?? restart
-}
-
-function getCentralWait(id: NodeId, coordinator: NodeId, at: Micros, context: Context): Wait {
-  const { run, names } = context
-  const state = run.serversAt(at).find((node) => node.id === coordinator)?.context
-  const lock = state?.kind === 'coordinator' ? state.disk : undefined
-  const isQueued = lock?.queue.includes(id) && !describeUnreachable(id, [coordinator], at, context)
-  if (!isQueued || !lock?.holder) {
-    const text = `${names(id)} needs a GRANT from the coordinator to enter`
-    return { text, cause: describeCause(id, [coordinator], at, context) }
-  }
-
-  const text = `the coordinator grants ${names(id)}’s request only after a RELEASE from ${names(lock.holder)}`
-  return { text, cause: describeCause(coordinator, [lock.holder], at, context) }
-}
-
-/** A ring without regeneration stops for all nodes, whether or not one of them is waiting. */
-function findStoppedToken(context: Context): Pick<Result, 'at' | 'text'> | undefined {
-  const { algorithm, regenerate } = context.config
-  if (algorithm !== 'token-ring' || regenerate) return undefined
-  return findLongestLasting(context, (at) => {
-    const cause = describeStoppedToken(at, context)
-    return cause ? [`no node can enter without the token, and ${cause}`] : []
-  })
-}
-
-function describeStoppedToken(at: Micros, context: Context): string | undefined {
-  const { run, names } = context
-  const world = run.worldAt(at)
-
-  const inFlight = world.inFlight.find(({ message }) => message.type === 'token')
-  if (inFlight) {
-    const { from, to } = inFlight.messageId
-    const cause = describeUnreachable(from, [to], at, context)
-    return cause && `${names(from)} cannot pass it on, because ${cause}`
-  }
-
-  const holder = world.nodes.find(({ state, inbox }) => {
-    const node = state.context as State
-    const hasToken = node.kind === 'token-ring' && node.token !== null
-    return state.up !== 'down' && (hasToken || inbox.some(({ type }) => type === 'token'))
-  })?.state
-  if (holder) return holder.up === 'paused' ? `it is stuck at ${names(holder.id)}, which is paused` : undefined
-
-  const lost = run.undelivered.find((entry) => entry.message.type === 'token' && entry.at <= at)
-  if (lost?.why === 'refused')
-    return `${names(lost.from)} has passed the only one to ${names(lost.to)}, which had crashed`
-  if (lost) return `the only one was lost between ${names(lost.from)} and ${names(lost.to)}`
-  return 'the only one is gone: this ring never creates a new token'
-}
-
-function getPermissionWait(node: SeekerState, at: Micros, context: Context): Wait {
-  const { run, names } = context
-  const { self } = node
-  const missing = getPermissionsNeeded(node).filter((id) => !node.permissions.includes(id))
-  const cause = describeCause(self, missing, at, context)
-  const text = `${names(self)} needs ${describePermissions(node, context)} to enter`
-
-  const head = node.queue[0]?.node
-  if (node.kind === 'lamport' && missing.length === 0 && head !== undefined) {
-    const behind = `${names(self)} needs a RELEASE from ${names(head)}, whose request heads its queue`
-    return { text: behind, cause: describeCause(self, [head], at, context) }
-  }
-  if (cause) return { text, cause }
-
-  for (const { id, context: voter } of run.serversAt(at)) {
-    const holder = voter.kind === 'maekawa' && missing.includes(id) ? voter.votedFor?.node : undefined
-    const obstacle = holder && describeCause(id, [holder], at, context)
-    if (obstacle)
-      return {
-        text: `${names(self)} needs ${names(id)}’s vote, which is free only after a RELEASE from ${names(holder)}`,
-        cause: obstacle,
-      }
-  }
-  return { text, cause: undefined }
-}
+const getDeadlocked = (at: Micros, { run, config }: Context): readonly NodeId[] =>
+  config.deadlockHandling ? [] : findDeadlock(getWaitForEdges(run.serversAt(at))).map(({ from }) => from)
 
 function describePermissions(node: State, { names }: Context): string {
   switch (node.kind) {
@@ -295,35 +101,404 @@ function describePermissions(node: State, { names }: Context): string {
   }
 }
 
-// Every request is granted
+function explainUnchanged(context: Context): string | undefined {
+  const { run, previous, names } = context
+  const both = [context, { ...context, run: previous }]
+  if (both.every((side) => getDeadlocked(side.run.to, side).length > 0))
+    return 'the requests deadlock anyway: each node holds a vote that another needs'
 
-function findEntry(context: Context): Result | undefined {
-  const { run, previous, from, isRepair, action, names, config } = context
+  const waiting = getWaiting(run)
+  const stuck = waiting.find(({ id }) => getWaiting(previous).some((other) => other.id === id))
+  if (stuck) return `${names(stuck.id)} ${describeUnmetNeed(stuck, context)} anyway`
+  if (findStoppedToken(context) && previous.notes('passesToken').length === 0)
+    return 'the token cannot get around the ring anyway'
+  if (waiting.length > 0 || run.notes('enters').length > 0) return undefined
+
+  const dropped = getDropped(context)
+  return `no running node is waiting to enter${dropped ? `, so no request notices that ${describeLoss(dropped, context)}` : ''}`
+}
+
+function describeUnmetNeed({ context: node }: Node, context: Context): string {
+  const isBehind = node.kind === 'lamport' && getAwaitedNodes(node).length === 0
+  return isBehind ? 'waits behind an older request' : `cannot get ${describePermissions(node, context)}`
+}
+
+// A guarantee is violated
+
+const RULE_REASONS = {
+  'durable-coordinator': 'the coordinator forgot the holder when it crashed',
+  'tie-break': 'nothing orders two requests with equal timestamps, so neither waits for the other',
+  'advance-clock': 'a node does not advance its Lamport clock, so a later request can get a lower timestamp',
+  'fifo-links': 'an ACK can overtake an older REQUEST, which is then missing from the receiver’s queue',
+  'one-vote': 'the common member of their voting sets voted for both',
+  'sets-intersect': 'their voting sets have no member in common',
+}
+
+function explainViolation(statement: Statement, context: Context): Wording {
+  const { check, nodes } = statement
+  const { names } = context
+  const fact =
+    check === 'mutual-exclusion' ? `${names(...nodes)} were in the critical section together` : statement.fact
+  const isOrder = check?.endsWith('-order') === true
+  const short = {
+    ...statement,
+    fact: isOrder ? `the requests of ${names(...nodes)} were granted in the wrong order` : fact,
+  }
+
+  const text =
+    explainRuleOff(short, RULE_REASONS, context) ?? because(short.fact, describeUnsafeCause(statement, context))
+  return { text, remark: isOrder ? statement.fact : undefined }
+}
+
+/** The cause is the action only if the run without it has no such violation. */
+function describeUnsafeCause({ check, nodes, at, isAnyway }: Statement, context: Context): string | undefined {
+  const { history, config, from, names } = context
+  const regeneration = history.notes('regenerates').findLast((note) => note.at <= at)
+  const copy = getCopy(context)
+  if (copy && copy.at <= at && !isAnyway) return 'the algorithm assumes that the network duplicates no message'
+  if (regeneration) return 'a timeout cannot tell a slow token from a lost one'
+  if (isAnyway) return undefined
+
+  const target = getTarget(context)
+  const amnesia = target && describeAmnesia([target], { since: from, until: from }, context)
+  if (amnesia)
+    return check?.endsWith('-order') && nodes.includes(target) ? `${amnesia}, including its Lamport clock` : amnesia
+
+  const lost = getDropped(context)
+  const isRival =
+    config.algorithm === 'lamport' &&
+    lost?.message.type === 'request' &&
+    nodes.includes(lost.from) &&
+    nodes.includes(lost.to)
+  return isRival ? `${describeLoss(lost, context)}, and is missing from ${names(lost.to)}’s queue` : undefined
+}
+
+// A request is never granted
+
+const ASSUMPTION = 'The algorithm assumes that no node crashes, and that links eventually deliver every message'
+
+function findBlocked(context: Context): OwnFinding | undefined {
+  return (
+    findNoProcess(context) ??
+    findDeadlocked(context) ??
+    findStoppedToken(context) ??
+    findBlockedRequest(context) ??
+    findBlockedNextRequest(context)
+  )
+}
+
+function toBlocked(at: Micros, describe: () => string, { run }: Context, remark = ASSUMPTION): OwnFinding {
+  const nodes = getWaiting(run).map(({ id }) => id)
+  return { kind: 'blocked', at, subject, nodes, describe: () => ({ text: describe(), remark }) }
+}
+
+function findNoProcess(context: Context): OwnFinding | undefined {
+  if (getRunningServers(context.run.to, context).some((node) => node.context.kind !== 'coordinator')) return undefined
+  return toBlocked(context.from, () => 'no process is left running that could request the critical section', context)
+}
+
+function findDeadlocked(context: Context): OwnFinding | undefined {
+  const cycle = findLongestLasting(context, (at) => [getDeadlocked(at, context)].filter(({ length }) => length > 0))
+  if (!cycle) return undefined
+
+  const describe = () =>
+    `${context.names(...cycle.fact)} are deadlocked, because each holds a vote that another of them needs`
+  return toBlocked(
+    cycle.at,
+    describe,
+    context,
+    'Without deadlock handling, overlapping requests can deadlock even without a fault',
+  )
+}
+
+function getNeededNodes(node: State): readonly NodeId[] {
+  if ('permissions' in node) return getPermissionsNeeded(node)
+  return node.kind === 'central' ? [node.coordinator] : []
+}
+
+const getAwaitedNodes = (node: State): readonly NodeId[] =>
+  getNeededNodes(node).filter((id) => !('permissions' in node && node.permissions.includes(id)))
+
+/** Returns the time from which one of `ids` stays stopped. */
+function findStopTime(ids: readonly NodeId[], context: Context): Micros | undefined {
+  const isStopped = (id: NodeId, at: Micros) => getNode(id, at, context)?.up !== 'up'
+  const stopped = ids.filter((id) => isStopped(id, context.run.to))
+  return findOnset(context, (at) => stopped.some((id) => isStopped(id, at)))
+}
+
+/** Finds a node that does not wait yet, but needs the permission of a node that has stopped. */
+function findBlockedNextRequest(context: Context): OwnFinding | undefined {
+  const { run, names } = context
+  for (const { id, context: node } of getRunningServers(run.to, context)) {
+    const stoppedAt = findStopTime(getNeededNodes(node), context)
+    if (stoppedAt === undefined) continue
+
+    const at = Math.max(stoppedAt, run.notes('enters').findLast((note) => note.node === id)?.at ?? 0)
+    const describe = () =>
+      `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${describeStopped(getNeededNodes(node), at, context)}`
+    return { ...toBlocked(at, describe, context), nodes: [id] }
+  }
+  return undefined
+}
+
+/** A wait on which a request depends. The node that waits can also be its coordinator or one of its voters. */
+interface Dependency extends Wait {
+  readonly requestedAt: Micros
+  readonly describe: () => string
+}
+
+function findBlockedRequest(context: Context): OwnFinding | undefined {
+  const { run, baseline, from } = context
+  // The sentence is about a node that the latest action has blocked, if there is one.
+  const waiting = getWaiting(run)
+  const added = waiting.filter(({ id }) => getWaiting(baseline).every((other) => other.id !== id))
+  const dependencies = (added.length > 0 ? added : waiting).flatMap((node) => listDependencies(node, context))
+
+  const [broken] = dependencies
+    .flatMap((dependency) => findBroken(dependency, context) ?? [])
+    .toSorted((a, b) => a.at - b.at)
+  if (broken) return broken
+
+  const last = dependencies.at(-1)
+  return (
+    last &&
+    toBlocked(Math.max(from, last.requestedAt, last.since), () => `${last.describe()}, and keeps waiting`, context)
+  )
+}
+
+/** Finds the fault that keeps a wait from ending. */
+function findBroken(dependency: Dependency, context: Context): OwnFinding | undefined {
+  const { peers, since, requestedAt, describe } = dependency
+  const blame = (time: Micros, describeCause: (at: Micros) => string | undefined) => {
+    const at = Math.max(context.from, requestedAt, since, time)
+    return toBlocked(at, () => `${describe()}, but ${describeCause(at)}`, context)
+  }
+
+  const missing = findMissing(dependency, context)
+  const [lost] = missing
+  if (lost) return { ...blame(lost.at, (at) => describeMissing(lost, missing, at, context)), events: [lost.send] }
+
+  const stoppedAt = findStopTime(peers, context)
+  if (stoppedAt !== undefined) return blame(stoppedAt, (at) => describeStopped(peers, at, context))
+
+  const starts = getEvents(dependency, context).filter((event) => event.kind === 'start')
+  const restart = starts.find(({ node, isRestart }) => isRestart && peers.includes(node))
+  return (
+    restart && blame(restart.at, () => `${context.names(restart.node)} has restarted without a record of the request`)
+  )
+}
+
+function describeMissing(
+  lost: UndeliveredMessage,
+  missing: readonly UndeliveredMessage[],
+  at: Micros,
+  context: Context,
+) {
+  const hasRestarted = lost.why === 'refused' && getNode(lost.to, at, context)?.up === 'up'
+  if (!hasRestarted) return describeLossCause(lost, context, missing)
+  return `${context.names(lost.to)} was down and missed the ${context.formatMessage(lost.message)}`
+}
+
+function listDependencies({ id, context: node }: Node, context: Context): readonly Dependency[] {
+  const { run, names } = context
+  const events = getEvents({ since: 0, until: run.to }, context)
+  const requestedAt = events.findLast((event) => event.kind === 'state' && event.node === id)?.at ?? 0
+  const awaited = getAwaitedNodes(node)
+
+  const awaitRelease = (keeper: NodeId, holder: NodeId, describe: () => string): Dependency => {
+    const since = getHoldingTime(keeper, holder, context)
+    const needs = ({ to, message }: UndeliveredMessage) =>
+      (to === keeper ? ['release', 'relinquish'] : ['grant', 'inquire']).includes(message.type)
+    return { node: keeper, peers: [holder], since, until: run.to, needs, requestedAt, describe }
+  }
+
+  const head = node.kind === 'lamport' && awaited.length === 0 ? node.queue[0]?.node : undefined
+  if (head)
+    return [
+      awaitRelease(id, head, () => `${names(id)} needs a RELEASE from ${names(head)}, whose request heads its queue`),
+    ]
+
+  const releases = awaited.flatMap((keeper) => {
+    const holder = findHolder(keeper, id, context)
+    if (!holder) return []
+    return awaitRelease(keeper, holder, () =>
+      node.kind === 'central'
+        ? `the coordinator grants ${names(id)}’s request only after a RELEASE from ${names(holder)}`
+        : `${names(id)} needs ${names(keeper)}’s vote, which is free only after a RELEASE from ${names(holder)}`,
+    )
+  })
+  const permissions: Dependency = {
+    node: id,
+    peers: awaited.filter((peer) => releases.every((release) => release.node !== peer)),
+    since: requestedAt,
+    until: run.to,
+    needs: ({ from, message }) => (from === id ? ['request'] : ['grant', 'reply', 'ack']).includes(message.type),
+    requestedAt,
+    describe: () => `${names(id)} needs ${describePermissions(node, context)} to enter`,
+  }
+  return [permissions, ...releases]
+}
+
+/** Returns the node that holds the permission of a running coordinator or voter at which `requester` is queued. */
+function findHolder(keeper: NodeId, requester: NodeId, context: Context): NodeId | undefined {
+  const state = getRunningServers(context.run.to, context).find(({ id }) => id === keeper)?.context
+  if (state?.kind === 'coordinator' && state.disk.queue.includes(requester)) return state.disk.holder ?? undefined
+  return state?.kind === 'maekawa' && state.queue.some(({ node }) => node === requester)
+    ? state.votedFor?.node
+    : undefined
+}
+
+/** Returns the time since which `keeper` has expected a RELEASE from `holder`. */
+function getHoldingTime(keeper: NodeId, holder: NodeId, context: Context): Micros {
+  const period = { since: 0, until: context.run.to }
+  if (context.config.algorithm !== 'lamport') {
+    const sends = getEvents(period, context).filter((event) => event.kind === 'send')
+    return sends.findLast(({ node, message }) => node === keeper && message.type === 'grant')?.at ?? 0
+  }
+
+  const arrivals = getArrivals(keeper, period, context).filter(({ messageId }) => messageId.from === holder)
+  const released = arrivals.findLastIndex(({ message }) => message.type === 'release')
+  return arrivals.slice(released + 1).find(({ message }) => message.type === 'request')?.messageId.sentAt ?? 0
+}
+
+// The token stops
+
+/** The ring stops for all nodes, whether or not one of them is waiting. */
+function findStoppedToken(context: Context): OwnFinding | undefined {
+  const { run, history, config, from, names } = context
+  if (config.algorithm !== 'token-ring') return undefined
+  if (config.regenerate) return findBrokenRing(context)
+
+  const moves = getEvents({ since: 0, until: run.to }, context).filter(
+    (event) => event.kind === 'send' || event.kind === 'deliver',
+  )
+  const last = moves.findLast(({ message }) => message.type === 'token')
+  if (!last) return undefined
+
+  const stop = (at: Micros, describe: () => string) => ({
+    ...toBlocked(Math.max(from, at), () => `no node can enter without the token, and ${describe()}`, context),
+    subject: { type: 'token' },
+    events: [last.id],
+  })
+  if (last.kind === 'send') {
+    const lost = history.undelivered.find(({ send }) => send === last.id)
+    return lost && stop(lost.at, () => describeStoppedToken(lost, context))
+  }
+
+  const actions = run.actions.filter(({ nodes, at }) => nodes.includes(last.node) && at >= last.at)
+  const crash = actions.find(({ entry }) => ['crash', 'restart', 'wipe'].includes(entry.do))
+  if (crash) return stop(crash.at, () => `${names(last.node)} lost the only one in a crash`)
+
+  const pausedAt = findStopTime([last.node], context)
+  return pausedAt === undefined
+    ? undefined
+    : stop(pausedAt, () => `it is stuck at ${names(last.node)}, which is paused`)
+}
+
+function describeStoppedToken(lost: UndeliveredMessage, context: Context): string {
+  const { names } = context
+  if (lost.why === 'waiting') return because(`${names(lost.from)} cannot pass it on`, describeLossCause(lost, context))
+  if (lost.why === 'refused')
+    return `${names(lost.from)} has passed the only one to ${names(lost.to)}, which had crashed`
+  return `the only one was lost between ${names(lost.from)} and ${names(lost.to)}`
+}
+
+/** Finds a link that no token passes any more, although the ring can create new ones. */
+function findBrokenRing(context: Context): OwnFinding | undefined {
+  const isLasting = (lost: UndeliveredMessage) =>
+    getObstacle(lost, context) !== 'loss' && !findNextArrival(lost, context)
+  const lost = context.run.undelivered.find((sent) => sent.message.type === 'token' && isLasting(sent))
+  if (!lost) return undefined
+
+  const describe = () => because('no token can get around the ring', describeLossCause(lost, context))
+  return {
+    ...toBlocked(Math.max(context.from, lost.at), describe, context),
+    subject: { type: 'token' },
+    events: [lost.send],
+  }
+}
+
+// A request is granted
+
+/** Returns the creation of the token with which a node enters, if the action has made that necessary. */
+function findRegeneration({ node, at }: Note, context: Context): Note | undefined {
+  const state = getNode(node, at, context)?.context
+  const token = state?.kind === 'token-ring' ? state.token : undefined
+  return getNewNotes(context, 'regenerates').find((note) => note.at <= at && note.values['generation'] === token)
+}
+
+function explainLateEntry({ fact, note }: Statement, context: Context): string | undefined {
+  const { run, previous, names } = context
+  if (!note) return undefined
+
+  const regeneration = findRegeneration(note, context)
+  if (regeneration) return because(fact, `${names(regeneration.node)} had to time out and create a new token`)
+
+  const getExit = (side: Context['run']) =>
+    side.notes('exits').find(({ node }) => node === getTarget(context))?.at ?? Infinity
+  const staysLonger = isClockFault(context) && getExit(run) > getExit(previous) && getExit(run) <= note.at
+  if (staysLonger) return because(fact, 'a node times its stay inside by its own clock')
+
+  const dropped = getDropped(context)
+  if (dropped?.message.type !== 'ack' || dropped.to !== note.node) return undefined
+  return because(fact, `it has to wait for another message with a later timestamp from ${names(dropped.from)}`)
+}
+
+function explainOtherStay({ what, nodes }: Statement, context: Context): string | undefined {
+  const { names, formatDuration } = context
+  const target = getTarget(context)
+  if (!isClockFault(context) || what.is !== 'shifted' || !target || !nodes.includes(target)) return undefined
+  if (what.work.is !== 'stateEntered' || what.work.state !== 'released') return undefined
+
+  const shift = `${formatDuration(Math.abs(what.by))} ${what.by < 0 ? 'earlier' : 'later'}`
+  return `${names(target)} leaves the critical section ${shift}, because it times its stay by its own clock`
+}
+
+/** The milestone reports an entry that is later than without the action. */
+function findEntry(context: Context): OwnFinding | undefined {
+  const { run, previous, from, isRepair } = context
   const waited = run.serversAt(from).flatMap((node) => (getPhase(node) === 'wanted' ? node.id : []))
   const entries = isRepair ? getNewNotes({ ...context, baseline: previous }, 'enters') : run.notes('enters')
-  const entry = entries.find(({ node }) => isRepair && waited.includes(node)) ?? entries[0]
-  const node = entry && run.serversAt(entry.at).find(({ id }) => id === entry.node)?.context
-  if (!entry || !node) return undefined
+  const affected = isRepair ? waited : [getDropped(context)?.to]
+  const entry = entries.find(({ node }) => affected.includes(node)) ?? entries[0]
+  if (!entry) return undefined
 
-  const { at } = entry
-  const about = { kind: isRepair ? 'recovered' : 'tolerated', at, nodes: [entry.node] } as const
-  if (isClockFault(context)) return { ...about, text: clocks(context) }
+  const about = { at: entry.at, subject, nodes: [entry.node], events: [entry.id] }
+  if (!isRepair && previous.notes('enters').every(({ node }) => node !== entry.node)) {
+    const describe = () =>
+      `${context.names(entry.node)} enters the critical section, which it does not without this fault`
+    return { ...about, kind: 'side-effect', describe }
+  }
 
+  const describe = () => (isClockFault(context) ? clocks(context) : describeEntry(entry, context))
+  return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe }
+}
+
+function describeEntry(entry: Note, context: Context): Wording {
+  const { isRepair, names } = context
   const fact = `${names(entry.node)} enters the critical section`
+  const node = getNode(entry.node, entry.at, context)?.context
+  if (!node) return fact
+
+  const regeneration = findRegeneration(entry, context)
+  if (regeneration) return because(fact, `${names(regeneration.node)} timed out and created a new token`)
+
   const needs = describePermissions(node, context)
-  const [regeneration] = getNewNotes(context, 'regenerates')
-  if (regeneration && regeneration.at <= at)
-    return { ...about, text: `${fact}, because ${names(regeneration.node)} timed out and created a new token` }
-  if (isRepair) return { ...about, text: `${fact}, because it now gets ${needs}` }
-  if (action.do === 'duplicate' && run.notes('ignores').length > 0)
-    return { ...about, text: `${fact} as usual, because a node ignores a message that it does not expect` }
-  if (action.do === 'drop' && config.algorithm === 'lamport') {
-    if (action.type === 'ack')
-      return { ...about, text: `${fact}, because any message with a later timestamp replaces a lost ACK` }
-    const detail = 'One queue was wrong after the loss. With other timing, that violates a guarantee.'
-    return { ...about, text: `${fact}, because its request heads its queue and it has ${needs}`, detail }
+  if (isRepair && node.kind === 'lamport') return because(fact, `its request heads its queue and it has ${needs}`)
+  if (isRepair) return because(fact, `it now gets ${needs}`)
+
+  const ignored = findNoteAtCopy(context, 'ignores')
+  if (ignored && ignored.at <= entry.at)
+    return because(`${fact} as usual`, 'a node ignores a message that it does not expect')
+
+  const dropped = node.kind === 'lamport' ? getDropped(context) : undefined
+  if (dropped?.message.type === 'ack' && dropped.to === entry.node)
+    return because(fact, 'any message with a later timestamp replaces a lost ACK')
+  if (dropped && ['request', 'release'].includes(dropped.message.type)) {
+    const remark = 'Such a loss can leave a queue wrong, which with other timing violates a guarantee'
+    return { text: because(fact, `its request heads its queue and it has ${needs}`), remark }
   }
 
   const isPartial = node.kind === 'central' || node.kind === 'maekawa'
-  return { ...about, text: `${fact}, because it ${isPartial ? 'needs only' : 'still gets'} ${needs}` }
+  return because(fact, `it ${isPartial ? 'needs only' : 'still gets'} ${needs}`)
 }

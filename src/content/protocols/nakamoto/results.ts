@@ -1,27 +1,41 @@
 import {
-  describeUnreachable,
+  because,
+  describeObstacle,
+  describeTiming,
   explainRuleOff,
-  findLasting,
   findNewHarm,
+  findOnset,
+  getArrivals,
   getDropped,
+  getNewLosses,
+  getNewNotes,
+  getNextActionTime,
+  getNotesUntil,
   getRunningServers,
   getTarget,
-  isClockFault,
   sum,
+  type Micros,
+  type NodeId,
   type NodeState,
-  type Result,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type Wording,
 } from '#kit'
 import { diffBlockChains, findBlockById } from './block-tree.ts'
-import type { Config, State } from './miner.ts'
+import type { Config, Message, State } from './miner.ts'
 
 type Context = ResultContext<State, Config>
 
 const CLOCK_USE =
-  'miners follow the longest chain, not timestamps. In this model, a clock’s speed only changes how fast its miner finds blocks'
+  'miners follow the longest chain, not timestamps, and in this model a clock only sets how fast its miner finds blocks'
 /** Blocks that are found at almost the same time do not cause a fork this long. */
 const LASTING_FORK_BLOCKS = 10
+const NEW_BLOCKS = ['findsBlock', 'findsBlockWithPayments']
+const CHAIN = { type: 'chain' }
 
 export const results: ResultRules<State, Config> = {
   question: () => 'Do the miners still build one chain?',
@@ -29,23 +43,44 @@ export const results: ResultRules<State, Config> = {
   clocks: () => CLOCK_USE,
 
   find(context) {
-    const result =
-      findNewHarm(context, findFork) ??
-      findAttack(context) ??
-      (context.isRepair ? findRecovery(context) : findTolerance(context))
-    return result ? [result] : []
+    const harm = findNewHarm(context, findFork) ?? findAttack(context) ?? findNoMiners(context)
+    if (harm || context.action.do === 'byzantine') return [harm]
+    if (setsClock(context)) return [findGrowth(context)]
+    if (context.isRepair) return [findCatchUp(context) ?? findGrowth(context)]
+
+    const refill = context.action.do === 'wipe' ? findCatchUp(context) : undefined
+    return [refill ?? findFetchedBlock(context) ?? findShortFork(context) ?? findGrowth(context)]
   },
 
-  explain({ kind, check, fact }, context) {
-    if (check === 'accepted-payments-stay') return `${fact}: the longest chain wins, even over confirmed blocks`
-    return kind === 'violation' ? explainRuleOff(fact, RULE_REASONS, context) : undefined
+  // Any fault changes which miner wins which block.
+  review: ({ kind }, { action }) => (kind === 'side-effect' && action.do !== 'byzantine' ? null : undefined),
+
+  explain(statement, context) {
+    if (statement.kind !== 'violation') return undefined
+    if (statement.check === 'accepted-payments-stay') return explainLostPayment(statement, context)
+    return explainRuleOff(statement, { 'validate-blocks': 'a miner does not check the payments in a block' }, context)
   },
 }
 
-const RULE_REASONS = {
-  'validate-blocks': 'a miner does not check the payments in a block',
-  'longest-chain': 'a miner does not switch to a longer branch',
+/** A wrong clock keeps no block from a miner, so its repair leaves nothing to recover from. */
+const setsClock = ({ action }: Context): boolean => action.do === 'drift' || action.do === 'skew'
+
+function explainLostPayment({ fact, at, nodes }: Statement, { run, names }: Context): Wording | undefined {
+  const note = run.notes('reorganizes').find((other) => other.at === at && other.node === nodes[0])
+  if (!note) return undefined
+
+  const text = `${names(note.node)} loses an accepted payment, because the longest chain wins, even over confirmed blocks`
+  return { text, remark: fact }
 }
+
+const aboutBlock = ({ id, at, node, values }: Note) => ({
+  at,
+  subject: { type: 'block', id: String(values['block']) },
+  nodes: [node],
+  events: [id],
+})
+
+// Harm
 
 /** Returns the length of the longer branch, or 0 if one miner's chain contains the other's. */
 function measureFork(a: NodeState<State> | undefined, b: NodeState<State> | undefined): number {
@@ -54,88 +89,173 @@ function measureFork(a: NodeState<State> | undefined, b: NodeState<State> | unde
   return removed.length > 0 && added.length > 0 ? Math.max(removed.length, added.length) : 0
 }
 
-function findFork(context: Context): Result | undefined {
-  const { run, names } = context
-  const [first, ...others] = getRunningServers(run.to, context).filter(({ byzantine }) => !byzantine)
-  const rival = others.find((other) => measureFork(first, other) >= LASTING_FORK_BLOCKS)
+function isForked(pair: readonly NodeId[], at: Micros, run: ObservedRun<State>): boolean {
+  const [a, b] = run.serversAt(at).filter(({ id, up }) => pair.includes(id) && up === 'up')
+  return measureFork(a, b) > 0
+}
+
+function findFork(context: Context): OwnFinding | undefined {
+  const miners = getRunningServers(context.run.to, context).filter(({ byzantine }) => !byzantine)
+  const [first] = miners
+  const rival = miners.find((other) => measureFork(first, other) >= LASTING_FORK_BLOCKS)
   if (!first || !rival) return undefined
 
-  const obstacle = describeUnreachable(first.id, [rival.id], run.to, context)
-  const reason = obstacle
-    ? `each extends the longest chain that it knows, and ${obstacle}`
-    : 'neither switches to the other’s branch'
-  const text = `the chain forks, and ${names(first.id, rival.id)} mine on different branches: ${reason}`
-  const lasting = findLasting(context, (at) => {
-    const [a, b] = getRunningServers(at, context).filter(({ id }) => id === first.id || id === rival.id)
-    return measureFork(a, b) > 0 ? text : undefined
-  })
-  return lasting && { kind: 'diverged', ...lasting, nodes: [first, ...others].map(({ id }) => id) }
+  const pair = [first.id, rival.id]
+  const onset = findOnset(context, (time) => isForked(pair, time, context.run))
+  if (onset === undefined) return undefined
+
+  // A fork from before the action is due to it only once it has stopped a block.
+  const lost = getNewLosses(context).find(
+    ({ from, to, message }) => pair.includes(from) && pair.includes(to) && message.type !== 'tx',
+  )
+  const at = Math.max(onset, lost?.at ?? onset)
+
+  const describe = () => describeFork(first.id, rival.id, at, context)
+  return { kind: 'diverged', at, subject: CHAIN, nodes: miners.map(({ id }) => id), describe }
+}
+
+function describeFork(node: NodeId, rival: NodeId, at: Micros, context: Context): string {
+  const { config, names } = context
+  const until = getNextActionTime(at, context)
+  const cause = describeObstacle(
+    { node, peers: [rival], since: at, until, needs: ({ message }) => message.type !== 'tx' },
+    context,
+  )
+
+  const fact = `the chain forks, and ${names(node, rival)} each extend their own branch`
+  if (cause) return because(fact, cause)
+  if (!config.rules['longest-chain']) return because(fact, 'a miner does not switch to a longer one')
+
+  const occursIn = (other: ObservedRun<State>) => isForked([node, rival], other.to, other)
+  return because(fact, describeTiming({ nodes: [node, rival], at, occursIn }, context))
 }
 
 /** Finds an honest miner that switches to a branch that an attacker has withheld. */
-function findAttack({ run, action, names }: Context): Result | undefined {
+function findAttack({ run, action, names }: Context): OwnFinding | undefined {
   if (action.do !== 'byzantine') return undefined
-  for (const { node, at, values } of run.notes('reorganizes')) {
+
+  for (const note of run.notes('reorganizes')) {
+    const { node, at, values } = note
     const miner = run.serversAt(at).find(({ id }) => id === node)
     const block = miner && findBlockById(miner.context.disk, String(values['block']))
     if (!block?.wasWithheld) continue
-    const text = `${names(node)} abandons ${values['removed']}, because ${names(block.miner)} has published a longer branch that it mined in secret`
-    return { kind: 'different-result', at, nodes: [node], text }
+
+    const describe = () =>
+      `${names(node)} abandons ${values['removed']}, because ${names(block.miner)} has published a longer branch that it mined in secret`
+    return { kind: 'different-result', ...aboutBlock(note), describe }
   }
   return undefined
 }
 
-function findRecovery(context: Context): Result | undefined {
-  const { run, names } = context
+const getHashPowerPct = (at: Micros, context: Context): number =>
+  sum(getRunningServers(at, context).map((miner) => miner.context.hashPowerPct))
+
+function findNoMiners(context: Context): OwnFinding | undefined {
+  if (getHashPowerPct(context.from, context) > 0) return undefined
+
+  const describe = () => 'no miner is running, so the chain does not grow'
+  return { kind: 'blocked', at: context.from, subject: CHAIN, nodes: [], describe }
+}
+
+// A chain that goes on
+
+/** Finds a miner that adopts the blocks of others after a repair or a wipe. */
+function findCatchUp(context: Context): OwnFinding | undefined {
+  const { isRepair, names } = context
   const target = getTarget(context)
-  const [request] = run.notes('requestsParent')
-  const notes = run.notes('reorganizes', 'extendsChain').filter(({ node }) => node === (target ?? node))
-  const switched = target ? undefined : notes.find(({ note }) => note === 'reorganizes')
-  const note = switched ?? notes[0]
-  if (!note) {
-    const block = run.notes('findsBlock', 'findsBlockWithPayments').find(({ node }) => node === (target ?? node))
-    if (!block) return undefined
-    return {
-      kind: 'recovered',
-      at: block.at,
-      nodes: [block.node],
-      text: `${names(block.node)} finds a block, because mining needs no quorum`,
-    }
+  const hasFetched = ({ node, at }: Note) =>
+    getNotesUntil(at, context, 'requestsParent').some((other) => other.node === node)
+
+  const notes = getNewNotes(context, 'reorganizes', 'extendsChain').filter(({ node }) => node === (target ?? node))
+  const note = notes.find(hasFetched) ?? notes[0]
+  if (!note) return undefined
+
+  const describe = () => {
+    const name = names(note.node)
+    if (note.note === 'reorganizes')
+      return `${name} switches to the longer branch and abandons ${note.values['removed']}, because the longest chain wins`
+    return `${name} ${hasFetched(note) ? 'has fetched blocks that it lacked' : 'receives a new block'} and extends its chain`
   }
-
-  const { node, at, values } = note
-  const fetches =
-    request && request.at < at && run.notes('requestsParent').some((other) => other.node === node && other.at < at)
-  const text =
-    note.note === 'reorganizes'
-      ? `${names(node)} switches to the longer branch and abandons ${values['removed']}, because the longest chain wins`
-      : `${names(node)} ${fetches ? 'has fetched the blocks that it missed' : 'receives new blocks'}, and mines on the longest chain`
-  return { kind: 'recovered', at, nodes: [node], text }
+  return { kind: isRepair ? 'recovered' : 'side-effect', ...aboutBlock(note), describe }
 }
 
-function findTolerance(context: Context): Result | undefined {
-  const { run, from, action } = context
-  const miners = getRunningServers(from, context)
-  const [block] = run.notes('findsBlock', 'findsBlockWithPayments')
-  if (!block && miners.every((miner) => miner.context.hashPowerPct === 0))
-    return { kind: 'blocked', at: from, nodes: [], text: 'no miner is running, so the chain does not grow' }
-  if (!block || action.do === 'byzantine') return undefined
-  return { kind: 'tolerated', at: block.at, nodes: [block.node], text: describeTolerance(miners, context) }
+/** Finds a miner that gets a block on request, after the fault has stopped that block. */
+function findFetchedBlock(context: Context): OwnFinding | undefined {
+  const { run, names } = context
+  const getBlockId = (message: Message) => (message.type === 'block' ? message.block.id : undefined)
+  const lost = getNewLosses(context).find(({ message, why }) => message.type === 'block' && why !== 'refused')
+  if (!lost) return undefined
+
+  const id = getBlockId(lost.message as Message)
+  const request = run.notes('requestsParent').find(({ node, values }) => node === lost.to && values['missing'] === id)
+  const arrivals = request ? getArrivals(lost.to, { since: request.at, until: run.to }, context) : []
+  const arrival = arrivals.find(({ message }) => getBlockId(message as Message) === id)
+  if (!arrival) return undefined
+
+  return {
+    kind: 'tolerated',
+    at: arrival.at,
+    subject: { type: 'block', id },
+    nodes: [lost.to],
+    events: [lost.send, arrival.id],
+    describe: () =>
+      `${names(lost.to)} missed block ${id}, but fetches it from ${names(arrival.messageId.from)} once a later block builds on it`,
+  }
 }
 
-function describeTolerance(miners: readonly NodeState<State>[], context: Context): string {
-  const { run, from, action } = context
-  if (isClockFault(context)) return CLOCK_USE
-  if (action.do === 'duplicate') return 'a miner ignores a block or a payment that it already has'
-  if (action.do === 'partition')
-    return 'mining needs no quorum, so each side extends the chain that it knows. Only the longest branch survives a heal'
-  if (action.do === 'slowLink') return 'a late block can cause only a short fork, because the longest chain wins'
-  if (getDropped(context)?.message.type === 'tx')
+/** Finds blocks that a miner abandons only with the fault, if that makes forks more frequent. */
+function findShortFork(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  const switches = run.notes('reorganizes')
+  const usual = previous.notes('reorganizes')
+  const note = switches.find(({ values }) => usual.every((other) => other.values['removed'] !== values['removed']))
+  if (!note || switches.length <= usual.length) return undefined
+
+  const describe = () =>
+    `the chain forked, and ${names(note.node)} abandons ${note.values['removed']}, because the longest chain wins`
+  return { kind: 'side-effect', ...aboutBlock(note), describe }
+}
+
+function findGrowth(context: Context): OwnFinding | undefined {
+  const { run, isRepair } = context
+  const repaired = isRepair ? getTarget(context) : undefined
+  const block = run.notes(...NEW_BLOCKS).find(({ node }) => node === (repaired ?? node))
+  if (!block) return undefined
+
+  return {
+    kind: isRepair && !setsClock(context) ? 'recovered' : 'tolerated',
+    ...aboutBlock(block),
+    describe: () => describeGrowth(block, context),
+  }
+}
+
+function describeGrowth(block: Note, context: Context): string {
+  const { run, previous, from, names } = context
+  if (setsClock(context)) return CLOCK_USE
+
+  const share = getHashPowerPct(from, context)
+  if (share < getHashPowerPct(from, { ...context, run: previous })) {
+    const isSlower = run.notes(...NEW_BLOCKS).length < previous.notes(...NEW_BLOCKS).length
+    return `mining needs no quorum, so the remaining ${Math.round(share)}% of the hash power keeps finding blocks${isSlower ? ', only more slowly' : ''}`
+  }
+  return (
+    describeHarmlessMessage(context) ??
+    `${names(block.node)} finds a block, because mining needs no quorum and waits for no other miner`
+  )
+}
+
+function describeHarmlessMessage(context: Context): string | undefined {
+  const { run, previous, action, names } = context
+  const countExtra = (...notes: readonly string[]) => run.notes(...notes).length - previous.notes(...notes).length
+  if (action.do === 'duplicate' && countExtra('knowsBlock', 'ignoresPayment') > 0)
+    return 'a miner ignores a block or a payment that it already has'
+
+  const dropped = getDropped(context)
+  if (!dropped) return undefined
+
+  const message = dropped.message as Message
+  if (message.type === 'tx' && countExtra('acceptsPayment') >= 0)
     return 'any miner that has a payment can put it in a block, so not every miner needs to receive it'
-
-  const isStopped = 'node' in action && run.serversAt(from).some(({ id, up }) => id === action.node && up !== 'up')
-  const share = Math.round(sum(miners.map((miner) => miner.context.hashPowerPct)))
-  return isStopped
-    ? `mining needs no quorum, so the remaining ${share}% of the hash power keeps extending the chain, only more slowly`
-    : 'the chain keeps growing, and a miner that misses a block fetches it once a later block builds on it'
+  if (message.type !== 'block') return undefined
+  return `${names(dropped.to)} missed block ${message.block.id}, but needs it only if a longer chain builds on it`
 }

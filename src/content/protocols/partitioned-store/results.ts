@@ -1,28 +1,34 @@
 import {
+  because,
   describeLossCause,
+  describeNoteTiming,
   describeStopped,
-  describeUnreachable,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainLostRequest,
+  describeTimeoutCause,
+  explainRuleOff,
   explainToleratedMessage,
-  explainUnsafeStep,
+  findNextArrival,
+  getNewNotes,
+  getNextActionTime,
   getNotesOfRequest,
   getNotesUntil,
   getPeers,
-  getReachableServers,
-  getServerIds,
+  getRequestReceivers,
+  getRunningServers,
   getTarget,
-  isClockFault,
+  ifResent,
   msToMicros,
   plural,
-  type ComparedResult,
+  type Finding,
+  type MessageReasons,
   type Micros,
   type NodeId,
-  type Result,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type Wording,
 } from '#kit'
 import { getPartitionForKey, getPartitionHosts, toNodeId } from './database.ts'
 import { isServing, type State } from './host.ts'
@@ -33,234 +39,396 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   question: () => 'Does one cluster keep running, with a replica of every shard?',
 
-  clocks: () =>
-    'each shard’s leader orders its calls without a clock, and this fault makes no server miss its heartbeat timeout',
+  clocks(context) {
+    if (!hasUsualTimeouts(context)) return undefined
+    return (
+      describeIdleTarget(context) ??
+      'each shard’s leader orders its calls without a clock, and this clock makes no heartbeat time out'
+    )
+  },
 
-  find: (context) => [...findShutdown(context), ...findSeparateClusters(context)],
+  find: (context) => [
+    ...context.run.notes(...STOP_NOTES).map((stop) => toShutdown(stop, context)),
+    findSeparateClusters(context),
+  ],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review: (finding, context) =>
+    finding.kind === 'blocked' || finding.kind === 'rejected' ? reviewCallAtShutdown(finding, context) : undefined,
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainLostWrite(statement, context)
       case 'violation':
-        return explainViolation(result, context)
+        return explainViolation(statement, context)
+      case 'split-brain':
+        return explainRuleOff(statement, { 'partition-detection': RULES['partition-detection'] }, context)
       case 'failover':
-        return explainFailover(result, context)
+        return explainFailover(statement, context)
       case 'blocked':
       case 'rejected':
-        return explainCutOffClient(result, context) ?? explainUnavailable(result, context)
-      case 'delayed':
-        return explainStall(result, context) ?? explainDelay(result, context)
-      case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
-      case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
         return (
-          explainIdleHost(result, context) ??
-          explainIdle(result, MESSAGE_REASONS, 'a call needs only the replicas of its shard', context)
+          explainNoCluster(statement, context) ??
+          explainUnreachedLeader(statement, context) ??
+          explainQueued(statement, context) ??
+          explainMissingReplica(statement, context)
         )
+      case 'delayed':
+        return explainStall(statement, context)
+      case 'tolerated':
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
+        )
+      case 'recovered':
+        return explainRecovered(statement, context)
+      case 'unchanged':
+        if (context.action.do === 'heal') return describeOutage(context) ?? explainRecovered(statement, context)
+        return statement.what.is === 'noDifference'
+          ? (describeIdleTarget(context) ?? describeOutage(context))
+          : undefined
       default:
         return undefined
     }
   },
 }
 
-const STOP_NOTES = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete']
+// Reading the run
 
-function findShutdown(context: Context): readonly Result[] {
-  const { run, config } = context
-
-  return run.notes(...STOP_NOTES).flatMap(({ node, at }) => {
-    // By then, the other servers have detected the same failure.
-    const settledAt = Math.min(run.to, at + msToMicros(2 * config.timeoutMs))
-    const isDatabaseUp = run.serversAt(settledAt).some((host) => host.up === 'up' && isServing(host))
-    const text = describeStop(node, at, context)
-    return text === undefined ? [] : { kind: isDatabaseUp ? 'declared-dead' : 'blocked', at, text, nodes: [node] }
-  })
-}
-
-/** Finds two serving clusters with no common server. */
-function findSeparateClusters({ run, names }: Context): readonly Result[] {
-  for (const { node, at } of run.notes('goesOn', 'goesOnAlone')) {
-    const serving = run.serversAt(at).filter((host) => host.up === 'up' && isServing(host))
-    const clusters = new Map(serving.map(({ id, context }) => [id, context.cluster.hosts.map(toNodeId)]))
-    const own = clusters.get(node)
-    const other = own && [...clusters.values()].find((members) => !members.some((id) => own.includes(id)))
-    if (!own || !other) continue
-
-    const text = `there are two clusters, one with ${names(...other)} and one with ${names(...own)}. Each has a replica of every shard and continues without the other`
-    return [{ kind: 'split-brain', at, text, nodes: [...other, ...own] }]
-  }
-  return []
-}
-
-/** Returns why a host has shut down since the fault. */
-function describeStop(host: NodeId, at: Micros, context: Context): string | undefined {
-  const stop = getNotesUntil(at, context, ...STOP_NOTES).find(({ node }) => node === host)
-  if (!stop) return undefined
-
-  const name = context.names(host)
-  const { left, hosts, lowest } = stop.values
-  if (stop.note === 'stopsIncomplete')
-    return `${name} shuts down, because a shard has no replica on the remaining servers`
-  const side =
-    stop.note === 'stopsAsHalf'
-      ? `half of the servers, without the tie-breaker ${context.names(String(lowest))}`
-      : `${left} of ${hosts} servers`
-  return `${name} shuts down to prevent a split brain, because its side has only ${side}`
-}
+const getServingHosts = (at: Micros, context: Context) => getRunningServers(at, context).filter(isServing)
 
 /** Returns the replicas of the request's shard, leader first, according to a host that is serving. */
-function getReplicas({ request, at }: Pick<ComparedResult, 'request' | 'at'>, { run }: Context): readonly NodeId[] {
-  const [cluster] = run
-    .serversAt(at)
-    .flatMap((host) => (host.up === 'up' && isServing(host) ? host.context.cluster : []))
-    .toSorted((a, b) => b.epoch - a.epoch)
+function getReplicas({ request, at }: Finding, context: Context): readonly NodeId[] {
+  const clusters = getServingHosts(at, context).map((host) => host.context.cluster)
+  const [cluster] = clusters.toSorted((a, b) => b.epoch - a.epoch)
   const key = request?.op.key
   return cluster && key !== undefined ? getPartitionHosts(cluster, getPartitionForKey(cluster.catalog, key)) : []
 }
 
-function explainLostWrite(result: ComparedResult, context: Context): string | undefined {
-  const { fact, at } = result
-  const { action, config, run, from, names } = context
-  if (at === from && action.do === 'restart' && config.commandLog === 'off')
-    return `${fact}. Without a command log, a restart cannot bring back what was only in memory`
+/** Returns the servers that receive a request while its result is shown. */
+const getReceivers = ({ request, at }: Finding, context: Context): readonly NodeId[] =>
+  request ? getRequestReceivers(request, getNextActionTime(at, context), context) : []
 
-  const reset = run.notes('discards').find((note) => note.at === at)
-  if (reset && !config.rules['partition-detection'])
-    return `${fact}. ${names(reset.node)} had continued as a separate cluster, and discards its data to rejoin`
+/** Returns true if the same heartbeats time out at the same times as without the action. */
+const hasUsualTimeouts = (context: Context): boolean =>
+  getNewNotes(context, 'misses').length === 0 &&
+  context.run.notes('misses').length === context.previous.notes('misses').length
 
-  const isDown = (id: NodeId, time: Micros) => run.serversAt(time).some((host) => host.id === id && host.up === 'down')
-  const replicas = getReplicas({ ...result, at: at - 1 }, context)
-  const candidates = replicas.length > 0 ? replicas : getServerIds(at, context)
-  const crashed = candidates.filter((id) => isDown(id, at) && !isDown(id, at - 1))
-  if (crashed.length === 0) return undefined
-
-  const role = plural(crashed.length, 'was the last running replica', 'were the last running replicas')
-  const storage = config.commandLog === 'off' ? 'kept it only in memory' : 'had not yet flushed the command log'
-  return `${fact}. ${names(...crashed)} ${role} of that data, and ${storage}`
+/** Returns why the heartbeats of a peer have timed out. */
+function describeSilence(note: Note, context: Context): string | undefined {
+  const peer = String(note.values['peer'])
+  const silentAt = Math.max(0, note.at - msToMicros(context.config.timeoutMs) / 2)
+  const hadShutDown = getRunningServers(silentAt, context).some((host) => host.id === peer && host.context.isStopped)
+  return hadShutDown
+    ? `${context.names(peer)} shut down`
+    : describeTimeoutCause({ note, peer, types: ['heartbeat'] }, context)
 }
 
-function explainViolation(result: ComparedResult, context: Context): string | undefined {
-  const { fact, check } = result
-  const { reads, rules } = context.config
-  if (check === 'same-calls-same-rows')
-    return `${fact}. Each replica executes the call itself, so it must be deterministic`
-  if (check === 'no-dirty-reads' && reads === 'fast')
-    return `${fact}. A fast read does not wait until every replica has executed the call`
+// Changes of the cluster
 
-  const splits = !rules['partition-detection'] && 'continued as a separate cluster instead of shutting down'
-  const overlaps = 'started a call while another call was still running'
-  return explainUnsafeStep(result, { overlaps, goesOnAlone: splits, goesOn: splits }, context)
+const STOP_NOTES = ['stopsAsSmaller', 'stopsAsHalf', 'stopsIncomplete', 'stopsEmpty']
+
+function toShutdown(stop: Note, context: Context): OwnFinding {
+  const { run, previous, config, isRepair, second } = context
+  const { id, node, at } = stop
+  const about = { at, subject: { type: 'shutdown', id: node }, nodes: [node], events: [id] }
+
+  // By then, the other servers have detected the same failure.
+  const settledAt = Math.min(run.to, at + msToMicros(2 * config.timeoutMs))
+  const isDatabaseUp = getServingHosts(settledAt, context).length > 0
+
+  const nextActionAt = getNextActionTime(context.from, context)
+  const usual = previous.notes(stop.note).find((note) => note.node === node && note.at <= nextActionAt)
+  if (usual && isDatabaseUp && !isRepair && Math.abs(at - usual.at) >= second)
+    return { ...about, kind: 'side-effect', describe: () => describeShiftedStop(stop, at - usual.at, context) }
+
+  return { ...about, kind: isDatabaseUp ? 'declared-dead' : 'blocked', describe: () => describeStop(stop, context) }
 }
 
-function explainIdleHost({ at }: ComparedResult, context: Context): string | undefined {
-  const { run, from, isRepair, names } = context
-  const host = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
-  if (host && !isRepair && !isServing(host)) return `${names(host.id)} had already left the cluster`
+const findTimeoutOf = ({ step }: Note, { run }: Context) => run.notes('misses').find((note) => note.step === step)
 
-  const isDatabaseUp = run.serversAt(at).some((other) => other.up === 'up' && isServing(other))
-  return isDatabaseUp
-    ? undefined
-    : 'the database is down, and a server that has left the cluster must restart to rejoin'
+function describeShiftedStop(stop: Note, by: Micros, context: Context): Wording {
+  const { names, formatDuration } = context
+  const verb = findTimeoutOf(stop, context) ? 'times out and shuts down' : 'shuts down'
+  const fact = `${names(stop.node)} ${verb} ${formatDuration(Math.abs(by))} ${by < 0 ? 'earlier' : 'later'} than without this fault`
+  return { text: because(fact, describeNoteTiming(stop, [], context)), remark: describeStopRule(stop, context) }
 }
 
-function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
+function describeStop(stop: Note, context: Context): Wording {
+  const timeout = findTimeoutOf(stop, context)
+  const cause = timeout && describeSilence(timeout, context)
+  const remark = cause && `The heartbeats of ${context.names(...getPeers([timeout]))} timed out, because ${cause}`
+  return { text: describeStopRule(stop, context), remark }
+}
+
+function describeStopRule({ node, note, values }: Note, { names }: Context): string {
+  if (note === 'stopsEmpty')
+    return `${names(node)} shuts down, because no replica is known to have the latest data of its shard`
+  if (note === 'stopsIncomplete')
+    return `${names(node)} shuts down, because a shard has no replica on the remaining servers`
+
+  const { left, hosts, lowest } = values
+  const side =
+    note === 'stopsAsHalf'
+      ? `half of the servers, without the tie-breaker ${names(String(lowest))}`
+      : `${left} of ${hosts} servers as alive`
+  return `${names(node)} shuts down to prevent a split brain, because it counts only ${side}`
+}
+
+/** Finds two serving clusters with no common server. */
+function findSeparateClusters(context: Context): OwnFinding | undefined {
   const { run, names } = context
-  const hosts = run.serversAt(at).find(({ id }) => id === nodes[0])?.context.cluster.hosts ?? []
-  const removed = getPeers(getNotesUntil(at, context, 'misses')).filter(
-    (id) => !hosts.some((host) => toNodeId(host) === id),
-  )
-  if (removed.length === 0) return undefined
-  return `${fact}, because the heartbeats of ${names(...removed)} timed out, and the remaining servers have a replica of every shard`
-}
+  for (const note of run.notes('goesOn', 'goesOnAlone')) {
+    const { node, at } = note
+    const clusters = new Map(
+      getServingHosts(at, context).map((host) => [host.id, host.context.cluster.hosts.map(toNodeId)]),
+    )
+    const own = clusters.get(node)
+    const other = own && [...clusters.values()].find((members) => !members.some((id) => own.includes(id)))
+    if (!own || !other) continue
 
-function explainUnavailable(result: ComparedResult, context: Context) {
-  const { fact, request, at } = result
-  const { run, names } = context
-  if (!request) return undefined
-
-  const reply = result.undelivered.find(({ to, message }) => to === request.client && message.type === 'redirect')
-  if (reply?.why === 'dropped') return `${fact}, because ${describeLossCause(reply, context)}`
-
-  const reached = getReachableServers(request.client, at, context)
-  const getHosts = (time: Micros) => run.serversAt(time).filter(({ id }) => reached.includes(id))
-  const usuallyStopped = context.baseline.notes(...STOP_NOTES).map(({ node }) => node)
-  if (!getHosts(run.to).some(isServing)) {
-    const stop = run.notes(...STOP_NOTES).find(({ node }) => reached.includes(node) && !usuallyStopped.includes(node))
-    if (stop)
-      return { text: describeStop(stop.node, stop.at, context) ?? fact, at: Math.max(at, stop.at), detail: fact }
-    if (!getHosts(at).some(isServing)) {
-      const left = `${names(...reached)} ${plural(reached.length, 'has', 'have')} left the cluster, and only a running cluster can admit a server`
-      const text = explainLostRequest(result, () => undefined, context)
-      return text ? { text, detail: `A retry would not help: ${left}` } : `${fact}, because ${left}`
+    const describe = () =>
+      `there are two clusters, one with ${names(...other)} and one with ${names(...own)}, and each has a replica of every shard`
+    return {
+      kind: 'split-brain',
+      at,
+      subject: { type: 'cluster' },
+      nodes: [...other, ...own],
+      events: [note.id],
+      describe,
     }
   }
-
-  const [leader] = getReplicas(result, context)
-  const unreachable = leader && describeUnreachable(request.client, [leader], at, context)
-  if (unreachable) return `${fact}, because only the leader of its shard executes a call, and ${unreachable}`
-
-  const queue = run.serversAt(at).find(({ id }) => id === leader)?.context.queue ?? []
-  const queued = queue.find(({ call }) => call.id === request.op.id)
-  const isBehind = queue.some((other) => other.isBlocked && other !== queued && other.partition === queued?.partition)
-  const fragment = run.undelivered.find(
-    (sent) => sent.at <= at && ['stand', 'stands', 'goOn'].includes(sent.message.type),
-  )
-  if (isBehind && fragment)
-    return `${fact}, because it is queued behind a call that waits for every shard, and ${describeLossCause(fragment, context)}`
-
-  const lost = result.undelivered.find(({ from, to }) => from !== request.client && to !== request.client)
-  if (!lost) return explainLostRequest(result, () => undefined, context)
-  return `${fact}, because a call waits for every replica that it involves, and ${describeLossCause(lost, context)}`
+  return undefined
 }
 
-function explainStall(result: ComparedResult, context: Context): string | undefined {
-  const { fact, undelivered } = result
-  const suspects = getPeers(getNotesOfRequest(result, context, 'misses'))
-  if (suspects.length > 0)
-    return `${fact}, because a call waits for every replica of its shard, until the cluster removes a server whose heartbeats time out`
+function explainFailover({ fact, at, nodes, what }: Statement, context: Context) {
+  const { run, history, names } = context
+  if (what.is !== 'takeover') return undefined
 
-  const isResent = undelivered.some(({ message }) => message.type === 'run' || message.type === 'ran')
-  return isResent
-    ? `${fact}, because the shard’s leader waits for every replica, and had to resend the call`
+  const members =
+    run
+      .serversAt(at)
+      .find(({ id }) => id === nodes[0])
+      ?.context.cluster.hosts.map(toNodeId) ?? []
+  const timeout = history
+    .notes('misses')
+    .findLast((note) => note.at <= at && members.includes(note.node) && note.values['peer'] === what.former)
+  if (!timeout || members.includes(what.former)) return undefined
+
+  const cause = describeSilence(timeout, context)
+  const silence = `${names(what.former)}’s heartbeats timed out`
+  return {
+    text: because(fact, cause ? `${cause}, so ${silence}` : silence),
+    remark: 'The remaining servers have a replica of every shard',
+  }
+}
+
+function describeIdleTarget(context: Context): string | undefined {
+  const { run, from, isRepair, names } = context
+  const host = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
+  return host?.context.isStopped && !isRepair
+    ? `${names(host.id)} had already shut down and left the cluster`
     : undefined
 }
 
-const MESSAGE_REASONS = {
-  lost: {
-    heartbeat: 'the next heartbeat arrives before the failure detection timeout',
-    ran: 'the replica’s next heartbeat also reports which calls it has executed',
-  },
-  duplicated: 'calls are numbered and heartbeats only repeat a state, so a copy changes nothing',
+function describeOutage(context: Context): string | undefined {
+  const isDown = [context.from, context.run.to].every((at) => getServingHosts(at, context).length === 0)
+  const hasShutDown = getRunningServers(context.from, context).some((host) => host.context.isStopped)
+  return isDown && hasShutDown
+    ? 'the database is down, and a server that has shut down must restart to rejoin'
+    : undefined
 }
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
-  if (aboutMessage) return aboutMessage
+// Failures of safety
 
-  const replicas = getReplicas(result, context)
-  if (replicas.length === 0) return undefined
+function explainLostWrite(statement: Statement, context: Context) {
+  const { fact, at, what } = statement
+  const { config, run, history, names } = context
 
-  const stopped = describeStopped(replicas, result.at, context)
-  const isFastRead = result.request?.op.op === 'read' && context.config.reads === 'fast'
-  if (isFastRead) return `${result.fact}, because a fast read needs only one replica of its shard`
-  if (stopped && (result.request?.calledAt ?? 0) < context.from)
-    return `${result.fact}, but only because every replica had already executed the call. Now ${stopped}`
-  return `${result.fact}, because a call needs only the ${plural(replicas.length, 'server', 'servers')} of its own shard, ${context.names(...replicas)}`
+  const reset = run.notes('discards').find((note) => note.at === at)
+  if (reset) {
+    const wasSeparate =
+      history.notes('goesOn', 'goesOnAlone').some(({ node }) => node === reset.node) &&
+      !config.rules['partition-detection']
+    return because(
+      fact,
+      `${names(reset.node)} ${wasSeparate ? 'had continued as a separate cluster, and ' : ''}discards its data to rejoin`,
+    )
+  }
+
+  const crashes = run.actions.filter((action) => action.at === at && ['crash', 'restart'].includes(action.entry.do))
+  const crashed = crashes.flatMap(({ nodes }) => nodes)
+  const keys = what.is === 'lostWrites' ? what.writes.flatMap(({ op }) => op.key ?? []) : []
+  const hasShard = ({ replicas, cluster }: State) =>
+    keys.some((key) => getPartitionForKey(cluster.catalog, key) in replicas)
+  const holders = run
+    .serversAt(at - 1)
+    .flatMap((host) => (crashed.includes(host.id) && hasShard(host.context) ? host.id : []))
+  if (holders.length === 0 || config.commandLog === 'sync') return undefined
+
+  const storage = config.commandLog === 'off' ? 'without a command log' : 'and had not flushed the command log'
+  return because(
+    fact,
+    `${names(...holders)} had the last ${plural(holders.length, 'copy', 'copies')} only in memory, ${storage}`,
+  )
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
-  const stopped = run
-    .serversAt(run.to)
-    .flatMap(({ id, up, context: host }) => (up === 'up' && host.isStopped ? id : []))
+const RULES = {
+  'one-at-a-time': 'a shard runs several calls at once',
+  'partition-detection': 'a possible minority continues instead of shutting down',
+  'seeded-random': 'each replica generates its own random numbers',
+  'call-time': 'each replica reads its own clock',
+  'ordered-rows': 'each replica picks the first row in its own order',
+}
+
+function explainViolation(statement: Statement, context: Context) {
+  const { check, fact: remark } = statement
+  if (check === 'same-calls-same-rows') {
+    const fact = 'two replicas executed the same calls but wrote different data'
+    return { text: explainRuleOff({ ...statement, fact }, RULES, context) ?? fact, remark }
+  }
+  if (check === 'no-dirty-reads' && context.config.reads === 'fast')
+    return {
+      text: 'a client read a row that was then lost, because a fast read does not wait for every replica',
+      remark,
+    }
+
+  return explainRuleOff(statement, RULES, context)
+}
+
+// Requests
+
+/** If the server of an unanswered call shuts down, the result waits for that. */
+function reviewCallAtShutdown(finding: Finding, context: Context): Revision | undefined {
+  const { run } = context
+  const stops = getNewNotes(context, ...STOP_NOTES).filter(({ at }) => at <= (finding.request?.returnedAt ?? run.to))
+  const receivers = stops.length > 0 ? getReceivers(finding, context) : []
+  const stop = stops.find(({ node }) => receivers.includes(node))
+  if (!stop || getServingHosts(run.to, context).some(({ id }) => receivers.includes(id))) return undefined
+
+  const isMinority = stop.note === 'stopsAsSmaller' || stop.note === 'stopsAsHalf'
+  const purpose = isMinority ? 'to prevent a split brain' : 'because a shard has no replica left'
+  const describe = (fact: string) => `${fact}, and its server, ${context.names(stop.node)}, shuts down ${purpose}`
+  return { at: Math.max(finding.at, stop.at), events: [stop.id], describe }
+}
+
+function explainNoCluster(statement: Statement, context: Context) {
+  const { fact, at, undelivered } = statement
+  const receivers = [...new Set(getReceivers(statement, context))]
+  const outsiders = getRunningServers(at, context).flatMap((host) => (isServing(host) ? [] : host.id))
+  const isDropped = undelivered.some(({ why }) => why === 'dropped')
+  if (isDropped || receivers.length === 0 || receivers.some((id) => !outsiders.includes(id))) return undefined
+
+  return because(
+    fact,
+    `it reaches only ${context.names(...receivers)}, which ${plural(receivers.length, 'has', 'have')} left the cluster`,
+  )
+}
+
+function explainUnreachedLeader(statement: Statement, context: Context) {
+  const { fact, request, undelivered } = statement
+  const [leader] = getReplicas(statement, context)
+  const lost = undelivered.findLast(({ from, to }) => from === request?.client && to === leader)
+  if (!lost || isFastRead(statement, context) || getReceivers(statement, context).includes(lost.to)) return undefined
+
+  return because(fact, `it needs the leader of its shard, and ${describeLossCause(lost, context)}`)
+}
+
+const FRAGMENTS = ['stand', 'stands', 'goOn']
+
+function explainQueued(statement: Statement, context: Context) {
+  const { fact, request, at } = statement
+  const [leader] = getReplicas(statement, context)
+  const queue = getServingHosts(at, context).find(({ id }) => id === leader)?.context.queue ?? []
+  const queued = queue.find(({ call }) => call.id === request?.op.id)
+  const isBehind = queue.some((other) => other.isBlocked && other !== queued && other.partition === queued?.partition)
+  if (!isBehind) return undefined
+
+  const lost = context.run.undelivered.findLast((sent) => sent.at <= at && FRAGMENTS.includes(sent.message.type))
+  return {
+    text: because(fact, 'it is queued behind a call that waits for every shard'),
+    remark: lost && describeLossCause(lost, context),
+  }
+}
+
+const findLostReplication = ({ undelivered }: Statement) =>
+  undelivered.find(({ message }) => message.type === 'run' || message.type === 'ran')
+
+function explainMissingReplica(statement: Statement, context: Context) {
+  const lost = findLostReplication(statement)
+  if (!lost || findNextArrival(lost, context)) return undefined
+  return because(statement.fact, `a call waits for every replica, and ${describeLossCause(lost, context)}`)
+}
+
+function explainStall(statement: Statement, context: Context) {
+  const { fact, at } = statement
+  const lost = findLostReplication(statement)
+  if (!lost) return undefined
+
+  const replica = lost.message.type === 'run' ? lost.to : lost.from
+  const name = context.names(replica)
+  const remark = 'A call waits for every replica of its shard'
+  const isSuspected = getPeers(getNotesOfRequest(statement, context, 'misses')).includes(replica)
+  if (isSuspected && !getReplicas(statement, context).includes(replica))
+    return { text: because(fact, `it waited for the replica ${name} until the cluster removed ${name}`), remark }
+
+  const resend = lost.why === 'waiting' ? undefined : findNextArrival(lost, context)
+  return resend && resend.at <= at
+    ? { text: because(fact, `the leader had to resend the call to ${name}`), remark }
+    : undefined
+}
+
+function getMessageReasons(context: Context): MessageReasons {
+  const ifHeartbeat = ifResent('the replica’s next heartbeat also reports which calls it has executed')
+  return {
+    lost: {
+      heartbeat: hasUsualTimeouts(context)
+        ? ifResent('the next heartbeat arrives before the failure detection timeout')
+        : undefined,
+      ran: (lost, at) => ifHeartbeat({ ...lost, message: { type: 'heartbeat' } }, at, context),
+    },
+    duplicated: ({ message }) => DUPLICATES[message.type],
+  }
+}
+
+const DUPLICATES: Readonly<Record<string, string>> = {
+  run: 'calls are numbered, so the replica executes it only once',
+  heartbeat: 'a heartbeat only repeats its sender’s state',
+}
+
+const isFastRead = ({ request }: Statement, { config }: Context) => request?.op.op === 'read' && config.reads === 'fast'
+
+function explainServed(statement: Statement, context: Context) {
+  const { fact, what, at } = statement
+  const replicas = getReplicas(statement, context)
+  const involvesAllShards = getNotesOfRequest(statement, context, 'stopsAll').length > 0
+  if (what.is !== 'success' || context.delayed || replicas.length === 0 || involvesAllShards) return undefined
+  if (isFastRead(statement, context)) return because(fact, 'a fast read needs only one replica of its shard')
+
+  const removed = getReplicas({ ...statement, at: what.request.calledAt }, context).filter(
+    (id) => !replicas.includes(id),
+  )
+  if (removed.length > 0)
+    return `${fact} after the cluster has removed ${context.names(...removed)} from the replicas of its shard`
+
+  const stopped = describeStopped(replicas, at, context)
+  if (stopped) return `${fact} although ${stopped}, because every replica had already executed the call`
+  return because(
+    fact,
+    `a call needs only the ${plural(replicas.length, 'server', 'servers')} of its own shard, ${context.names(...replicas)}`,
+  )
+}
+
+function explainRecovered({ fact, at }: Statement, context: Context) {
+  const { names } = context
+  const stopped = getRunningServers(at, context).flatMap((host) => (host.context.isStopped ? host.id : []))
   if (stopped.length > 0)
-    return `${fact}, but ${names(...stopped)} ${plural(stopped.length, 'stays', 'stay')} shut down. A server that has left the cluster must restart to rejoin`
+    return `${fact}, but ${names(...stopped)} ${plural(stopped.length, 'stays', 'stay')} shut down and must restart to rejoin`
 
   const [joined] = getNotesUntil(at, context, 'isTakenIn')
-  if (joined)
-    return `${fact}. ${names(joined.node)} rejoined the cluster as a new member, which gets a copy of its shards`
-  return undefined
+  return (
+    joined && {
+      text: `${fact}, and ${names(joined.node)} has rejoined the cluster as a new member`,
+      remark: 'A new member gets a copy of its shards',
+    }
+  )
 }

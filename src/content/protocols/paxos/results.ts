@@ -1,66 +1,79 @@
 import {
-  describeDelay,
+  because,
   describeLossCause,
   describeMissingQuorum,
-  describeRemainingQuorum,
-  explainCutOffClient,
+  describeNoteTiming,
+  describeQuorum,
   explainDelay,
   explainRuleOff,
   explainToleratedMessage,
-  explainUnmetNeed,
+  findResponse,
+  findUsualRequest,
   formatFlatValue,
   getNewNotes,
   getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
-  isClockFault,
+  getRequestReceivers,
+  getRunningServers,
+  getServerIds,
+  ifDecided,
   majorityOf,
   plural,
-  type ComparedResult,
+  type Finding,
+  type Micros,
   type NodeId,
+  type OwnFinding,
   type Quorum,
-  type Result,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type Wording,
 } from '#kit'
 import type { State } from './protocol.ts'
 
 type Context = ResultContext<State>
 
+const VALUE = { type: 'value' }
+
 export const results: ResultRules<State> = {
   question: () => 'Can a majority still choose one value?',
 
-  clocks: () => 'Paxos uses clocks only to time retries. Proposal numbers, not clocks, decide which value is chosen',
+  clocks: () => 'Paxos uses clocks only to time retries, and orders proposals by their numbers',
 
-  find: (context) => (context.isRepair ? followUpRepair(context) : findDuel(context)),
+  find: (context) => [context.isRepair ? followUpRepair(context) : findDuel(context), findEndlessRetries(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
-      case 'violation':
-        return explainViolation(result, context)
+  review(finding, context) {
+    switch (finding.kind) {
       case 'blocked':
-        if (!context.isRepair && findDuel(context).length > 0) return null
-        return (
-          explainCutOffClient(result, context) ??
-          explainBlocked(result, context) ??
-          explainRetries(result, context) ??
-          explainUnmetNeed(result, { request: 'a server proposes a value only on request' }, context)
-        )
-      case 'outcome-unknown':
-        return explainLostResponse(result, context)
-      case 'different-result':
-        return explainOtherValue(result, context)
+        return !context.isRepair && findDuel(context) ? null : reviewRetries(finding, context)
       case 'delayed':
-        return explainAdoption(context) ?? explainLateChoice(result, context)
       case 'tolerated':
-        if (isClockFault(context)) return undefined
-        return (
-          explainAdoption(context) ?? explainTolerated({ ...result, fact: describeChoice(result, context) }, context)
-        )
+        return reviewAdoption(context)
       case 'recovered':
-        return explainRecovered(result, context)
+        return isChosenAnyway(finding, context) ? null : undefined
+      default:
+        return undefined
+    }
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
+      case 'violation':
+        return explainViolation(statement, context)
+      case 'blocked':
+        return explainBlocked(statement, context)
+      case 'outcome-unknown':
+        return explainLostResponse(statement, context)
+      case 'different-result':
+        return explainOtherValue(statement, context)
+      case 'delayed':
+        return explainLateChoice(statement, context)
+      case 'tolerated':
+        return explainTolerated({ ...statement, fact: describeChoice(statement, context) }, context)
+      case 'recovered':
+        return explainRecovered(statement, context)
       case 'unchanged':
-        return isClockFault(context) ? undefined : explainUnchanged(context)
+        return statement.what.is === 'noDifference' ? explainUnchanged(context) : undefined
       default:
         return undefined
     }
@@ -68,11 +81,10 @@ export const results: ResultRules<State> = {
 }
 
 /** A proposal “succeeds” whichever value is chosen, so a sentence names the value instead. */
-function describeChoice({ fact, request }: ComparedResult, { names }: Context): string {
+function describeChoice({ fact, request }: Statement, { names }: Context): string {
   if (request?.value === undefined) return fact
 
-  const value = formatFlatValue(request.value)
-  return `${value} is chosen, and ${names(request.client)} learns ${value}`
+  return `${names(request.client)} learns that ${formatFlatValue(request.value)} is chosen`
 }
 
 /** By the note that shows the missing rule. */
@@ -84,23 +96,27 @@ const VIOLATION_REASONS: Readonly<Record<string, string>> = {
   countsAgain: 'counted one acceptor twice',
 }
 
-function explainViolation({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const { history, action, names } = context
+function explainViolation(statement: Statement, context: Context): string | undefined {
+  const { fact, at } = statement
+  const { run, history, names } = context
   const note = history.notes(...Object.keys(VIOLATION_REASONS)).findLast((other) => other.at <= at)
-  if (note) return `${fact}, because ${names(note.node)} ${VIOLATION_REASONS[note.note]}`
+  if (note) return because(fact, `${names(note.node)} ${VIOLATION_REASONS[note.note]}`)
 
-  const forgetting = 'forgot its promise and its accepted proposal'
   const reasons = {
-    'ask-a-majority': 'a proposer does not wait for a majority, so two proposers need no acceptor in common',
-    'promise-is-durable': `an acceptor ${forgetting} in a crash`,
+    'ask-a-majority': 'without majorities, two proposers need no acceptor in common',
+    'promise-is-durable': 'an acceptor forgot its state in a crash',
   }
-  const wipe =
-    action.do === 'wipe' ? `${fact}, because ${names(action.node)} lost its disk and ${forgetting}` : undefined
-  return explainRuleOff(fact, reasons, context) ?? wipe
+  const hasVotedSince = (id: NodeId, since: Micros) =>
+    history.notes('promises', 'accepts').some((vote) => vote.node === id && vote.at >= since && vote.at <= at)
+  const wiped = run.actions
+    .filter(({ entry }) => entry.do === 'wipe')
+    .flatMap((wipe) => wipe.nodes.filter((id) => hasVotedSince(id, wipe.at)))
+  const amnesia = wiped.length > 0 && `${names(...wiped)} forgot earlier promises and proposals in a disk wipe`
+  return explainRuleOff(statement, reasons, context) ?? because(fact, amnesia)
 }
 
 /** Explains a value that is chosen although its proposer has crashed in phase 2. */
-function explainAdoption({ run, action, from, names }: Context): Partial<Result> | undefined {
+function reviewAdoption({ run, action, from, names }: Context): Revision | undefined {
   const crashed = run.serversAt(from - 1).find(({ id }) => action.do === 'crash' && id === action.node)
   const proposal = crashed?.leaf.path === 'proposing' ? crashed.context.proposal : null
   const [chosen] = run.notes('chosen')
@@ -110,166 +126,233 @@ function explainAdoption({ run, action, from, names }: Context): Partial<Result>
   const hasAdopted = run.notes('adopts').some(({ values }) => values['n'] === chosen.values['n'])
   if (!hasAdopted || chosen.values['value'] !== value || chosen.node === crashed.id) return undefined
 
-  const text = `${value} survives ${names(crashed.id)}’s crash and is chosen, because the next proposer, ${names(chosen.node)}, learns it from a promise and adopts it`
-  return { kind: 'tolerated', at: chosen.at, nodes: [chosen.node], text }
+  const describe = () =>
+    `${value} survives ${names(crashed.id)}’s crash and is chosen, because the next proposer, ${names(chosen.node)}, learns it from a promise and adopts it`
+  return { at: chosen.at, subject: VALUE, nodes: [chosen.node], events: [chosen.id], describe }
 }
 
-function explainLostResponse({ nodes, undelivered }: ComparedResult, context: Context): string | undefined {
-  const lost = undelivered.find(({ message }) => message.type === 'response')
+function explainLostResponse({ nodes, undelivered }: Statement, context: Context): string | undefined {
+  const lost = undelivered.findLast(({ message }) => message.type === 'response')
   const chosen = lost && context.run.serversAt(lost.at).find(({ id }) => id === lost.from)?.context.chosen
   if (!lost || !chosen) return undefined
 
   return `${formatFlatValue(chosen.value)} is chosen, but ${context.names(...nodes)} does not learn that, because ${describeLossCause(lost, context)}`
 }
 
-function explainLateChoice(result: ComparedResult, context: Context): string {
-  const { request, at, undelivered } = result
-  const { previous, formatDuration } = context
-  const usual = previous.worldAt(previous.to).operations.find(({ op }) => op.id === request?.op.id)
-  const fact = `${describeChoice(result, context)} ${formatDuration(at - (usual?.returnedAt ?? at))} later than without this fault`
+function explainLateChoice(statement: Statement, context: Context): string | undefined {
+  const { what, request } = statement
+  const { delayed, names, formatDuration } = context
+  if (what.is !== 'shifted' || request?.value === undefined) return undefined
 
-  const late = { ...result, fact }
-  const cause = describeDelay(at, context) ?? (undelivered[0] && describeLossCause(undelivered[0], context))
-  if (at === context.delayed?.at) return `${fact}, because ${cause}`
-  return (
-    explainDelay(late, context) ?? explainNewProposal(late, context) ?? (cause ? `${fact}, because ${cause}` : fact)
-  )
+  const choice = `${names(request.client)} learns the chosen value, ${formatFlatValue(request.value)},`
+  const late = { ...statement, fact: `${choice} ${formatDuration(what.by)} later` }
+  if (delayed) return because(late.fact, `${delayed.name} is delayed`)
+  return explainDelay(late, context) ?? explainNewProposal(late, context)
 }
 
-function explainUnchanged({ run, from }: Context): string | undefined {
+function explainUnchanged({ run, history, from }: Context): string | undefined {
   const learned = run
     .serversAt(from - 1)
     .flatMap(({ context: { chosen } }) => (chosen ? formatFlatValue(chosen.value) : []))
   const values = [...new Set(learned)]
   if (values.length > 1) return `${values.join(' and ')} have already been chosen, and a choice cannot be undone`
-  if (values.length > 0 && run.notes('chosen').length === 0)
+  if (values.length > 0 && run.notes('chosen', 'prepares', 'triesAgain').length === 0)
     return `${values[0]} is already chosen, and no proposer has to choose again`
-  return run.serversAt(run.to).some(({ context }) => context.chosen) ? undefined : 'no proposer gets a majority anyway'
+
+  const isStuck = values.length === 0 && history.notes('chosen').length === 0 && run.notes('triesAgain').length > 0
+  return isStuck ? 'no proposer gets a majority anyway' : undefined
 }
 
-function getQuorum(node: NodeId, { run, from }: Context): Quorum {
-  const voters = run.serversAt(from).map(({ id }) => id)
-  return { node, voters, need: majorityOf(voters.length), noun: 'acceptors' }
+const getQuorumName = ({ config }: Context): string => (config.rules['ask-a-majority'] ? 'a majority' : 'a quorum')
+
+function getQuorum(node: NodeId, replies: readonly string[], context: Context): Quorum {
+  const voters = getServerIds(context.from, context)
+  return {
+    node,
+    voters,
+    need: majorityOf(voters.length),
+    noun: 'acceptors',
+    isReply: ({ message }) => replies.includes(message.type),
+  }
 }
 
-function explainBlocked({ request, at }: ComparedResult, context: Context): string | undefined {
-  const reached = request ? getReachableServers(request.client, at, context) : []
-  // A server that the client never asks proposes nothing, with or without a majority.
-  const isAsked = (id: NodeId) =>
-    context.history.events.some(
-      (event) => event.kind === 'send' && event.node === request?.client && event.messageId.to === id,
-    )
-  const proposer = reached.find((id) => id === (request?.op.to ?? id)) ?? reached.find(isAsked)
-  if (proposer === undefined) return undefined
+/** Explains a request by a server that has received it, and whose proposals get too few replies. */
+function explainBlocked({ request, at }: Finding, context: Context): string | undefined {
+  const { run, from } = context
+  const running = getRunningServers(Math.max(at, from), context).map(({ id }) => id)
+  const proposer = request && getRequestReceivers(request, run.to, context).find((id) => running.includes(id))
+  const proposal = run.notes('prepares', 'triesAgain').find(({ node }) => node === proposer)
+  if (!proposal) return undefined
 
-  return describeMissingQuorum(getQuorum(proposer, context), 'to get a value chosen', context.run.worldAt(at), context)
+  const quorum = getQuorum(proposal.node, ['promise', 'accepted', 'refuse', 'chosen'], context)
+  return describeMissingQuorum(quorum, 'for its proposal', { since: proposal.at, until: run.to }, context)
 }
 
-function explainRetries(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { fact, at, request, undelivered } = result
-  const [, retry] = getNotesOfRequest(result, context, 'triesAgain').filter(({ node }) => node === request?.op.to)
-  if (!retry || undelivered.length > 0) return undefined
+/** Finds a proposer that gets its replies, but keeps starting again. */
+function reviewRetries(finding: Finding, context: Context): Revision | undefined {
+  const { at, request } = finding
+  const getOwnNotes = (...notes: readonly string[]) =>
+    getNotesOfRequest(finding, context, ...notes).filter(({ node }) => node === request?.op.to)
+  const [, retry] = getOwnNotes('triesAgain')
+  if (!retry || getOwnNotes('chosen', 'learns').length > 0 || explainBlocked(finding, context)) return undefined
 
-  const text = `${fact}, because ${context.names(retry.node)} keeps timing out before a majority accepts its proposal`
-  return { text, at: Math.max(at, retry.at) }
+  const describe = (fact: string) => ({
+    text: because(fact, `${context.names(retry.node)} keeps timing out before it gets Accepted from a majority`),
+    remark: describeNoteTiming(retry, getServerIds(at, context), context),
+  })
+  return { at: Math.max(at, retry.at), events: [retry.id], describe }
+}
+
+/** A proposer that learns nothing from this many proposals is stuck. */
+const FUTILE_PROPOSALS = 4
+
+/** Finds a proposer that keeps timing out in phase 2, after other servers have answered the clients. */
+function findEndlessRetries({ run, names }: Context): OwnFinding | undefined {
+  if (run.worldAt(run.to).operations.some(({ outcome }) => outcome !== 'ok')) return undefined
+
+  const getProposals = (id: NodeId) => run.notes('proposes', 'adopts').filter(({ node }) => node === id)
+  const proposer = run
+    .serversAt(run.to)
+    .find(({ id, up, context }) => up === 'up' && !context.chosen && getProposals(id).length >= FUTILE_PROPOSALS)
+  const retry = run.notes('triesAgain').filter(({ node }) => node === proposer?.id)[1]
+  if (!retry) return undefined
+
+  const describe = () =>
+    `${names(retry.node)} does not learn the chosen value, because it keeps timing out before it gets Accepted from a majority`
+  return { kind: 'blocked', at: retry.at, subject: VALUE, nodes: [retry.node], events: [retry.id], describe }
 }
 
 /** Fewer preempted proposals are ordinary contention. */
 const DUEL_PROPOSALS = 4
 
 /** Finds proposers whose proposals are rejected in phase 2 again and again, while no other acceptor accepts any. */
-function findDuel({ run, history, from, names }: Context): readonly Result[] {
-  if (run.serversAt(from).some(({ context }) => context.disk.accepted)) return []
+function findDuel({ run, history, from, names }: Context): OwnFinding | undefined {
+  if (run.serversAt(from).some(({ context }) => context.disk.accepted)) return undefined
   if (
     history.notes('chosen').length > 0 ||
     history.notes('accepts').some(({ node, values }) => node !== values['from'])
   )
-    return []
+    return undefined
 
   const numbers = new Set(run.notes('proposes', 'adopts').map(({ values }) => values['n']))
   const rejections = run.notes('refuses').filter(({ values }) => numbers.has(values['n']))
   const preempted = [...new Map(rejections.map((note) => [note.values['n'], note])).values()].slice(0, DUEL_PROPOSALS)
   const nodes = [...new Set(preempted.map(({ values }) => String(values['from'])))]
   const last = preempted[DUEL_PROPOSALS - 1]
-  if (!last || nodes.length < 2) return []
+  if (!last || nodes.length < 2) return undefined
 
-  const text = `no value is chosen, because ${names(...nodes)} keep preempting each other with higher proposal numbers`
-  return [{ kind: 'blocked', at: last.at, nodes, text }]
+  const describe = () =>
+    `no value is chosen, because ${names(...nodes)} keep preempting each other with higher proposal numbers`
+  return { kind: 'blocked', at: last.at, subject: VALUE, nodes, events: preempted.map(({ id }) => id), describe }
 }
 
-function explainOtherValue(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const [chosen] = getNotesUntil(result.at, context, 'chosen')
-  if (!chosen) return undefined
+function explainOtherValue(statement: Statement, context: Context): Wording | undefined {
+  const { what, at } = statement
+  const chosen = context.history.notes('chosen').find((note) => note.at <= at)
+  if (!chosen || what.is !== 'otherValue') return undefined
 
   const { value, n } = chosen.values
+  if (value !== formatFlatValue(what.request.value ?? null)) return undefined
+
+  const isFree = context.history.notes('proposes').some(({ values }) => values['n'] === n)
+  const proposal = `${context.names(chosen.node)}’s proposal ${n}`
+  const reason = isFree
+    ? `no promise for ${proposal} reported an accepted value, so it could carry ${value}`
+    : `${getQuorumName(context)} now accepts ${proposal}, with ${value}`
   return {
-    text: `${describeChoice(result, context)}, because proposal ${n}, with ${value}, is now the first that a majority accepts`,
-    detail: `${result.fact}. Paxos may choose any proposed value, as long as it chooses only one`,
+    text: `${value} is chosen instead of ${formatFlatValue(what.usual ?? null)}, because ${reason}`,
+    remark: 'Paxos may choose any proposed value, as long as it chooses only one',
   }
 }
 
-function explainNewProposal(result: ComparedResult, context: Context): string | undefined {
-  const [retry] = getNotesOfRequest(result, context, 'triesAgain')
-  const { fact, request } = result
+function explainNewProposal(statement: Statement, context: Context): string | undefined {
+  const { fact, request } = statement
   const { names } = context
-  if (retry) return `${fact}, because ${names(retry.node)} timed out and started again with a higher proposal number`
+  const response = findResponse(request, context)
+  const findNote = (name: string) =>
+    getNewNotes(context, name).find(
+      ({ node, at }) => node === response?.from && at >= (request?.calledAt ?? 0) && at <= response.sentAt,
+    )
 
-  const learned = getNotesOfRequest(result, context, 'learns').find(({ node }) => node === request?.op.to)
-  if (!learned) return undefined
+  const retry = findNote('triesAgain')
+  if (retry) return because(fact, `${names(retry.node)} timed out and started again with a higher proposal number`)
 
-  const announcer = names(String(learned.values['from']))
-  return `${fact}, because ${names(learned.node)} got no majority for its own proposal, and learned the chosen value from ${announcer}`
+  const learned = findNote('learns')
+  if (!learned || learned.at !== response?.sentAt) return undefined
+  return because(
+    fact,
+    `${names(learned.node)} did not complete its own proposal, and learned the value from ${names(String(learned.values['from']))}`,
+  )
 }
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at, request } = result
-  const quorum = getQuorum(request?.responder ?? request?.op.to ?? '', context)
-  const majority = `a proposer needs responses from only ${quorum.need} of ${quorum.voters.length} acceptors`
+function explainTolerated(statement: Statement, context: Context): Wording | undefined {
+  const { fact, request } = statement
+  const { config, run, history, names } = context
+  const ifChosen = config.rules['ask-a-majority']
+    ? ifDecided('chosen', 'n', 'a proposer needs only a majority, and gets one without that message')
+    : undefined
 
-  const aboutMessage = explainToleratedMessage(result, context, {
+  const aboutMessage = explainToleratedMessage(statement, context, {
     lost: {
-      prepare: majority,
-      promise: majority,
-      accept: majority,
-      accepted: majority,
-      refuse: 'a Nack is only a hint, and the acceptor keeps its promise anyway',
-      chosen: 'the value stays chosen, because a majority has accepted it',
+      prepare: ifChosen,
+      promise: ifChosen,
+      accept: ifChosen,
+      accepted: ifChosen,
+      refuse: () => 'a Nack is only a hint, and the acceptor has rejected the proposal anyway',
+      chosen: () => 'it only announces a value that is already chosen',
     },
-    duplicated: context.config.rules['count-votes-once']
-      ? 'a copy has the same proposal number, and each acceptor counts only once'
-      : undefined,
+    duplicated: ({ message }) =>
+      config.rules['count-votes-once'] && 'n' in message
+        ? 'the copy has the same proposal number, and each acceptor counts only once'
+        : undefined,
   })
-  if (aboutMessage) return aboutMessage
+  const response = findResponse(request, context)
+  if (aboutMessage || !request || !response) return aboutMessage
 
-  const knew = context.run.serversAt(request?.calledAt ?? 0).find(({ id }) => id === quorum.node)?.context.chosen
-  if (knew)
-    return `${fact}, because ${context.names(quorum.node)} had already learned that value, and needs no new proposal`
+  const chosen = history.notes('chosen').find(({ node, at }) => node === response.from && at === response.sentAt)
+  if (chosen) {
+    const quorum = getQuorum(chosen.node, ['accepted'], context)
+    return because(fact, describeQuorum(quorum, 'a majority', { since: request.calledAt, until: chosen.at }, context))
+  }
 
-  const remaining = describeRemainingQuorum(quorum, 'a majority', context.run.worldAt(at))
-  return remaining === undefined ? `${fact}, because ${majority}` : `${remaining}, so ${fact}`
+  const learned = history.notes('learns').find(({ node, at }) => node === response.from && at === response.sentAt)
+  if (learned)
+    return because(
+      fact,
+      `${names(String(learned.values['from']))} announced the chosen value to ${names(learned.node)}`,
+    )
+
+  const knew = run.serversAt(response.sentAt - 1).some((server) => server.id === response.from && server.context.chosen)
+  return because(fact, knew && `${names(response.from)} had already learned that value, and needs no new proposal`)
 }
 
-function explainRecovered(result: ComparedResult, context: Context): string | null {
-  const chosen = getRecoveredChoices(context).findLast(({ at }) => at <= result.at)
-  if (!chosen) return context.previous.notes('chosen').length > 0 ? null : describeChoice(result, context)
+/** Returns true if the repair brings neither the choice nor the response. `followUpRepair` then has the result. */
+function isChosenAnyway({ at, request }: Finding, context: Context): boolean {
+  if (request && findUsualRequest(request, context)?.outcome !== 'ok') return false
+  return context.previous.notes('chosen').length > 0 && getRecoveredChoices(context).every((note) => note.at > at)
+}
 
-  const { count, members } = chosen.values
-  return `${describeChoice(result, context)}, because ${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal`
+function explainRecovered(statement: Statement, context: Context): string {
+  const chosen = getRecoveredChoices(context).findLast(({ at }) => at <= statement.at)
+  const { count, members } = chosen?.values ?? {}
+  const reason = chosen && `${count} of ${members} acceptors have now accepted ${context.names(chosen.node)}’s proposal`
+  return because(describeChoice(statement, context), reason)
 }
 
 const getRecoveredChoices = (context: Context) => getNewNotes({ ...context, baseline: context.previous }, 'chosen')
 
 /** A repair brings no new request, so either a proposer that still retries succeeds, or nothing happens. */
-function followUpRepair(context: Context): readonly Result[] {
+function followUpRepair(context: Context): OwnFinding | undefined {
   const { run, from, names } = context
   const [chosen] = getRecoveredChoices(context)
   if (chosen) {
-    const text = `${names(chosen.node)} gets a majority for its proposal, and learns that ${chosen.values['value']} is chosen`
-    return [{ kind: 'recovered', at: chosen.at, nodes: [chosen.node], text }]
+    const describe = () =>
+      `${names(chosen.node)} gets ${getQuorumName(context)} for its proposal, and learns that ${chosen.values['value']} is chosen`
+    return { kind: 'recovered', at: chosen.at, subject: VALUE, nodes: [chosen.node], events: [chosen.id], describe }
   }
 
   const known = run.serversAt(from).find((server) => server.context.chosen)?.context.chosen
-  if (!known) return []
+  if (!known) return undefined
 
   const running = run.serversAt(run.to).filter(({ up }) => up === 'up')
   const unaware = running.flatMap((server) => (server.context.chosen ? [] : server.id))
@@ -277,6 +360,7 @@ function followUpRepair(context: Context): readonly Result[] {
     unaware.length > 0
       ? `${names(...unaware)} ${plural(unaware.length, 'learns', 'learn')} that only with the next proposal`
       : 'every running server knows it'
-  const text = `${String(known.value)} is already chosen, and ${learning}`
-  return [{ kind: 'unchanged', at: from, nodes: unaware, text }]
+  const describe = () => `${String(known.value)} is already chosen, and ${learning}`
+  const kind = run.notes('learns').length > context.previous.notes('learns').length ? 'recovered' : 'unchanged'
+  return { kind, at: run.notes('learns').at(-1)?.at ?? from, subject: VALUE, nodes: unaware, describe }
 }

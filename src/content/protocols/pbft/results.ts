@@ -1,22 +1,38 @@
 import {
-  describeMissingQuorum,
-  describeStopped,
-  describeUnreachable,
+  because,
+  describeLossCause,
+  describeNoteTiming,
+  explainToleratedMessage,
   explainWithLeader,
+  findFailingElections,
+  findResponse,
+  getField,
+  getNextActionTime,
   getNotesUntil,
-  getReachableServers,
+  getRepliers,
+  getRunningLeaders,
   getRunningServers,
   getServerIds,
+  ifDecided,
+  ifResent,
+  isRepeated,
+  reviewWithLeader,
   withGuarantee,
-  type ComparedResult,
+  type Finding,
   type LeaderAlgorithm,
   type Micros,
-  type Result,
+  type NodeId,
+  type OwnFinding,
+  type Quorum,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import { isChangingView, type State } from './replica.ts'
-import { getFaultBound, getPrimary, getQuorumSize, type Config } from './spec.ts'
+import { getPrimary, getQuorumSize, type Config, type Request } from './spec.ts'
 
 type Context = ResultContext<State, Config>
 
@@ -30,145 +46,219 @@ export const results: ResultRules<State, Config> = {
       config.rules,
     ),
 
-  explain: (result, context) =>
-    explainFutileViewChange(result, context) ??
-    explainByzantinePrimary(result, context) ??
-    explainLostReply(result, context) ??
-    explainWipe(result, context) ??
-    explainTraitors(result, context) ??
-    explainWithLeader(result, context, describePbft(context)),
+  find: (context) => [findStuckViewChange(context) ?? findFailingElections(context, describePbft(context))],
+
+  review: (finding, context) =>
+    reviewFutileViewChange(finding, context) ?? reviewWithLeader(finding, context, describePbft(context)),
+
+  explain: (statement, context) =>
+    explainTraitors(statement, context) ??
+    explainLoneSuspicion(statement, context) ??
+    explainSuccess(statement, context) ??
+    explainWithLeader(statement, context, describePbft(context)),
 }
 
-/** A new primary is no recovery if a request that is waiting for it gets no result in its view either. */
-function explainFutileViewChange({ kind, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, config, names, formatRequest } = context
+const ATTEMPT_NOTES = ['suspects', 'abandonsViewChange']
+
+function getQuorum(node: NodeId, reply: string, context: Context): Quorum {
+  const voters = getServerIds(context.from, context)
+  const need = getQuorumSize({ members: voters }, context.config)
+  return { node, voters, need, noun: 'replicas', isReply: ({ message }) => message.type === reply }
+}
+
+/** A new primary is no recovery if a request that is waiting for it times out in several views. */
+function reviewFutileViewChange({ kind, at }: Finding, context: Context): Revision | undefined {
+  const { run, names, formatRequest } = context
   if (kind !== 'failover') return undefined
 
-  const getView = (time: Micros) =>
-    Math.max(
-      ...getRunningServers(time, context).map(({ context: replica }) => (isChangingView(replica) ? 0 : replica.view)),
-    )
-  const request = run
-    .worldAt(run.to)
-    .operations.find(({ calledAt, returnedAt = run.to }) => calledAt <= at && getView(returnedAt) > getView(at))
+  const until = getNextActionTime(at, context)
+  const request = run.worldAt(run.to).operations.find(({ op, calledAt, returnedAt = run.to }) => {
+    if (calledAt > at || returnedAt <= at) return false
+
+    const getNotes = (name: string) => getNotesUntil(Math.min(until, returnedAt), context, name)
+    const suspicions = getNotes('suspects').filter(({ values }) => values['request'] === String(op.value))
+    const suspectedViews = new Set(suspicions.map(({ values }) => values['view']))
+    const newViews = getNotes('startsView').filter((start) => start.at >= calledAt)
+    return suspectedViews.size > 1 && newViews.length > 1
+  })
   if (!request) return undefined
 
-  const subject = `${names(request.client)}’s ${formatRequest(request)}`
-  const need = getQuorumSize({ members: getServerIds(at, context) }, config)
-  const text = `too few replicas collected a quorum of ${need} for ${subject} in time, so the view changes without a result`
-  return { kind: request.outcome === 'ok' ? 'delayed' : 'blocked', text, detail: describeObstacles(at, context) }
+  const describe = () =>
+    `replicas time out before they execute ${names(request.client)}’s ${formatRequest(request)}, and one view change is not enough`
+  return {
+    kind: request.outcome === 'ok' ? 'delayed' : 'blocked',
+    subject: { type: 'request', id: request.op.id },
+    describe,
+  }
 }
 
-/** Explains a request that waits for a view change away from a Byzantine primary, for which no quorum is connected. */
-function explainByzantinePrimary({ kind, fact, at }: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { run, config, names } = context
-  if (kind !== 'blocked') return undefined
-
-  const voters = getServerIds(at, context)
-  const need = getQuorumSize({ members: voters }, config)
-  const correct = getRunningServers(at, context).filter(({ byzantine }) => !byzantine)
-  const lacksQuorum = correct.every(({ id }) =>
-    describeMissingQuorum({ node: id, voters, need }, '', run.worldAt(at), context),
+/** Finds a view change that too few replicas join, while no correct primary is running. */
+function findStuckViewChange(context: Context): OwnFinding | undefined {
+  const { run, history, from, names } = context
+  const primaries = getRunningLeaders(run.to, context, describePbft(context))
+  const replica = getRunningServers(run.to, context).find(
+    (server) => !server.byzantine && isChangingView(server.context),
   )
-  const suspects = correct.flatMap(({ context: replica }) =>
-    isChangingView(replica) ? getPrimary(replica, replica.view - 1) : [],
-  )
-  const primary = run.serversAt(at).find(({ id, byzantine }) => byzantine && suspects.includes(id))
-  if (!primary || !lacksQuorum) return undefined
+  const attempt = history.notes(...ATTEMPT_NOTES, 'joins').findLast(({ node }) => node === replica?.id)
+  if (!replica || !attempt || primaries.some(({ byzantine }) => !byzantine)) return undefined
+  if (run.notes('startsView', 'acceptsResult').some(({ at }) => at >= attempt.at)) return undefined
 
-  const text = `replacing the Byzantine primary, ${names(primary.id)}, needs VIEW-CHANGE from ${need} of ${voters.length} replicas, but ${describeObstacles(at, context)}`
-  return { text, detail: fact }
+  const { view } = replica.context
+  const quorum = getQuorum(replica.id, 'viewChange', context)
+  const isReply: Quorum['isReply'] = (arrival) => quorum.isReply(arrival) && getField(arrival.message, 'view') === view
+  const count = getRepliers({ ...quorum, isReply }, { since: 0, until: run.to }, context).length + 1
+  const hasWaited =
+    run.notes('asksForMissing').filter(({ node, at }) => node === replica.id && at > attempt.at).length > 1
+  if (count >= quorum.need || !hasWaited) return undefined
+
+  const [traitor] = primaries
+  const goal = traitor ? `replacing the Byzantine primary, ${names(traitor.id)},` : `starting view ${view}`
+  const describe = () =>
+    `${goal} needs VIEW-CHANGE from ${quorum.need} of ${quorum.voters.length} replicas, but ${names(replica.id)} collects only ${count}`
+  return {
+    kind: 'blocked',
+    at: Math.max(from, attempt.at),
+    subject: { type: 'view', id: String(view) },
+    nodes: [replica.id],
+    events: [attempt.id],
+    describe,
+  }
 }
 
-/** Returns the replicas that have stopped, and a pair of running replicas that cannot communicate. */
-function describeObstacles(at: Micros, context: Context): string {
-  const servers = getRunningServers(at, context)
-  const running = servers.map(({ id }) => id)
-  const correct = servers.filter(({ byzantine }) => !byzantine)
-  const separation = correct.map(({ id }) => describeUnreachable(id, running, at, context)).find(Boolean)
-  return [describeStopped(getServerIds(at, context), at, context), separation].filter(Boolean).join(', and ')
+/** Explains a primary that leaves its view on its own timeout, while no other replica does. */
+function explainLoneSuspicion({ what, at, nodes }: Statement, context: Context): Wording | undefined {
+  const suspicions = getNotesUntil(getNextActionTime(at, context), context, 'suspects', 'joins')
+  const [own] = suspicions
+  if (what.is !== 'stepDown' || own?.note !== 'suspects' || own.at !== at) return undefined
+  if (suspicions.some(({ node }) => !nodes.includes(node))) return undefined
+
+  const fact = `the primary, ${context.names(own.node)}, times out and asks for a view change`
+  return `${because(fact, describeNoteTiming(own, [], context))}, but no replica follows it`
 }
 
 /** Explains a disagreement by Byzantine replicas that are enough to fill the overlap of two quorums. */
-function explainTraitors({ check, fact, at }: ComparedResult, { run, config, names }: Context): string | undefined {
+function explainTraitors({ check, fact, at }: Statement, { run, config, names }: Context): Wording | undefined {
   if (check !== 'agreement' || !Object.values(config.rules).every(Boolean)) return undefined
 
   const replicas = run.serversAt(at)
   const traitors = replicas.flatMap(({ id, byzantine }) => (byzantine ? id : []))
   const need = getQuorumSize({ members: replicas.map(({ id }) => id) }, config)
   if (traitors.length < 2 * need - replicas.length) return undefined
-  return `${fact}: with ${names(...traitors)} Byzantine, two quorums need not share a correct replica`
+  return {
+    text: `correct replicas disagree, because with ${names(...traitors)} Byzantine, two quorums need not share a correct replica`,
+    remark: fact,
+  }
 }
 
-/** Explains a tolerated cut between a replica and a client. */
-function explainLostReply({ kind, fact, at, request }: ComparedResult, context: Context): string | undefined {
-  const { action } = context
-  if (kind !== 'tolerated' || action.do !== 'cut') return undefined
+/** Explains a result by the replies that the client has needed, or by the quorum of the last replica that has replied. */
+function explainSuccess(statement: Statement, context: Context): Wording | undefined {
+  const { kind, fact, at, request, undelivered } = statement
+  const { names } = context
+  const response = findResponse(request, context)
+  if (!request || !response) return undefined
 
-  const servers = getServerIds(at, context)
-  const replies = `matching replies from only f + 1 = ${getFaultBound(servers.length) + 1} of ${servers.length} replicas`
-  if (action.from === request?.client || action.to === request?.client)
-    return `${fact}, because a client needs ${replies}`
-  if (!request || servers.includes(action.to)) return undefined
-  return `${fact}, because the cut stops only replies to ${context.names(action.to)}, who would need ${replies}`
+  // After a restart, it is more instructive how the replica catches up.
+  const isHarmless =
+    kind === 'tolerated' || (kind === 'recovered' && context.run.notes('asksAfterRestart').length === 0)
+  if (!isHarmless) return undefined
+
+  const aboutMessage = explainToleratedMessage(statement, context, describePbft(context))
+  if (aboutMessage) return aboutMessage
+
+  const losesOnlyReplies = undelivered.length > 0 && undelivered.every(({ to }) => to === request.client)
+  const replies = losesOnlyReplies && describeEnoughReplies(request.client, at, context)
+  if (replies) return because(fact, replies)
+
+  const quorum = getQuorum(response.from, 'commit', context)
+  const isReply: Quorum['isReply'] = (arrival) => quorum.isReply(arrival) && carries(arrival.message, request)
+  const period = { since: request.calledAt, until: response.sentAt }
+  const senders = [response.from, ...getRepliers({ ...quorum, isReply }, period, context)]
+  if (senders.length < quorum.need) return undefined
+  return because(
+    fact,
+    `${names(...senders)} sent COMMIT, and ${senders.length} of ${quorum.voters.length} replicas are a quorum`,
+  )
 }
 
-/** Explains a request that succeeds with the votes of a replica that has lost its disk. */
-function explainWipe({ kind, fact, at, request }: ComparedResult, context: Context): string | undefined {
-  const { action, from, config, names } = context
-  if (kind !== 'tolerated' || action.do !== 'wipe' || !request || request.calledAt < from) return undefined
+const carries: NonNullable<LeaderAlgorithm<State>['carries']> = (message, { client, op }) => {
+  const request = getField(message, 'request') as Request | undefined
+  return request?.client === client && (op.value === undefined || request.operation === String(op.value))
+}
 
-  const need = getQuorumSize({ members: getServerIds(at, context) }, config)
-  const reached = getReachableServers(action.node, at, context)
-  if (reached.length !== need) return undefined
-  return `${fact}, because ${names(action.node)}, which the quorum of ${need} needs, asks for its lost log with STATUS and votes again`
+function describeEnoughReplies(client: NodeId, at: Micros, context: Context): string | undefined {
+  const result = getNotesUntil(at, context, 'acceptsResult').find(({ node }) => node === client)
+  return result && `the client needs only f + 1 = ${result.values['needed']} matching replies`
 }
 
 function describePbft(context: Context): LeaderAlgorithm<State> {
-  const { config, run, from, names } = context
-  const members = run.serversAt(from).map(({ id }) => id)
-  const need = getQuorumSize({ members }, config)
-  const quorum = `each phase needs a quorum of only ${need} of ${members.length} replicas`
-  const matchingReplies = getFaultBound(members.length) + 1
+  const { config, from, names } = context
+  const members = getServerIds(from, context)
+  const quorum = `a quorum of ${getQuorumSize({ members }, config)} of ${members.length} replicas`
+  const ifCommitted = ifDecided('committed', 'seq', `${quorum} commits the request without it`)
+  const findNote = (nodes: readonly NodeId[], at: Micros, note: string) =>
+    getNotesUntil(at, context, note).findLast(({ node }) => nodes.includes(node))
 
   return {
     words: {
       leader: 'primary',
-      epoch: 'view number',
       quorum: 'a quorum',
-      signal: 'messages',
-      election: 'for a view change',
+      election: 'a view change',
+      failure: 'no new view starts',
+      goal: 'for a view change',
     },
-    timeoutNotes: ['suspects'],
-    timeoutsNeeded: matchingReplies,
+    signals: ['prePrepare', 'newView', 'commit'],
+    lacksHeartbeats: true,
+    attemptNotes: ATTEMPT_NOTES,
+    epochKey: 'view',
     unsafeSteps: {
-      preparedOnly: 'skipped the commit phase, so a view change can drop a request that a replica has executed',
+      preparedOnly: 'skipped the commit phase',
       usesSmallQuorum: 'used a quorum that need not share a correct replica with another one',
       acceptsFirstResult: 'accepted the first reply instead of f + 1 matching ones',
     },
     lost: {
-      prePrepare: quorum,
-      prepare: quorum,
-      commit: quorum,
-      checkpoint: quorum,
-      viewChange: quorum,
-      reply: `the client needs only f + 1 = ${matchingReplies} matching replies`,
-      status: 'a replica sends STATUS again while it lacks messages',
+      prePrepare: ifCommitted,
+      prepare: ifCommitted,
+      commit: ifCommitted,
+      checkpoint: ifDecided('stabilizes', 'seq', `${quorum} makes the checkpoint stable without it`),
+      viewChange: ifDecided('entersView', 'view', `${quorum} changes the view without it`),
+      reply: (lost, at) =>
+        isRepeated(lost, 'timestamp', at, context) ? undefined : describeEnoughReplies(lost.to, at, context),
+      status: ifResent('the replica sends STATUS again'),
     },
-    duplicated: config.rules['count-votes-once'] ? 'each signed message counts only once' : undefined,
+    duplicated: ({ message }) =>
+      config.rules['count-votes-once'] && 'replica' in message ? 'each signed message counts only once' : undefined,
 
     isLeader: ({ id, context: replica }) => !isChangingView(replica) && getPrimary(replica, replica.view) === id,
     getEpoch: ({ context: { view } }) => view,
-    getQuorum: ({ id }) => ({ node: id, voters: members, need, noun: 'replicas' }),
+    getElectionQuorum: ({ id }) => getQuorum(id, 'viewChange', context),
+    getCommitQuorum: ({ id }) => getQuorum(id, 'prepare', context),
+    carries,
 
-    describeElection: ({ id, context: { view } }) =>
-      view === 0 ? undefined : `a quorum sent VIEW-CHANGE for view ${view}, whose primary is ${names(id)}`,
+    describeElection(id, at) {
+      const start = findNote([id], at, 'startsView')
+      return start && `A quorum sent VIEW-CHANGE for view ${start.values['view']}, whose primary is ${names(id)}`
+    },
 
-    describeCatchUp(_, at) {
-      const [restart] = getNotesUntil(at, context, 'asksAfterRestart')
-      return restart
-        ? `${names(restart.node)} restarted with an empty log, and sent STATUS to get the messages that it lacks`
-        : 'a replica that has missed messages asks the others for them with STATUS'
+    // A backup's timer waits for a request, and not for heartbeats.
+    describeSuspicion({ at, values }, primary) {
+      const isOfRequest = ({ message }: UndeliveredMessage) =>
+        (getField(message, 'request') as Request | undefined)?.operation === values['request']
+      const lost = context.history.undelivered.filter(
+        (loss) => loss.at <= at && loss.message.type === 'request' && isOfRequest(loss),
+      )
+      const stopped = lost.findLast(
+        (loss) => loss.to === primary && (loss.why === 'refused' || members.includes(loss.from)),
+      )
+      return stopped && describeLossCause(stopped, context)
+    },
+
+    describeCatchUp(nodes, at) {
+      const restart = findNote(nodes, at, 'asksAfterRestart')
+      if (restart)
+        return `${names(restart.node)} restarted with an empty log and sent STATUS to get the messages that it lacks`
+
+      const status = findNote(nodes, at, 'asksForMissing')
+      return status && `${names(status.node)} sent STATUS to get the messages that it had missed`
     },
   }
 }

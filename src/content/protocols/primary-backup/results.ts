@@ -1,10 +1,9 @@
-import { findReadAt, type ComparedResult, type ResultRules } from '#kit'
+import { because, explainRuleOff, findReadAt, type ResultRules, type Statement } from '#kit'
 import { results as controller } from './failover/controller/results.ts'
 import { results as election } from './failover/election/results.ts'
 import { results as lease } from './failover/lease/results.ts'
 import { results as monitors } from './failover/monitors/results.ts'
-import { hasWrite, type Context } from './failover/observed-servers.ts'
-import { hasLog, isPrimary } from './server.ts'
+import { findResponder, hasWrite, type Context } from './failover/observed-servers.ts'
 import type { Config } from './spec.ts'
 
 type Rules = ResultRules<unknown, Config>
@@ -20,30 +19,45 @@ const QUESTIONS: Readonly<Record<Config['manager'], string>> = {
 
 export const results: Rules = {
   question: ({ config }) => QUESTIONS[config.manager],
-  clocks: (context) => rulesByManager[context.config.manager].clocks(context),
+  clocks: (context) => rulesByManager[context.config.manager].clocks?.(context),
   find: (context) => rulesByManager[context.config.manager].find?.(context) ?? [],
-  explain(result, context) {
-    if (result.kind === 'violation') return explainViolation(result, context)
-    if (result.kind === 'unavailable-write') return explainSingleCopy(result, context)
+  review: (finding, context) => rulesByManager[context.config.manager].review?.(finding, context),
+
+  explain(statement, context) {
+    if (statement.kind === 'violation') return explainViolation(statement, context)
+    if (statement.kind === 'unavailable-write') return explainSingleCopy(statement, context)
 
     // A request may have been blocked before the latest fault, but its reason must be true after that fault.
-    const at = result.kind === 'blocked' ? Math.max(result.at, context.from) : result.at
-    return rulesByManager[context.config.manager].explain?.({ ...result, at }, context)
+    const at = statement.kind === 'blocked' ? Math.max(statement.at, context.from) : statement.at
+    return rulesByManager[context.config.manager].explain?.({ ...statement, at }, context)
   },
 }
 
-function explainViolation({ fact, check, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names, formatRequest } = context
-  if (check === 'one-primary-per-epoch' && !context.config.rules['majority-to-promote'])
-    return `${fact}. A backup promotes itself without a majority, so two servers can choose the same term`
-  if (check === 'ids-name-one-row')
-    return `${fact}. A primary takes the next ID from its own rows, and this one lacked the first row`
+/** An ID is one above the highest that its primary stores, so it can repeat in no other way. */
+const REUSED_ID =
+  'two rows have the same ID, because a primary that lacked the first row took the next ID from its own rows'
 
-  const read = check === 'linearizable' ? findReadAt(at, context) : undefined
-  const server = run
-    .serversAt(at)
-    .filter(hasLog)
-    .find(({ id }) => id === (read?.responder ?? read?.op.to))
+function explainViolation(statement: Statement, context: Context) {
+  switch (statement.check) {
+    case 'one-primary-per-epoch':
+      return explainRuleOff(
+        statement,
+        { 'majority-to-promote': 'a backup promotes itself without a majority' },
+        context,
+      )
+    case 'ids-name-one-row':
+      return { text: REUSED_ID, remark: statement.fact }
+    case 'linearizable':
+      return explainStaleRead(statement, context)
+    default:
+      return undefined
+  }
+}
+
+function explainStaleRead({ at }: Statement, context: Context) {
+  const { run, names, formatRequest } = context
+  const read = findReadAt(at, context)
+  const server = findResponder(read, context)
   if (!read || !server) return undefined
 
   const missed = run
@@ -51,15 +65,16 @@ function explainViolation({ fact, check, at }: ComparedResult, context: Context)
     .operations.findLast(({ op, outcome }) => op.op === 'write' && op.key === read.op.key && outcome === 'ok')
   if (!missed || hasWrite(server, missed.op.id)) return undefined
 
-  const role = isPrimary(server) ? 'the primary' : 'the backup'
-  return `${names(read.client)}’s read is stale, because ${role} ${names(server.id)} answers from its own log, which lacks the acknowledged ${formatRequest(missed)}`
+  return `${names(read.client)}’s read is stale, because the primary ${names(server.id)} answers from its own log, which lacks the acknowledged ${formatRequest(missed)}`
 }
 
-function explainSingleCopy({ fact, request, at }: ComparedResult, { config, run }: Context): string | undefined {
-  const holders = run
-    .serversAt(at)
-    .filter(hasLog)
-    .filter((server) => request && hasWrite(server, request.op.id))
-  const isAsync = { none: config.ack === 'async', controller: config.acks === '1', monitors: true, lease: true }
-  return holders.length === 1 && isAsync[config.manager] ? `${fact}. Replication is asynchronous` : undefined
+function explainSingleCopy({ fact, request, what }: Statement, { run }: Context) {
+  if (!request || what.is !== 'unavailableWrites' || what.holders.length > 1) return undefined
+
+  const { manager, ack, acks } = run.worldAt(request.calledAt).config as Config
+  const isAsync = { none: ack === 'async', controller: acks === '1', monitors: true, lease: true }
+  if (!isAsync[manager]) return undefined
+
+  if (what.leader === undefined) return because(fact, 'replication is asynchronous')
+  return { text: fact, remark: 'Replication is asynchronous' }
 }

@@ -1,10 +1,13 @@
 import {
+  because,
   getTarget,
   isSameJsonValue,
-  type ComparedResult,
   type Micros,
+  type NodeId,
   type OperationRecord,
   type ResultContext,
+  type Statement,
+  type Wording,
 } from '#kit'
 import type { State } from './coordinator.ts'
 import { DEFAULT_KEY, getTimestampSource, type Config } from './spec.ts'
@@ -17,12 +20,13 @@ type Context = ResultContext<State, Config>
 export function describeClocks(context: Context): string {
   const { config, run, from, names } = context
   const source = getTimestampSource(config)
-  if (!source) return 'version numbers, not clocks, order the writes. A coordinator uses its clock only for timeouts'
+  if (!source)
+    return 'version numbers, not clocks, order the writes, and a coordinator uses its clock only for timeouts'
 
   const target = getTarget(context) ?? ''
   const role = run.serversAt(from).some(({ id }) => id === target) ? 'server' : 'client'
   if (role === source)
-    return 'this fault has lost no write so far, but a later write can lose if the clocks differ by more than the time between two writes'
+    return 'this clock has lost no write so far, but a skew larger than the time between two writes can reverse their order'
 
   const origin =
     config.versionsFrom === 'coordinator-clock'
@@ -33,15 +37,14 @@ export function describeClocks(context: Context): string {
 
 export const getKey = ({ op }: OperationRecord): string => op.key ?? DEFAULT_KEY
 
-export function findAcknowledgedVersion(
-  { op, client, returnedAt = 0 }: OperationRecord,
-  { run }: Context,
-): VersionTag | undefined {
-  const state = run.worldAt(returnedAt).nodes.find((node) => node.state.id === client)?.state.context as
-    | State
-    | undefined
-  return state?.completed.find(({ id }) => id === op.id)?.version ?? undefined
+/** Returns a node's record of a request that it completes at `at`. */
+export function findCompleted({ op }: OperationRecord, node: NodeId, at: Micros, { run }: Context) {
+  const state = run.worldAt(at).nodes.find((other) => other.state.id === node)?.state.context as State | undefined
+  return state?.completed.find(({ id }) => id === op.id)
 }
+
+export const findAcknowledgedVersion = (request: OperationRecord, context: Context): VersionTag | undefined =>
+  findCompleted(request, request.client, request.returnedAt ?? 0, context)?.version ?? undefined
 
 /** Finds a stored write that ended before `later` began but has a higher version, and the clock that is to blame. */
 function findInversion(later: OperationRecord, at: Micros, context: Context) {
@@ -59,21 +62,25 @@ function findInversion(later: OperationRecord, at: Micros, context: Context) {
     if (!wasAhead && own.number >= later.calledAt) continue
 
     const clock = `${names(getIssuer(wasAhead ? version : own))}’s clock was ${wasAhead ? 'ahead' : 'behind'}`
-    const order = `the earlier ${formatRequest(earlier)} has a higher ${isTimestamp(version) ? 'timestamp' : 'version'} (${formatVersionNumber(version)}) than ${formatRequest(later)} (${formatVersionNumber(own)})`
-    return { value, reason: `${clock}, so ${order}` }
+    const noun = isTimestamp(version) ? 'timestamp' : 'version'
+    return {
+      value,
+      reason: `${clock}, so the earlier ${formatRequest(earlier)} has a higher ${noun}`,
+      remark: `The ${noun} of ${formatRequest(earlier)} is ${formatVersionNumber(version)}, and ${formatRequest(later)} has ${formatVersionNumber(own)}`,
+    }
   }
   return undefined
 }
 
-export function explainLowerTimestamp({ fact, request, at }: ComparedResult, context: Context): string | undefined {
+export function explainLowerTimestamp({ fact, request, at }: Statement, context: Context): Wording | undefined {
   const inversion = request && findInversion(request, at, context)
-  return inversion && `${fact}. ${inversion.reason}`
+  return inversion && { text: because(fact, inversion.reason), remark: inversion.remark }
 }
 
 const READ_CHECKS = new Set(['linearizable', 'sequential', 'read-your-writes'])
 
 /** Explains a read that returns an earlier write than the last one, because of their timestamps. */
-export function explainMisorderedRead({ check = '', at }: ComparedResult, context: Context): string | undefined {
+export function explainMisorderedRead({ check = '', at }: Statement, context: Context): Wording | undefined {
   const succeeded = context.run.worldAt(at).operations.filter(({ outcome }) => outcome === 'ok')
   const read = succeeded.find(({ op, returnedAt }) => op.op === 'read' && returnedAt === at)
   if (!READ_CHECKS.has(check) || !read) return undefined
@@ -84,5 +91,5 @@ export function explainMisorderedRead({ check = '', at }: ComparedResult, contex
   )
   const inversion = write && findInversion(write, at, context)
   if (!inversion || !isSameJsonValue(inversion.value, read.value)) return undefined
-  return `${context.names(read.client)}’s read is stale. ${inversion.reason}`
+  return { text: because(`${context.names(read.client)}’s read is stale`, inversion.reason), remark: inversion.remark }
 }

@@ -1,33 +1,39 @@
 import {
-  describeMissingQuorum,
-  describeStopped,
-  describeUnreachable,
-  explainDelay,
-  explainIdle,
+  because,
+  describeLossCause,
+  describeNoteTiming,
   explainLostRequest,
+  explainRuleOff,
   explainToleratedMessage,
   explainUnsafeStep,
   findReadAt,
   findUsualRequest,
+  getArrivals,
+  getField,
   getNotesOfRequest,
-  getNotesUntil,
-  getReachableServers,
-  isClockFault,
-  type ComparedResult,
+  getServerIds,
+  listObstacles,
+  type Finding,
+  type MessageReasons,
+  type Micros,
+  type Note,
   type OperationRecord,
-  type Result,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
 import {
   describeClocks,
   explainLowerTimestamp,
   explainMisorderedRead,
   findAcknowledgedVersion,
+  findCompleted,
   getKey,
 } from './clock-skew.ts'
 import type { State } from './coordinator.ts'
-import { getTimestampSource, type Config } from './spec.ts'
+import type { Config } from './spec.ts'
 import { isNewer } from './versioned-values.ts'
 
 type Context = ResultContext<State, Config>
@@ -37,34 +43,52 @@ export const results: ResultRules<State, Config> = {
 
   clocks: describeClocks,
 
-  explain(result, context) {
-    switch (result.kind) {
-      case 'lost-write':
-        return explainLowerTimestamp(result, context) ?? explainLostWrite(result, context)
-      case 'violation':
-        return explainMisorderedRead(result, context) ?? explainStaleRead(result, context)
+  review(finding, context) {
+    switch (finding.kind) {
       case 'blocked':
       case 'rejected':
-        return explainMissingQuorum(result, context) ?? explainLostRequest(result, () => 'its coordinator', context)
-      case 'unavailable-write':
-        return `${result.fact}. A write waits for only W = ${getSizes(context).w} of the replicas`
-      case 'different-result':
-        return explainOtherVersion(result, context)
+        return reviewMissingQuorum(finding, context)
       case 'diverged':
-        return explainDiverged(result, context)
+        // If quorums overlap, it is normal that some replicas have an old value.
+        return getSizes(context).overlaps ? null : undefined
+      default:
+        return undefined
+    }
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
+      case 'lost-write':
+        return explainLowerTimestamp(statement, context) ?? explainLostWrite(statement, context)
+      case 'violation':
+        return explainMisorderedRead(statement, context) ?? explainStaleRead(statement, context)
+      case 'blocked':
+        return explainLostRequest(statement, context, () => 'its coordinator')
+      case 'unavailable-write':
+        return explainFewCopies(statement, context)
+      case 'different-result':
+        return explainOtherVersion(statement, context)
+      case 'diverged':
+        return explainDiverged(statement, context)
       case 'delayed':
-        return explainSlowerQuorum(result, context) ?? explainDelay(result, context)
+        return explainSlowerQuorum(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainQuorum(statement, context)
+        )
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(result, getMessageReasons(context), describeSizes(context), context)
+        return (
+          explainConvergence(statement, context) ??
+          explainNeedlessRepair(statement, context) ??
+          explainQuorum(statement, context)
+        )
       default:
         return undefined
     }
   },
 }
+
+// Reading the run
 
 function getSizes({ config, run, from }: Context) {
   const n = run.serversAt(from).length
@@ -73,178 +97,262 @@ function getSizes({ config, run, from }: Context) {
   return { n, r, w, overlaps: r + w > n && config.withoutQuorum === 'refuse' }
 }
 
-function describeSizes(context: Context): string {
-  const { n, r, w } = getSizes(context)
-  return `a write waits for ${w < n ? 'only ' : ''}W = ${w} of ${n} replicas, and a read for R = ${r}`
+/** Returns the coordinator's record of a successful request, which lists the replicas that it has counted. */
+function findQuorums(request: OperationRecord | undefined, context: Context) {
+  if (request?.outcome !== 'ok' || request.returnedAt === undefined) return undefined
+
+  const response = getArrivals(request.client, { since: request.calledAt, until: request.returnedAt }, context).find(
+    ({ message }) => message.type === 'response' && getField(message, 'id') === request.op.id,
+  )
+  const { from = request.client, sentAt = request.returnedAt } = response?.messageId ?? {}
+  return findCompleted(request, from, sentAt, context)
 }
 
-const getCoordinator = ({ client, responder, op }: OperationRecord, { config }: Context) =>
-  config.coordination === 'client' ? client : (responder ?? op.to ?? '')
+const findUsualQuorums = (request: OperationRecord | undefined, context: Context) =>
+  request &&
+  findQuorums(findUsualRequest(request, context), { ...context, run: context.previous, history: context.previous })
+
+/** Returns `needs only W = 2 of 3 replicas, and S1 and S3 responded`, if a request got its quorum. */
+function describeResponders(request: OperationRecord | undefined, context: Context): string | undefined {
+  const { n, r, w } = getSizes(context)
+  const quorums = findQuorums(request, context)
+  if (!quorums) return undefined
+
+  const [letter, size, responders] = quorums.op === 'read' ? ['R', r, quorums.readFrom] : ['W', w, quorums.acks]
+  if (new Set(responders).size < size) return undefined
+  return `needs ${size < n ? 'only ' : ''}${letter} = ${size} of ${n} replicas, and ${context.names(...responders.toSorted())} responded`
+}
+
+function describeMissingOverlap(context: Context): string | undefined {
+  const { n, r, w } = getSizes(context)
+  return r + w <= n ? `with R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap` : undefined
+}
+
+// Failures of safety
 
 const WITHOUT_QUORUM = {
   goesOnAlone: 'stopped waiting for a quorum, and continued without one',
   acknowledgesAlone: 'acknowledged a write without a quorum',
 }
 
-function explainLostWrite(result: ComparedResult, context: Context): string | undefined {
-  const { fact, request, at } = result
-  const { config, run } = context
+function explainLostWrite(statement: Statement, context: Context) {
+  const { fact, request, at } = statement
+  const { config, run, names } = context
   if (!request) return undefined
 
-  const isKeyStored = run.serversAt(at).some((server) => server.context.disk?.copies[getKey(request)])
-  if (!isKeyStored)
-    return config.scrubEveryMs === 0
-      ? `${fact}. The last copy is gone, and no anti-entropy runs to replace a lost copy`
-      : undefined
-  if (request.op.op === 'add' && config.lists === 'replace')
-    return `${fact}. An add reads the list and writes it back, so a concurrent add with a higher version overwrites it`
+  const wiped = run.actions.flatMap((action) => (action.entry.do === 'wipe' && action.at === at ? action.nodes : []))
+  if (wiped.length > 0) {
+    const remark = config.scrubEveryMs === 0 ? 'No anti-entropy runs to replace a lost copy' : undefined
+    return { text: because(fact, `the last copy was on the wiped disk of ${names(...wiped)}`), remark }
+  }
 
-  const { n, r, w } = getSizes(context)
-  if (r + w <= n && config.versionsFrom === 'quorum')
-    return `${fact}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap, so two writes can miss each other’s versions`
-  return explainUnsafeStep(result, WITHOUT_QUORUM, context)
+  const copies = run.serversAt(at).flatMap((server) => server.context.disk?.copies[getKey(request)] ?? [])
+  const rivals = run.worldAt(at).operations.filter(({ op }) => copies.some((copy) => copy.op === op.id))
+  if (request.op.op === 'add' && config.lists === 'replace' && rivals.some(({ op }) => op.op === 'add'))
+    return because(fact, 'another add read an older list, and wrote it back with a higher version')
+
+  const readFrom = findQuorums(request, context)?.readFrom ?? []
+  const isMissed = (rival: OperationRecord) => findQuorums(rival, context)?.acks.every((id) => !readFrom.includes(id))
+  const remark = describeMissingOverlap(context)
+  if (remark && readFrom.length > 0 && rivals.some(isMissed))
+    return { text: because(fact, 'the read quorum missed the higher version of another write'), remark }
+
+  return explainUnsafeStep(statement, WITHOUT_QUORUM, context)
 }
 
-/** Explains a read that returns an older version than a request that had ended before it. */
-function explainStaleRead({ at }: ComparedResult, context: Context): string | undefined {
-  const { config, run, names, formatRequest } = context
-  const { n, r, w } = getSizes(context)
-  const read = findReadAt(at, context)
-  if (!read) return undefined
-
+/** Returns the last write, or else the last read, that ended before `read` began and has a newer version. */
+function findMissedRequest(read: OperationRecord, context: Context): OperationRecord | undefined {
   const own = findAcknowledgedVersion(read, context)
-  const hasNewerVersion = (request: OperationRecord) => {
-    const version = findAcknowledgedVersion(request, context)
+  const hasNewerVersion = (request: OperationRecord | undefined) => {
+    const version = request && findAcknowledgedVersion(request, context)
     return version !== undefined && (!own || isNewer(version, own))
   }
-  const earlier = run
-    .worldAt(read.calledAt)
-    .operations.filter((other) => other.outcome === 'ok' && getKey(other) === getKey(read))
-  const write = earlier.findLast(({ op }) => op.op !== 'read')
-  const missed = [write, earlier.findLast(({ op }) => op.op === 'read')].find(
-    (other) => other && hasNewerVersion(other),
-  )
+
+  const { operations } = context.run.worldAt(read.calledAt)
+  const earlier = operations.filter((other) => other.outcome === 'ok' && getKey(other) === getKey(read))
+  const latest = [earlier.findLast(({ op }) => op.op !== 'read'), earlier.findLast(({ op }) => op.op === 'read')]
+  return latest.find(hasNewerVersion)
+}
+
+function explainStaleRead(statement: Statement, context: Context) {
+  const { names, formatRequest } = context
+  const read = findReadAt(statement.at, context)
+  const missed = read && findMissedRequest(read, context)
   if (!missed) return undefined
 
   const reader = `${names(read.client)}’s read`
-  if (missed !== write) {
-    if (config.repair === 'before-answer') return undefined
-    return `${reader} returns an older value than ${names(missed.client)}’s earlier read, which saw an unfinished write and did not write it back to a quorum first`
+  if (missed.op.op !== 'read') {
+    const fact = `${reader} misses the acknowledged ${formatRequest(missed)}`
+    return explainMissedWrite({ ...statement, fact }, read, missed, context) ?? fact
   }
 
-  const stale = `${reader} misses the acknowledged ${formatRequest(missed)}`
-  if (r + w <= n) return `${stale}. With R = ${r}, W = ${w} and N = ${n}, the quorums need not overlap`
-
-  const holders = run
-    .serversAt(read.calledAt)
-    .filter((server) => server.context.disk?.copies[getKey(read)]?.op === missed.op.id)
-  const isTooRare = holders.length < w && config.withoutQuorum === 'refuse'
-  if (isTooRare)
-    return `${stale}. Quorums overlap only while W = ${w} replicas store a write, and ${formatShortfall(holders.length)} did`
-  return explainUnsafeStep({ fact: stale, at, nodes: [] }, WITHOUT_QUORUM, context)
+  const fact = `${reader} returns an older value than ${names(missed.client)}’s earlier read`
+  if (context.config.repair === 'before-answer') return fact
+  return `${fact}, which saw an unfinished write and did not write it back to a quorum`
 }
 
-const formatShortfall = (count: string | number | undefined): string => (count === 0 ? 'none' : `only ${count}`)
+function explainMissedWrite(statement: Statement, read: OperationRecord, write: OperationRecord, context: Context) {
+  const { fact, at } = statement
+  const acks = findQuorums(write, context)?.acks ?? []
+  const common = findQuorums(read, context)?.readFrom.filter((id) => acks.includes(id)) ?? []
 
-function explainMissingQuorum(result: ComparedResult, context: Context) {
-  const { fact, request } = result
-  const { config, run, names } = context
-  const failure = getNotesOfRequest(result, context, 'refuses', 'leavesOpen').find(
-    ({ node }) => node === (config.coordination === 'server' ? (request?.op.to ?? node) : request?.client),
+  const wipe = context.run.actions.findLast(
+    (action) =>
+      action.entry.do === 'wipe' &&
+      action.at > write.calledAt &&
+      action.at <= at &&
+      action.nodes.some((id) => common.includes(id)),
   )
-  if (!failure || !request) return undefined
+  if (wipe) return because(fact, `the quorums overlap in ${context.names(...wipe.nodes)}, which lost its disk`)
+  if (common.length > 0)
+    return explainRuleOff(
+      statement,
+      { 'newest-answers': 'a read takes the first response instead of the newest' },
+      context,
+    )
 
-  const { node, at, values } = failure
-  const { count, needed } = values
-  if (failure.note === 'leavesOpen') {
-    const text = `${formatShortfall(count)} of the W = ${needed} required replicas acknowledged ${context.formatRequest(request)} in time, and a partial write cannot be undone`
-    return { kind: 'outcome-unknown' as const, at: Math.max(at, result.at), text }
-  }
-
-  const voters = run.serversAt(at).map(({ id }) => id)
-  const quorum = { node, voters, need: Number(needed), noun: 'replicas' }
-  const writesBack = getNotesOfRequest(result, context, 'writesBack').some((note) => note.node === node)
-  const purpose = writesBack ? 'to write the value back' : 'for a quorum'
-
-  // The network explains the failure only if it has not changed since the call.
-  const [atCall, atFailure] = [request.calledAt, at].map((time) =>
-    describeMissingQuorum(quorum, purpose, run.worldAt(time), context),
+  const reason = describeMissingOverlap(context)
+  if (reason) return because(fact, reason)
+  return (
+    explainUnsafeStep({ ...statement, request: write, nodes: [] }, WITHOUT_QUORUM, context) ??
+    explainRuleOff(statement, { 'count-replicas-once': 'one replica counted twice toward a quorum' }, context)
   )
-  const missed = voters.filter(
-    (id) => id !== node && result.undelivered.some(({ from, to }) => from === id || to === id),
-  )
-  const running = missed.filter((id) => !describeStopped([id], at, context))
-  const causes = [describeStopped(missed, at, context), describeUnreachable(node, running, at, context)].filter(Boolean)
-  const responses =
-    quorum.need === 1 ? 'no response' : `${formatShortfall(count)} of the ${needed} responses of a quorum`
-  const tooFew = `${names(node)} got ${responses} in time${causes.length > 0 ? `: ${causes.join(', and ')}` : ''}`
-  const reason = atCall === atFailure ? (atFailure ?? tooFew) : tooFew
-  return { at: Math.max(at, result.at), text: `${fact}, because ${reason}` }
 }
 
-/** If quorums overlap, it is normal that some replicas have an old value. */
-function explainDiverged({ fact }: ComparedResult, context: Context): string | null {
-  const { n, w, overlaps } = getSizes(context)
-  if (overlaps) return null
+function explainFewCopies({ fact, request }: Statement, context: Context) {
+  const responders = describeResponders(request, context)
+  return { text: fact, remark: responders && `A write ${responders}` }
+}
+
+function explainDiverged({ fact, at, undelivered }: Statement, context: Context) {
+  const { n, w } = getSizes(context)
+  const alone = context.history.notes('acknowledgesAlone').findLast((note) => note.at <= at)
+  if (alone) return because(fact, `${context.names(alone.node)} ${WITHOUT_QUORUM.acknowledgesAlone}`)
+
+  const lost = undelivered.findLast(({ message }) => message.type === 'put')
   if (context.config.withoutQuorum === 'answer')
-    return `${fact}, because each side accepts writes even without a quorum`
-  return `${fact}, because a write needs only W = ${w} of ${n} replicas, and the others do not receive it`
+    return lost && because(fact, `writes continue without a quorum, and ${describeLossCause(lost, context)}`)
+  return because(fact, `a write needs only W = ${w} of ${n} replicas, and is not on the others`)
 }
 
-function explainSlowerQuorum({ fact, request, undelivered }: ComparedResult, context: Context): string | undefined {
-  const missing = undelivered.map(({ from, to }) => (from === request?.client ? to : from))
-  if (missing.length === 0 || context.config.coordination !== 'client') return undefined
-  return `${fact}. Without the response of ${context.names(...missing)}, the quorum has to include a slower replica`
-}
+// Requests
 
-function getMessageReasons(context: Context) {
-  const sizes = describeSizes(context)
+/** Moves the result of a request to the timeout at which its coordinator gives up on the quorum. */
+function reviewMissingQuorum(finding: Finding, context: Context): Revision | undefined {
+  const { request } = finding
+  const timeout = getNotesOfRequest(finding, context, 'refuses', 'leavesOpen').find(
+    ({ node, at }) => request && findCompleted(request, node, at, context),
+  )
+  if (!timeout || !request) return undefined
+
   return {
-    lost: { get: sizes, got: sizes, put: sizes, kept: sizes },
-    duplicated: context.config.rules['count-replicas-once']
-      ? 'a copy has the same version, and each replica counts only once toward a quorum'
-      : undefined,
+    kind: timeout.note === 'leavesOpen' ? 'outcome-unknown' : finding.kind,
+    at: Math.max(timeout.at, finding.at),
+    events: [timeout.id],
+    describe: (fact) => describeTimeout(fact, request, timeout, context),
   }
 }
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at, request } = result
-  const { n, r, w } = getSizes(context)
-  const aboutMessage = explainToleratedMessage(result, context, getMessageReasons(context))
-  if (aboutMessage || !request) return aboutMessage
+function describeTimeout(fact: string, request: OperationRecord, timeout: Note, context: Context) {
+  const { names, formatRequest } = context
+  const { node, at, note, values } = timeout
+  const { readFrom = [], acks = [] } = findCompleted(request, node, at, context) ?? {}
+  const isStoring = note === 'leavesOpen' || readFrom.length > Number(values['count'])
+  const responders = isStoring ? acks : readFrom
 
-  const { length } = getReachableServers(getCoordinator(request, context), at, context)
-  const largest = Math.max(r, w)
-  if (length === n && largest === n) return `${fact}, because every replica still responds, so the quorums are complete`
-  if (length === n || length < largest) return `${fact}, because ${describeSizes(context)}`
-  return `${length} of ${n} replicas ${length === 1 ? 'is' : 'are'} still enough for W = ${w} and R = ${r}, so ${fact}`
+  const replicas = getServerIds(at, context)
+  const peers = replicas.filter((id) => !responders.includes(id))
+  const needs = ({ message }: UndeliveredMessage) => getField(message, 'task') === request.op.id
+  const obstacles = listObstacles({ node, peers, since: request.calledAt, until: at, needs }, context)
+  const remark = obstacles.length > 0 ? obstacles.join(', and ') : describeNoteTiming(timeout, peers, context)
+
+  const few = responders.length === 0 ? 'no replica' : `only ${names(...responders.toSorted())}`
+  if (note === 'leavesOpen') {
+    const text = `${few} acknowledged ${formatRequest(request)} in time, but W is ${values['needed']}, and a partial write cannot be undone`
+    return { text, remark }
+  }
+
+  const need = `${isStoring ? 'its write-back' : 'a quorum'} needs ${values['needed']} of ${replicas.length} replicas`
+  return { text: because(fact, `${need}, and ${few} responded in time`), remark }
 }
 
-function explainRecovered({ fact, at, request }: ComparedResult, context: Context): string | Partial<Result> {
-  const [repair] = getNotesUntil(at, context, 'isRepaired')
-  if (repair) return `${fact}. Read repair sent the newest value to ${context.names(repair.node)}`
-  if (!request && getTimestampSource(context.config))
-    return `${fact}, because each replica keeps the highest timestamp that it receives`
-  if (!request) return `${fact}, because each write goes to all replicas, and replaces an old value`
+function explainSlowerQuorum(statement: Statement, context: Context) {
+  const { fact, request } = statement
+  const { names } = context
+  const own = findQuorums(request, context)
+  const usual = findUsualQuorums(request, context)
+  if (!own || !usual || !describeResponders(request, context)) return undefined
+  if (getNotesOfRequest(statement, context, 'asksAgain').length > 0) return undefined
 
-  const { from, names } = context
+  if (own.op === 'read' && own.acks.length > 0 && usual.acks.length === 0)
+    return because(fact, 'it first writes the value back to a quorum')
+
+  const getExtra = (a: typeof own, b: typeof own) =>
+    (['readFrom', 'acks'] as const).flatMap((phase) => a[phase].filter((id) => !b[phase].includes(id)))
+  const substitutes = getExtra(own, usual)
+  const missing = getExtra(usual, own).filter((id) => !substitutes.includes(id))
+  if (substitutes.length === 0 || missing.length === 0) return undefined
+  return because(fact, `its quorum needs the slower ${names(...substitutes)} instead of ${names(...missing)}`)
+}
+
+function explainOtherVersion({ fact, request, what }: Statement, context: Context) {
+  const quorums = findQuorums(request, context)
+  if (what.is !== 'otherValue' || quorums?.op !== 'read' || !context.config.rules['newest-answers']) return undefined
+
+  return {
+    text: because(
+      fact,
+      `it takes the newest version from ${context.names(...quorums.readFrom.toSorted())}, which responded first`,
+    ),
+    remark: describeMissingOverlap(context),
+  }
+}
+
+function getMessageReasons(context: Context): MessageReasons {
+  const { run, config, formatRequest } = context
+  const ifUnneeded = ({ message }: Pick<UndeliveredMessage, 'message'>, at: Micros) => {
+    const request = run.worldAt(at).operations.find(({ op }) => op.id === getField(message, 'task'))
+    const quorums = findQuorums(request, context)
+    if (!request || !quorums || !describeResponders(request, context)) return undefined
+
+    const responders = message.type === 'get' || message.type === 'got' ? quorums.readFrom : quorums.acks
+    if (responders.length === 0) return undefined
+    return `${formatRequest(request)} gets its quorum from ${context.names(...responders.toSorted())}`
+  }
+
+  const countsOnce = config.rules['count-replicas-once'] ? 'each replica counts only once toward a quorum' : undefined
+  return {
+    lost: { get: ifUnneeded, got: ifUnneeded, put: ifUnneeded, kept: ifUnneeded },
+    duplicated: ({ message }) => ('task' in message ? countsOnce : undefined),
+  }
+}
+
+function explainQuorum({ fact, request }: Statement, context: Context) {
+  const responders = context.delayed ? undefined : describeResponders(request, context)
+  return responders && because(fact, `it ${responders}`)
+}
+
+// Repairs
+
+/** Explains a request that also gets its quorum without the repair. */
+function explainNeedlessRepair({ request }: Statement, context: Context) {
+  const { names, formatRequest } = context
+  if (!request || !findUsualQuorums(request, context) || !describeResponders(request, context)) return undefined
+
   const { n, r, w } = getSizes(context)
   const [letter, size] = request.op.op === 'read' ? ['R', r] : ['W', w]
-  const need = `${letter} = ${size} of ${n} replicas`
-  const coordinator = getCoordinator(request, context)
-  const [before = 0, now = 0] = [from - 1, at].map((time) => getReachableServers(coordinator, time, context).length)
-
-  if (before >= size && findUsualRequest(request, context)?.outcome === 'ok') {
-    const text = `${fact}, as it would without this repair. It needs only ${need}, and ${names(coordinator)} already reached ${before}`
-    return { kind: 'same-outcome', text }
-  }
-  return now > before && now >= size
-    ? `${fact}, because it needs ${need}, and ${names(coordinator)} now reaches ${now} instead of ${before}`
-    : `${fact}, because ${describeSizes(context)}`
+  const fact = `${names(request.client)}’s ${formatRequest(request)} succeeds, as it would without this repair`
+  const hadQuorum = context.previous.notes(...Object.keys(WITHOUT_QUORUM)).length === 0
+  return because(fact, hadQuorum && size < n && `it needs only ${letter} = ${size} of ${n} replicas`)
 }
 
-function explainOtherVersion({ fact }: ComparedResult, context: Context): Partial<Result> {
-  const { n, r, w } = getSizes(context)
-  const text = `${fact}, because this fault changes which versions are among the first R = ${r} responses`
-  return r + w > n ? { text } : { text, detail: 'With R + W ≤ N, a read quorum need not overlap a write quorum' }
+function explainConvergence({ fact, at, what }: Statement, context: Context) {
+  const { run, names } = context
+  const store = run.notes('keeps', 'isRepaired', 'catchesUp').findLast((note) => note.at === at)
+  if (what.is !== 'convergence' || !store) return undefined
+
+  const name = names(store.node)
+  if (store.note === 'isRepaired') return because(fact, `read repair sent the newest value to ${name}`)
+  if (store.note === 'catchesUp') return because(fact, `another replica sent ${name} the write that it had missed`)
+  return because(fact, 'each write goes to all replicas, and replaces an older version')
 }

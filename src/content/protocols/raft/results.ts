@@ -1,23 +1,41 @@
 import {
+  because,
   chunkedListSlice,
   explainUnsafeStep,
   explainWithLeader,
+  findFailingElections,
+  findNextArrival,
   findReadAt,
+  getArrivals,
+  getField,
+  getNewNotes,
+  getNextActionTime,
   getNotesUntil,
-  getRunningLeaders,
+  ifDecided,
+  ifInTime,
+  ifResent,
   majorityOf,
+  reviewWithLeader,
   withGuarantee,
-  type ComparedResult,
   type LeaderAlgorithm,
+  type MessageReasons,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type OwnFinding,
+  type Quorum,
   type ResultContext,
   type ResultRules,
+  type Statement,
   type UnsafeSteps,
+  type Wording,
 } from '#kit'
 import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
 import type { State } from './server.ts'
-import type { Config } from './spec.ts'
+import type { Config, On } from './spec.ts'
 
-const TIMEOUT_NOTES = ['electionStarted', 'preVoteStarted']
+const ATTEMPT_NOTES = ['electionStarted', 'electionForced', 'preVoteStarted', 'preVoteForced']
+const SIGNALS = ['appendEntries', 'installSnapshot']
 
 export const results: ResultRules<State, Config> = {
   question: ({ isRepair }) =>
@@ -25,12 +43,12 @@ export const results: ResultRules<State, Config> = {
       ? 'Do all servers follow one leader and catch up with its log?'
       : 'Can a leader reach a majority and commit entries?',
 
-  clocks({ config, run }) {
-    if (config.readMode === 'lease') {
-      return 'Raft uses clocks for timeouts and for the leader’s read lease, and no read has been stale so far'
-    }
+  clocks(context) {
+    const { config } = context
+    if (config.readMode === 'lease')
+      return 'Raft uses clocks for timeouts and for the leader’s read lease, and this fault changes no read in this run'
 
-    if (run.notes(...TIMEOUT_NOTES).length === 0)
+    if (getNewNotes(context, ...ATTEMPT_NOTES).length === 0)
       return 'Raft uses clocks only for timeouts, and the wrong clock starts no election in this run'
 
     return withGuarantee(
@@ -40,50 +58,98 @@ export const results: ResultRules<State, Config> = {
     )
   },
 
-  explain(result, context) {
-    const isUnsafe = result.kind === 'lost-write' || result.kind === 'violation'
-    return isUnsafe ? explainUnsafe(result, context) : explainWithLeader(result, context, describeRaft(context))
+  find: (context) => [findFailingElections(context, describeRaft(context)), findUnsafeCommit(context)],
+
+  review: (finding, context) => reviewWithLeader(finding, context, describeRaft(context)),
+
+  explain(statement, context) {
+    const isUnsafe = statement.kind === 'lost-write' || statement.kind === 'violation'
+    return isUnsafe ? explainUnsafe(statement, context) : explainWithLeader(statement, context, describeRaft(context))
   },
 }
 
 type Context = ResultContext<State, Config>
 
-function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
-  const { check, at } = result
-  const { names, formatRequest } = context
-  const [leader] = getRunningLeaders(at, context, describeRaft(context))
-  const read = check === 'linearizable' ? findReadAt(at, context) : undefined
+const getEntries = ({ context: { log } }: NodeState<State>) => chunkedListSlice(getEntriesAfterSnapshot(log))
 
-  // The sentences of these two checks leave no room for a reason.
-  const lack =
-    check === 'leader-completeness' && leader && `the new leader, ${names(leader.id)}, lacks a committed entry`
+/** Finds a write that is acknowledged although the action keeps it from a majority. */
+function findUnsafeCommit(context: Context): OwnFinding | undefined {
+  const { run, previous, from, isRepair, names, formatRequest } = context
+  if (isRepair || context.history.notes('committedAlone').length === 0) return undefined
+
+  for (const request of run.worldAt(run.to).operations) {
+    const { op, outcome, client, returnedAt: at = 0 } = request
+    if (outcome !== 'ok' || op.op === 'read' || at < from) continue
+
+    const getHolders = (side: Context['run']) =>
+      side
+        .serversAt(getNextActionTime(at, context))
+        .filter((server) => getEntries(server).some(({ command }) => command?.id === op.id))
+    const holders = getHolders(run)
+    const need = majorityOf(holders[0]?.context.members.length ?? 0)
+    if (holders.length === 0 || holders.length >= need || getHolders(previous).length < need) continue
+
+    const nodes = holders.map(({ id }) => id)
+    const describe = () => ({
+      text: `${names(client)}’s ${formatRequest(request)} gets an OK but is at risk, because it reaches only ${names(...nodes)}`,
+      remark: 'The leader commits without waiting for a majority, so the next leader can overwrite the entry',
+    })
+    return { kind: 'side-effect', at, subject: { type: 'write', id: op.id }, nodes, request, describe }
+  }
+  return undefined
+}
+
+/** The sentences of these checks leave no room for a reason. */
+const SHORT_FACTS: Readonly<Record<string, string>> = {
+  'leader-completeness': 'the new leader lacks a committed entry',
+  'log-matching': 'two logs differ despite a matching index and term',
+  'state-machine-safety': 'different entries are applied at the same index',
+  'no-duplicate-effects': 'a request takes effect twice',
+}
+
+function explainUnsafe(statement: Statement, context: Context): Wording | undefined {
+  const { kind, check = '', at } = statement
+  const { names, formatRequest } = context
+  const read = check === 'linearizable' ? findReadAt(at, context) : undefined
   const staleness = read && `${names(read.client)}’s ${formatRequest(read)} is not linearizable`
-  const short = { ...result, fact: lack || staleness || result.fact, ...(lack && { nodes: [] }) }
-  return (
-    explainUnsafeStep(short, getUnsafeSteps(result, context), context) ??
+  const fact = kind === 'violation' ? (staleness ?? SHORT_FACTS[check]) : undefined
+
+  const short = { ...statement, fact: fact ?? statement.fact, ...(check === 'leader-completeness' && { nodes: [] }) }
+  const text =
+    explainUnsafeStep(short, getUnsafeSteps(statement, context), context) ??
     explainUnsyncedWrite(short, context) ??
-    explainForgottenVote(result, context)
-  )
+    explainForgottenVote(short, context) ??
+    fact
+  return text && { text, remark: fact && statement.fact }
 }
 
 /** Explains two leaders in one term by a server that voted in that term before and after its disk was wiped. */
-function explainForgottenVote({ check, fact, at }: ComparedResult, { action, from, history, names }: Context) {
-  if (check !== 'one-leader-per-term' || action.do !== 'wipe') return undefined
+function explainForgottenVote({ check, fact, at }: Statement, { run, history, names }: Context) {
+  if (check !== 'one-leader-per-term') return undefined
 
   const term = history.notes('becameLeader').findLast((note) => note.at <= at)?.values['term']
-  const votes = history
-    .notes('voteGranted', 'electionStarted')
-    .filter(({ node, values }) => node === action.node && values['term'] === term)
-  const votedTwice = votes.some((vote) => vote.at <= from) && votes.some((vote) => vote.at > from && vote.at <= at)
-  return votedTwice ? `${fact}, because ${names(action.node)} lost its vote with its disk and voted again` : undefined
+  const hasVoted = (id: NodeId, time: Micros) =>
+    run
+      .serversAt(time)
+      .some((server) => server.id === id && server.context.currentTerm === term && server.context.votedFor !== null)
+  const [voter] = run.actions
+    .filter((action) => action.entry.do === 'wipe' && action.at <= at)
+    .flatMap((wipe) => wipe.nodes.filter((id) => hasVoted(id, wipe.at - 1) && hasVoted(id, at)))
+  return voter && because(fact, `${names(voter)} lost its vote with its disk and voted again`)
 }
 
-function getUnsafeSteps({ check }: ComparedResult, { config: { rules } }: Context): UnsafeSteps {
+function getUnsafeSteps(statement: Statement, { config: { rules }, needsRuleOff }: Context): UnsafeSteps {
+  const { check } = statement
+  const lacks = (rule: string) => needsRuleOff(rule, statement)
+
   if (check === 'no-duplicate-effects') {
     const forgets =
-      !rules['snapshot-has-sessions'] &&
-      'loaded a snapshot without the client sessions, so it did not recognize the retry'
-    return { snapshotInstalled: forgets, snapshotRecovered: forgets, appliedAgain: 'does not check for retries' }
+      lacks('snapshot-has-sessions') && 'loaded a snapshot without the client sessions and did not recognize the retry'
+    return {
+      snapshotInstalled: forgets,
+      snapshotRecovered: forgets,
+      appliedAgain: !rules['apply-once'] && 'does not check for retries',
+    }
   }
 
   const isRead = check === 'linearizable'
@@ -92,19 +158,18 @@ function getUnsafeSteps({ check }: ComparedResult, { config: { rules } }: Contex
     readLocally: isRead && 'served it without confirming that it is still the leader',
     readUnderLease:
       isRead && Object.values(rules).every(Boolean) && 'served it under a lease that was valid only by its own clock',
-    committedAlone: isLog && 'committed an entry without waiting for a majority',
+    committedAlone: isLog && lacks('majority-to-commit') && 'committed an entry without waiting for a majority',
     committedOlder: isLog && 'committed an entry from an older term by counting its replicas',
     votedForOlderLog: isLog && 'voted for a candidate whose log was less up to date',
     votedTwice: 'voted twice in one term',
-    recovered: !rules['vote-is-durable'] && 'restarted without its term and its vote',
-    membersChanged:
-      !rules['one-at-a-time'] && 'changed the membership in one step, so an old and a new majority need not overlap',
+    recovered: lacks('vote-is-durable') && 'restarted without its term and its vote',
+    membersChanged: lacks('one-at-a-time') && 'changed several members at once, so two majorities need not overlap',
   }
 }
 
 /** Names the servers that had entries in their log, but not on their disk, when they crashed. */
-function explainUnsyncedWrite({ fact, request, at }: ComparedResult, context: Context) {
-  const { config, history, names, formatRequest } = context
+function explainUnsyncedWrite({ fact, request, at }: Statement, context: Context) {
+  const { config, history, names } = context
   if (!request && config.rules['log-is-durable']) return undefined
 
   function losesEntry(id: string, faultAt: number): boolean {
@@ -115,7 +180,7 @@ function explainUnsyncedWrite({ fact, request, at }: ComparedResult, context: Co
     if (after.disk === undefined) return false
 
     const { log } = before.context
-    const entries = chunkedListSlice(getEntriesAfterSnapshot(log))
+    const entries = getEntries(before)
     const offset = request ? entries.findIndex(({ command }) => command?.id === request.op.id) : entries.length - 1
     const syncedLength = (after.disk as State['disk']).log.length
     return offset >= 0 && getLastIncludedIndex(log) + offset >= syncedLength
@@ -125,12 +190,44 @@ function explainUnsyncedWrite({ fact, request, at }: ComparedResult, context: Co
     event.kind === 'script' && event.at <= at ? event.nodes.filter((id) => losesEntry(id, event.at)) : [],
   )
   if (crashed.length === 0) return undefined
-  const [stored, pronoun] = request ? [formatRequest(request), 'it'] : ['entries', 'them']
-  return `${fact}. ${names(...new Set(crashed))} stored ${stored} without fsync, and lost ${pronoun} in a crash`
+  return because(
+    fact,
+    `${names(...new Set(crashed))} stored ${request ? 'it' : 'entries'} without fsync and then crashed`,
+  )
 }
 
-const RESENDS = 'the leader sends AppendEntries again with each heartbeat, including any entries that a follower lacks'
-const ELECTS = 'a candidate needs only a majority of the votes, and tries again if it times out'
+const ifElected = ifDecided('becameLeader', 'term', 'the candidate wins a majority without that vote')
+const ifHeartbeatFollows = ifInTime(
+  SIGNALS,
+  ATTEMPT_NOTES,
+  'the leader’s next one arrives before the follower’s election timeout',
+)
+
+const LOSS_REASONS: NonNullable<MessageReasons['lost']> = {
+  appendEntries(lost, at, context) {
+    const { entries, prevLogIndex } = lost.message as On<'appendEntries'>['message']
+    if (entries.length === 0) return ifHeartbeatFollows(lost, at, context)
+
+    const index = prevLogIndex + entries.length
+    const isStored = getArrivals(lost.from, { since: context.from, until: at }, context)
+      .filter(({ message, messageId }) => messageId.from === lost.to && getField(message, 'success') === true)
+      .some(({ message }) => Number(getField(message, 'index')) >= index)
+    return isStored ? `the leader sends the entries until ${context.names(lost.to)} acknowledges them` : undefined
+  },
+  appendEntriesReply(lost, at, context) {
+    const next = findNextArrival(lost, context)
+    return next && next.at <= at && getField(next.message, 'success')
+      ? 'the follower’s next reply acknowledges all earlier entries too'
+      : undefined
+  },
+  installSnapshot: ifResent('the leader sends its snapshot again'),
+  requestVote: ifElected,
+  requestVoteReply: ifElected,
+}
+
+function getMajority({ id, context: { members } }: NodeState<State>, isReply: Quorum['isReply']): Quorum {
+  return { node: id, voters: members, need: majorityOf(members.length), isReply }
+}
 
 function describeRaft(context: Context): LeaderAlgorithm<State> {
   const { names } = context
@@ -139,40 +236,63 @@ function describeRaft(context: Context): LeaderAlgorithm<State> {
       leader: 'leader',
       epoch: 'term',
       quorum: 'a majority',
-      signal: 'heartbeats',
-      election: 'to win an election',
+      election: 'an election',
+      failure: 'elections keep failing',
+      goal: 'to be elected',
     },
-    timeoutNotes: TIMEOUT_NOTES,
-    lost: {
-      appendEntries: RESENDS,
-      appendEntriesReply: 'the follower acknowledges its whole log again in its reply to the next heartbeat',
-      installSnapshot: 'the leader sends its snapshot again until the follower has it',
-      requestVote: ELECTS,
-      requestVoteReply: ELECTS,
-    },
-    duplicated: context.config.rules['apply-once']
-      ? 'Raft’s RPCs are idempotent: they name a term and a log index, so a copy changes nothing'
-      : undefined,
+    signals: SIGNALS,
+    attemptNotes: ATTEMPT_NOTES,
+    epochKey: 'term',
+    resignationNote: 'lostTouch',
+    lost: LOSS_REASONS,
+    duplicated: ({ message }) =>
+      message.type in LOSS_REASONS ? 'Raft’s RPCs are idempotent, so the copy changes nothing' : undefined,
 
     isLeader: ({ leaf }) => leaf.path === 'leader',
     getEpoch: ({ context: { currentTerm } }) => currentTerm,
-    getQuorum: ({ id, context: { members } }) => ({ node: id, voters: members, need: majorityOf(members.length) }),
+    getElectionQuorum: (server) => getMajority(server, ({ message }) => message.type === 'requestVoteReply'),
+    getCommitQuorum: (server) => getMajority(server, ({ message }) => getField(message, 'success') === true),
 
-    describeElection({ id }, at) {
-      const election = getNotesUntil(at, context, 'becameLeader').at(-1)
+    describeElection(id, at) {
+      const election = getNotesUntil(at, context, 'becameLeader').findLast(({ node }) => node === id)
       const { granted, size, term } = election?.values ?? {}
-      return term === undefined ? undefined : `${granted} of ${size} servers voted for ${names(id)} in term ${term}`
+      return election && `${granted} of ${size} servers voted for ${names(id)} in term ${term}`
     },
 
-    describeCatchUp({ id }, at) {
-      const [installed] = getNotesUntil(at, context, 'snapshotInstalled')
+    describeSetback: ({ since, until }) => describeSplitVote(since, until, context),
+
+    describeCatchUp(nodes, at) {
+      const findNote = (name: string) => getNotesUntil(at, context, name).find(({ node }) => nodes.includes(node))
+
+      const installed = findNote('snapshotInstalled')
       if (installed)
-        return `the leader had discarded entries that ${names(installed.node)} lacked, so it sent its snapshot`
+        return `the leader sent ${names(installed.node)} a snapshot in place of the entries that it had discarded`
 
-      const [erased] = getNotesUntil(at, context, 'conflictErased')
-      if (erased) return `${names(erased.node)} replaced its conflicting entries with those of the leader, ${names(id)}`
+      const erased = findNote('conflictErased')
+      if (erased) return `${names(erased.node)} replaced its conflicting entries with those of the leader`
 
-      return `the leader, ${names(id)}, sends each follower the entries that it lacks`
+      const stored = findNote('stored')
+      return (
+        stored &&
+        `the leader, ${names(String(stored.values['leader']))}, sent ${names(stored.node)} the entries that it lacked`
+      )
     },
   }
+}
+
+/** Names candidates that have refused each other in a term without a winner, and whose votes add up to a majority. */
+function describeSplitVote(since: Micros, until: Micros, { run, history, names }: Context): string | undefined {
+  const getNotes = (name: string, term: unknown) =>
+    history.notes(name).filter(({ at, values }) => at <= until && values['term'] === term)
+
+  for (const { at, node, values } of history.notes('rivalRefused')) {
+    const { term } = values
+    if (at < since || at > until || getNotes('becameLeader', term).length > 0) continue
+
+    const rivals = [...new Set(getNotes('rivalRefused', term).map((refusal) => refusal.node))]
+    const votes = rivals.length + getNotes('voteGranted', term).length
+    const members = run.serversAt(at).find(({ id }) => id === node)?.context.members ?? []
+    if (rivals.length > 1 && votes >= majorityOf(members.length)) return `${names(...rivals)} split the vote`
+  }
+  return undefined
 }

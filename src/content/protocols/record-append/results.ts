@@ -1,18 +1,25 @@
 import {
-  describeMissingQuorum,
-  describeUnreachable,
-  explainDelay,
-  explainIdle,
-  explainSlowLink,
+  because,
+  describeLossCause,
+  describeTiming,
+  explainRuleOff,
   explainToleratedMessage,
-  explainUnreachableReplica,
-  explainUnsafeStep,
+  findMissing,
+  findOnset,
+  getField,
+  getNextActionTime,
+  getNotesUntil,
+  getRequestReceivers,
   getServerIds,
-  isClockFault,
-  type ComparedResult,
+  type Finding,
+  type MessageReasons,
   type Micros,
+  type NodeState,
+  type ObservedRun,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
 import type { State } from './protocol.ts'
 
@@ -21,122 +28,158 @@ type Context = ResultContext<State>
 export const results: ResultRules<State> = {
   question: () => 'Does every replica store each acknowledged record, and how many times?',
 
-  clocks: () => 'the servers do not use clocks. The primary orders the records by assigning their offsets',
+  clocks: () => 'the servers use no clocks, because the primary orders the records by assigning their offsets',
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    if (finding.kind === 'recovered' || finding.kind === 'outcome-unknown') return awaitLastCopy(finding, context)
+    return finding.kind === 'tolerated' && hasExtraCopy(finding, context) ? { kind: 'side-effect' } : undefined
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
       case 'lost-write':
-        return explainUnsafe(result, context)
+        return explainUnsafe(statement, context)
       case 'different-result':
-        return `${result.fact}, because a read returns one replica’s file as it is, and each attempt to append gets its own offset`
+        return explainOtherFile(statement)
       case 'blocked':
-        return explainBlocked(result, context)
+        return explainUnreachedPrimary(statement, context) ?? explainMissingAcks(statement, context)
       case 'outcome-unknown':
-        return explainTimeout(result, context)
+        return explainTimeout(statement, context)
       case 'delayed':
-        return explainRetry(result, context) ?? explainDelay(result, context)
+      case 'side-effect':
+        return explainCopies(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        return explainToleratedMessage(statement, context, MESSAGE_REASONS) ?? explainServed(statement, context)
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(
-          result,
-          { lost: {}, duplicated: undefined },
-          'an append needs every replica, and a read needs one',
-          context,
-        )
+        return explainRecovered(statement, context)
       default:
         return undefined
     }
   },
 }
 
-const getPrimary = (at: Micros, { run }: Context) => run.serversAt(at).find(({ leaf }) => leaf.machine.id === 'primary')
+const getPrimary = (at: Micros, run: ObservedRun<State>) =>
+  run.serversAt(at).find(({ leaf }) => leaf.machine.id === 'primary')
 
-function explainUnsafe(result: ComparedResult, context: Context): string | undefined {
-  if (result.check === 'counted-once' && !context.config.rules['readers-check'])
-    return `${result.fact}. A failed append leaves gaps and its retry leaves duplicates, which this reader does not skip`
-  return explainUnsafeStep(result, { doesNotWait: 'sent an OK before every replica had the record' }, context)
+/** Returns the offsets at which a server stores the record of a request. */
+const getOffsets = ({ request }: Finding, server: NodeState<State> | undefined): readonly number[] =>
+  server?.context.disk.file.flatMap((record, i) => (record && record.id === request?.op.id ? i + 1 : [])) ?? []
+
+function hasExtraCopy(finding: Finding, { run, previous }: Context): boolean {
+  const usual = getOffsets(finding, getPrimary(previous.to, previous)).length
+  return getOffsets(finding, getPrimary(finding.at, run)).length > Math.max(1, usual)
 }
 
-function explainBlocked(result: ComparedResult, context: Context) {
-  const { fact, request, at } = result
-  const { run, names } = context
-  const voters = getServerIds(context.from, context)
-  const primary = getPrimary(at, context)?.id ?? ''
-  if (request?.op.op !== 'append') return explainUnreachableReplica(result, context)
+/** A retry that is still in flight when its request ends adds another copy. */
+function awaitLastCopy(finding: Finding, context: Context) {
+  const countCopies = (at: Micros) => getOffsets(finding, getPrimary(at, context.run)).length
+  const total = countCopies(context.run.to)
+  if (total <= Math.max(1, countCopies(finding.at))) return undefined
 
-  const unreachable = describeUnreachable(request.client, [primary], at, context)
-  if (unreachable !== undefined) {
-    return {
-      text: `${fact}, because only the primary, ${names(primary)}, assigns offsets, and ${unreachable}`,
-      detail: 'In GFS, the master would replace a failed primary. Here the primary is fixed',
-    }
+  return { at: findOnset(context, (at) => countCopies(at) === total) ?? finding.at }
+}
+
+const RULES = {
+  'readers-check': 'this reader does not skip the gaps and duplicates of failed appends',
+  'all-copies-first': 'the primary does not wait for every replica',
+}
+
+function explainUnsafe(statement: Statement, context: Context) {
+  if (statement.check !== 'counted-once') return explainRuleOff(statement, RULES, context)
+
+  const fact = `${context.names(...statement.nodes)} miscounts the records`
+  return { text: explainRuleOff({ ...statement, fact }, RULES, context) ?? fact, remark: statement.fact }
+}
+
+function explainOtherFile({ fact, what }: Statement) {
+  if (what.is !== 'otherValue') return undefined
+  return {
+    text: because(fact, 'a read returns one replica’s file as it is'),
+    remark: 'Each attempt to append gets its own offset',
   }
-  const quorum = { node: primary, voters, need: voters.length, noun: 'replicas' }
-  return describeMissingQuorum(quorum, 'to acknowledge an append', run.worldAt(at), context)
 }
 
-function explainTimeout(result: ComparedResult, context: Context) {
-  const { action, from, config } = context
-  const servers = getServerIds(from, context)
-  const isReplicaSlow = action.do === 'slowLink' && servers.includes(action.from) && servers.includes(action.to)
-  const waitsForAll = isReplicaSlow && result.request?.op.op === 'append' && config.rules['all-copies-first']
-  const reason = waitsForAll ? 'the primary waits for every replica' : 'the client gives up after its retries'
+function explainUnreachedPrimary({ fact, request, undelivered, at }: Statement, context: Context) {
+  const primary = getPrimary(at, context.run)
+  const lost = undelivered.findLast(({ from, to }) => from === request?.client && to === primary?.id)
+  if (request?.op.op !== 'append' || !lost) return undefined
+  if (getRequestReceivers(request, getNextActionTime(at, context), context).includes(lost.to)) return undefined
 
-  const text = explainSlowLink(result, reason, context)
-  const detail = describeCopies(result, context)
-  return text && detail ? { text, detail } : text
+  return {
+    text: because(
+      fact,
+      `only the primary, ${context.names(lost.to)}, assigns offsets, and ${describeLossCause(lost, context)}`,
+    ),
+    remark:
+      lost.why === 'refused' ? 'In GFS the master would replace a failed primary, but here it is fixed' : undefined,
+  }
 }
 
-function explainRetry(result: ComparedResult, context: Context): string | undefined {
-  const copies = describeCopies(result, context)
-  return copies && `${result.fact}. ${copies}`
+function explainMissingAcks({ fact, request, at }: Statement, context: Context) {
+  const primary = getPrimary(at, context.run)
+  if (!request || primary?.up !== 'up' || !context.config.rules['all-copies-first']) return undefined
+
+  const {
+    id: node,
+    context: { members, disk },
+  } = primary
+  const needs = ({ message }: UndeliveredMessage) =>
+    disk.file[Number(getField(message, 'place')) - 1]?.id === request.op.id
+  const wait = { node, peers: members.filter((id) => id !== node), since: request.calledAt, until: at, needs }
+  const missing = findMissing(wait, context)
+  const lost = missing.at(-1)
+  return lost && because(fact, `an append needs every replica, and ${describeLossCause(lost, context, missing)}`)
+}
+
+function explainTimeout(statement: Statement, context: Context) {
+  const { fact, request, at, what } = statement
+  if (!request || what.is !== 'timeout') return undefined
+
+  const timesOut = ({ worldAt, to }: ObservedRun) =>
+    worldAt(to).operations.some(({ op, outcome }) => op.id === request.op.id && outcome !== 'ok')
+  const cause = describeTiming(
+    { nodes: [request.client, ...getServerIds(at, context)], at, occursIn: timesOut },
+    context,
+  )
+  return cause && { text: because(fact, cause), remark: describeCopies(statement, context) }
+}
+
+function explainCopies(statement: Statement, context: Context) {
+  const copies = describeCopies(statement, context)
+  if (!copies) return undefined
+  return { text: `${statement.fact}, and ${copies}`, remark: 'Each attempt to append gets its own offset' }
 }
 
 /** Describes a record that the primary has placed more than once. */
-function describeCopies({ request, at }: ComparedResult, context: Context): string | undefined {
+function describeCopies(statement: Statement, { run, names }: Context): string | undefined {
+  const primary = getPrimary(statement.at, run)
+  const { length } = getOffsets(statement, primary)
+  if (!primary || length < 2) return undefined
+  return `the repeated request makes ${names(primary.id)} store the record ${length === 2 ? 'twice' : `${length} times`}`
+}
+
+const MESSAGE_REASONS: MessageReasons = {
+  duplicated: ({ message }) =>
+    'place' in message ? 'only a client’s request gets a new offset, so the record is not stored again' : undefined,
+}
+
+function explainServed(statement: Statement, { run, config, delayed }: Context): string | undefined {
+  const { fact, request, at, what } = statement
+  if (what.is !== 'success' || delayed) return undefined
+  if (request?.op.op === 'read') return because(fact, 'a read needs only one replica')
+
+  const isComplete = run.serversAt(at).every((server) => getOffsets(statement, server).length > 0)
+  if (isComplete) return because(fact, 'the primary got the record to every replica')
+  if (config.rules['all-copies-first']) return undefined
+  return `${fact}, but only because a disabled safety rule lets the primary reply before every replica has the record`
+}
+
+function explainRecovered(statement: Statement, context: Context) {
   const { names } = context
-  const primary = getPrimary(at, context)
-  const copies = primary?.context.disk.file.filter((record) => record && record.id === request?.op.id).length ?? 0
-  if (!primary || copies < 2) return undefined
-  return `Each repeated request gets a new offset, so ${names(primary.id)} now stores the record ${copies === 2 ? 'twice' : `${copies} times`}`
-}
+  const text = explainCopies(statement, context)?.text ?? explainServed(statement, context)
+  const withGaps = getNotesUntil(statement.at, context, 'leavesGap').map(({ node }) => node)
+  if (!text || withGaps.length === 0) return text
 
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, request, at } = result
-  const retry = explainRetry(result, context)
-  const isComplete = context.run
-    .serversAt(at)
-    .every(({ context: { disk } }) => disk.file.some((record) => record?.id === request?.op.id))
-  const aboutMessage = explainToleratedMessage(result, context, {
-    lost: {},
-    duplicated:
-      context.action.do === 'duplicate' && getServerIds(context.from, context).includes(context.action.from)
-        ? 'only a client’s request gets a new offset, so the record is not stored again'
-        : undefined,
-  })
-  if (retry ?? aboutMessage) return retry ?? aboutMessage
-  if (isComplete) return `${fact}, because the primary still gets the record to every replica`
-
-  const isEarly = request?.op.op === 'append' && !context.config.rules['all-copies-first']
-  return isEarly
-    ? `${fact}, but only because a disabled safety rule lets the primary reply before every replica has the record`
-    : undefined
-}
-
-function explainRecovered(result: ComparedResult, context: Context) {
-  const { fact, at } = result
-  const { run, names } = context
-  if (!context.config.rules['all-copies-first'] || result.request?.op.op !== 'append') return undefined
-
-  const gaps = run.notes('leavesGap').filter((note) => note.at <= at)
-  const text = `${fact}, because the primary gets the record to every replica`
-  if (gaps.length === 0) return text
-  return {
-    text,
-    detail: `The failed attempts leave gaps on ${names(...gaps.map(({ node }) => node))}, which readers must skip`,
-  }
+  return { text, remark: `Missed records leave gaps on ${names(...withGaps)}, which readers must skip` }
 }

@@ -1,4 +1,17 @@
-import { countWithNoun, getReachableNodes, type Micros, type NodeState, type Result, type ResultContext } from '#kit'
+import {
+  because,
+  countWithNoun,
+  getNextActionTime,
+  getNotesUntil,
+  plural,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type Note,
+  type OwnFinding,
+  type ResultContext,
+  type Wording,
+} from '#kit'
 import type { State } from './server.ts'
 import type { Config } from './spec.ts'
 
@@ -7,12 +20,14 @@ import type { Config } from './spec.ts'
 /** `clientTimeoutMs` is a setting of the default client. */
 export type Context = ResultContext<State, Config & { readonly clientTimeoutMs: number }>
 
+export const SERVICE = { type: 'service' }
+
 /** The notes with which a caller ends a request without success. */
 const FAILURE_NOTES = ['givenUp', 'refusedToo', 'failsFast']
 
 /**
  * Returns the server that every request goes through, if there is one. If it spreads its calls over equivalent servers,
- * also returns these, and those of them that it can reach.
+ * also returns these.
  */
 export function getPool(at: Micros, { run }: Context) {
   const servers = run.serversAt(at)
@@ -24,7 +39,7 @@ export function getPool(at: Micros, { run }: Context) {
 
   const [group = [], ...others] = front?.context.disk.spec.asks ?? []
   const pool = others.every((other) => other.join() === group.join()) ? group : []
-  return { front, pool, reachable: getReachableNodes(run.worldAt(at), front?.id ?? '', pool) }
+  return { front, pool }
 }
 
 /** Returns the start of the last quarter of the observed time. What still happens then counts as lasting. */
@@ -51,54 +66,62 @@ function getOwnFailures({ run, baseline, second }: Context) {
 export const hasLastingFailures = (context: Context): boolean =>
   getOwnFailures(context).some(({ at }) => at >= getFinalPeriodStart(context))
 
-/** Returns true if every reachable server has more queued work than it can finish within this many timeouts. */
-function isBacklogged(at: Micros, context: Context, timeouts = 1): boolean {
-  const { reachable } = getPool(at, context)
-  const servers = context.run.serversAt(at).filter(({ id }) => reachable.includes(id))
+/** Returns the responses to its calls that `caller` receives from `since` on. */
+export const getAnswers = (caller: NodeId | undefined, since: Micros, { run }: Context) =>
+  run.events
+    .filter((event) => event.kind === 'deliver')
+    .filter(({ node, at, message }) => node === caller && at >= since && message.type === 'answer')
+
+/** Returns true if each of these servers has more queued work than it can finish within this many timeouts. */
+function isBacklogged(ids: readonly NodeId[], at: Micros, timeouts: number, { run, config }: Context): boolean {
+  const servers = run.serversAt(at).filter(({ id }) => ids.includes(id))
   const waitsMs = servers.map(({ context: { queue, disk } }) => queue.length * disk.spec.workMs)
-  return servers.length > 0 && Math.min(...waitsMs) > timeouts * context.config.callTimeoutMs
+  return servers.length > 0 && Math.min(...waitsMs) > timeouts * config.callTimeoutMs
 }
 
 /** Finds an overload that lasts. It is a retry storm if the servers are fast enough for the first attempts alone. */
-export function findLastingOverload(context: Context): Result | undefined {
-  const { run, baseline, config, isRepair } = context
-  const isLasting = keepsFailing(context) && isBacklogged(run.to, context)
-  if (!isLasting || run.notes('failsFast').length > 0) return undefined
+export function findLastingOverload(context: Context): OwnFinding | undefined {
+  const { run, config } = context
+  if (!keepsFailing(context) || run.notes('failsFast').length > 0) return undefined
+
+  const { front, pool } = getPool(run.to, context)
+  const answers = getAnswers(front?.id, getFinalPeriodStart(context), context)
+  const nodes = pool.filter((id) => answers.some(({ messageId }) => messageId.from === id))
+  if (!isBacklogged(nodes, run.to, 1, context)) return undefined
 
   // While the queues are shorter, most requests still get a late response during a retry.
   const failures = run.notes(...FAILURE_NOTES)
-  const findOnset = (timeouts: number) => failures.find(({ at }) => isBacklogged(at, context, timeouts))
-  const onset = findOnset(Math.max(1, config.callRetries)) ?? findOnset(1)
+  const findFailure = (timeouts: number) => failures.find(({ at }) => isBacklogged(nodes, at, timeouts, context))
+  const onset = findFailure(Math.max(1, config.callRetries)) ?? findFailure(1)
   if (!onset) return undefined
 
-  const { pool, reachable } = getPool(run.to, context)
-  const calls = getFinalSends('call', context).filter(({ messageId }) => pool.includes(messageId.to))
-  const requestCount = countFinalRequests(context)
-  const handledCount = getFinalSends('answer', context).filter(({ node }) => pool.includes(node)).length
-  const isUsual = keepsFailing({ ...context, run: baseline })
-  const result = {
-    kind: 'blocked',
-    at: onset.at,
-    nodes: reachable,
-    detail: isUsual ? 'Requests fail without this fault too.' : '',
-  } as const
-
+  const overload = { kind: 'blocked', at: onset.at, subject: SERVICE, nodes, events: [onset.id] } as const
   // The two counts can differ by the calls that are under way.
-  if (requestCount + pool.length >= handledCount) {
-    // A balancer that has lost its disk may know fewer servers.
-    const total = getPool(context.from, { ...context, run: baseline }).pool.length
-    const servers = reachable.length < total ? `with ${reachable.length} of ${total} servers, ` : ''
-    return {
-      ...result,
-      text: `calls time out in long queues, because ${servers}there is no spare capacity, even without retries`,
-    }
-  }
-  if (calls.length < handledCount) return undefined
+  const lacksCapacity = countFinalRequests(context) + pool.length >= answers.length
+  if (lacksCapacity) return { ...overload, describe: () => describeShortage(nodes, context) }
 
-  const subject = isRepair ? 'a retry storm goes on after the repair' : 'a retry storm has begun'
-  const text = `${subject}. Calls time out in long queues, and their retries keep the queues long`
-  const remark = config.remedy === 'backoff' ? ' Backoff only delays the retries.' : ''
-  return { ...result, text, detail: result.detail || `The servers could handle the first attempts alone.${remark}` }
+  const calls = getFinalSends('call', context).filter(({ messageId }) => pool.includes(messageId.to))
+  return calls.length < answers.length ? undefined : { ...overload, describe: () => describeStorm(context) }
+}
+
+const describeUsualFailures = (context: Context): string | undefined =>
+  keepsFailing({ ...context, run: context.baseline }) ? 'Requests fail without this fault too' : undefined
+
+function describeShortage(servers: readonly NodeId[], context: Context): Wording {
+  const shortage = `${context.names(...servers)} ${plural(servers.length, 'has', 'have')} no spare capacity`
+  return {
+    text: `calls time out in long queues, because ${shortage}, even without retries`,
+    remark: describeUsualFailures(context),
+  }
+}
+
+function describeStorm(context: Context): Wording {
+  const storm = context.isRepair ? 'a retry storm goes on after the repair' : 'a retry storm has begun'
+  const backoff = context.run.notes('backsOff').length > 0 ? ', and backoff only delays the retries' : ''
+  return {
+    text: `${storm}: calls time out in long queues, and their retries keep the queues long`,
+    remark: describeUsualFailures(context) ?? `The servers could handle the first attempts alone${backoff}`,
+  }
 }
 
 /** Counts the first attempts in the last quarter of the observed time. */
@@ -114,20 +137,29 @@ function countFinalRequests(context: Context): number {
   return [...firstSentAt.values()].filter((at) => at >= start).length
 }
 
+export const toRejection = ({ id, at, node }: Note, describe: () => Wording): OwnFinding => ({
+  kind: 'rejected',
+  at,
+  subject: SERVICE,
+  nodes: [node],
+  events: [id],
+  describe,
+})
+
 /** Finds the first request that fails because of the breaker or the budget. */
-export function findRemedyCost({ run, names }: Context): Result | undefined {
+export function findRemedyCost({ run, names }: Context): OwnFinding | undefined {
   const [note] = run.notes('failsFast', 'budgetSpent')
   if (!note) return undefined
 
-  const text =
+  return toRejection(note, () =>
     note.note === 'failsFast'
-      ? `${names(note.node)} opened its circuit breaker after too many failed calls. While it is open, new requests fail at once`
-      : `${names(note.node)} used up its retry budget, so it gave up on a failed call`
-  return { kind: 'rejected', at: note.at, nodes: [note.node], text }
+      ? `${names(note.node)} opened its circuit breaker after too many failed calls, and rejects new requests at once while it is open`
+      : `${names(note.node)} used up its retry budget, so it gave up on a failed call`,
+  )
 }
 
 /** Finds the end of the failures that follow a repair. */
-export function findLateRecovery(context: Context): Result | undefined {
+export function findLateRecovery(context: Context): OwnFinding | undefined {
   const { run, from, isRepair, formatDuration } = context
   const failures = getOwnFailures(context)
   const last = failures.at(-1)
@@ -137,18 +169,21 @@ export function findLateRecovery(context: Context): Result | undefined {
   const success = run.events.find(({ kind, at }) => kind === 'deliver' && at > last.at && hasSucceeded(at))
   if (!success) return undefined
 
-  return {
-    kind: 'recovered',
-    at: success.at,
-    nodes: [],
-    text: `requests stopped failing ${formatDuration(last.at - from)} after the repair${describeRemedy(success.at, context)}`,
-    detail: `${countWithNoun(failures.length, 'request')} failed in that time.`,
-  }
+  const shownUntil = getNextActionTime(success.at, context)
+  if (getNotesUntil(shownUntil, context, ...FAILURE_NOTES).some(({ at }) => at > last.at)) return undefined
+
+  const describe = () => ({
+    text: because(
+      `requests stopped failing ${formatDuration(last.at - from)} after the repair`,
+      describeRemedy(success.at, context),
+    ),
+    remark: `${countWithNoun(failures.length, 'request')} failed in that time`,
+  })
+  return { kind: 'recovered', at: success.at, subject: SERVICE, nodes: [], events: [success.id], describe }
 }
 
-function describeRemedy(at: Micros, { run, history }: Context): string {
+function describeRemedy(at: Micros, { run, history }: Context): string | undefined {
   const isEarlier = (note: { readonly at: Micros }) => note.at <= at
-  if (run.notes('breakerCloses').some(isEarlier)) return '. A trial request succeeded, so the circuit breaker closed'
-  if (history.notes('budgetSpent').some(isEarlier)) return '. The retry budget had stopped the retries'
-  return ', because later calls get their responses before the timeout'
+  if (run.notes('breakerCloses').some(isEarlier)) return 'a trial request succeeded and the circuit breaker closed'
+  return history.notes('budgetSpent').some(isEarlier) ? 'the retry budget had stopped the retries' : undefined
 }

@@ -1,325 +1,413 @@
 import {
+  because,
   describeLossCause,
-  describeSlowLink,
   describeStopped,
-  describeUnreachable,
-  describeWipe,
   explainLostResponse,
-  explainMissingRule,
-  explainNoEffect,
+  explainRuleOff,
   explainToleratedMessage,
-  findLasting,
-  findNoteBeforeResult,
-  getDriftPpm,
+  findOnset,
+  getEvents,
   getField,
-  getNewLosses,
-  getNewNotes,
-  getNotesOfRequest,
-  getServerIds,
+  getNextActionTime,
+  getNotesUntil,
   getTarget,
+  ifResent,
   isClockFault,
+  isIdle,
+  memoizeWeak,
   msToMicros,
-  type ComparedResult,
+  type Finding,
+  type MessageReasons,
+  type Micros,
   type NodeId,
-  type Result,
+  type ObservedRun,
+  type OwnFinding,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
+import {
+  describeCallTiming,
+  findRetry,
+  findStalledCall,
+  findUnrepairedCall,
+  getHeldRequests,
+  toStalledCall,
+} from './call-results.ts'
+import { getRequestId } from './caller.ts'
 import {
   findLastingOverload,
   findLateRecovery,
   findRemedyCost,
+  getAnswers,
   getFinalSends,
   getPool,
   hasLastingFailures,
   keepsFailing,
+  SERVICE,
+  toRejection,
   type Context,
 } from './overload-results.ts'
-import { getRequestId } from './caller.ts'
 import type { State } from './server.ts'
 
 export const results: ResultRules<State, Context['config']> = {
   question: ({ isRepair }) =>
     isRepair ? 'Are requests served in time after the repair?' : 'Are requests still served in time?',
 
-  clocks: () =>
-    'a server’s clock times only its own timeouts and, in this model, its work. No decision compares two clocks',
+  clocks(context) {
+    const { run, previous } = context
+    if (isIdle(context)) return explainNoDifference(context)
+
+    return run.notes(...TIMEOUTS).length > previous.notes(...TIMEOUTS).length
+      ? undefined
+      : 'no decision compares two clocks, and a server’s clock times only its own timeouts and, in this model, its work'
+  },
 
   find(context) {
     const overload = findLastingOverload(context)
-    const isNew = overload && !keepsFailing({ ...context, run: context.baseline })
-    const milder = isNew || (overload && context.isRepair) ? [] : findMilderResults(context)
-    return [findOutage(context), overload, ...milder].flatMap((result) => result ?? [])
+    const saysAll = overload && (context.isRepair || !keepsFailing({ ...context, run: context.baseline }))
+    const milder = saysAll ? [] : findMilderResults(context)
+    return [findStoppedFront(context) ?? findSilentPool(context), overload, ...milder]
   },
 
-  explain(result, context) {
-    const { kind, fact, at, nodes, undelivered } = result
+  review(finding, context) {
+    // Any fault changes when the servers are busy.
+    if (finding.kind === 'side-effect' && !finding.request) return null
+    // The server visibly works at another speed.
+    if (finding.what.is === 'noDifference' && isClockFault(context) && !isIdle(context)) return { kind: 'tolerated' }
 
-    // The fate of all requests says more than that of one, unless its client is cut off.
-    const isClientCutOff = undelivered.some(({ from, to }) => nodes.includes(from) || nodes.includes(to))
-    const isAboutService = ['blocked', 'rejected', 'recovered'].includes(kind) && !isClientCutOff
-    if (isAboutService && (findLastingOverload(context) ?? findLateRecovery(context))) return null
+    return isPartOfTrend(finding, context) || precedesRecovery(finding, context) ? null : undefined
+  },
 
-    switch (kind) {
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
-        return explainMissingRule(result, context.config.rules, MISSING_RULES)
+        return explainDoubleCharge(statement, context)
       case 'rejected':
-        return explainRejection(result, context)
+        return explainRejection(statement, context)
       case 'blocked':
       case 'outcome-unknown':
-        return explainLostResponse(result, context) ?? explainNoResponse(result, context)
+        return explainLostResponse(statement, context) ?? explainNoResponse(statement, context)
       case 'different-result':
-        return result.request?.op.op === 'look'
-          ? `${fact}, because each server stores only the writes that it received`
-          : undefined
-      case 'delayed': {
-        // Any fault changes the queues, and so the response times, by chance.
-        const [lost] = undelivered
-        const reason = lost
-          ? `${describeLossCause(lost, context)}, so the caller timed out and retried`
-          : describeSlowLink(at, context)
-        return reason ? `${fact}, because ${reason}` : null
-      }
+        return explainOtherServer(statement, context)
+      case 'delayed':
+        return explainClientRetry(statement, context)
       case 'tolerated':
-      case 'recovered':
-        return isClockFault(context) ? undefined : explainSuccess(result, context)
+        return explainToleratedMessage(statement, context, MESSAGE_REASONS) ?? explainSuccess(statement, context)
       case 'unchanged':
-        // The server visibly works at another speed.
-        if (isClockFault(context)) return { kind: 'tolerated' }
-        return explainNoEffect(result, 'no request follows, and servers call each other only to serve one', context)
+        return statement.what.is === 'noDifference' ? explainNoDifference(context) : undefined
       default:
         return undefined
     }
   },
 }
 
-const MISSING_RULES = {
-  'paid-once': {
-    'know-repeats': 'a server takes a repeated call for another payment',
-    'one-ledger': 'the retry went to a server that keeps its own records, without the first charge',
-  },
+const TIMEOUTS = ['silent', 'backsOff', 'givenUp']
+
+// The service as a whole
+
+const findTrend = memoizeWeak((context: Context) => findLastingOverload(context) ?? findLateRecovery(context) ?? null)
+
+/** The fate of all requests says more than that of one, unless its client is cut off. */
+function isPartOfTrend({ kind, nodes, undelivered }: Finding, context: Context): boolean {
+  const isOfClient = ({ from, to, at }: UndeliveredMessage) =>
+    at >= context.from && (nodes.includes(from) || nodes.includes(to))
+  const isAboutService = ['blocked', 'rejected', 'delayed', 'recovered'].includes(kind) && !undelivered.some(isOfClient)
+  return isAboutService && findTrend(context) !== null
 }
 
-function findMilderResults(context: Context): readonly (Result | undefined)[] {
-  const stalled = findStalledCall(context)
-  if (!context.isRepair) return [findRemedyCost(context), findOverload(context), stalled ?? findRetry(context)]
+/** Returns true for a request that suffers only from what happened before a repair, while others are served again. */
+function precedesRecovery({ kind, request, undelivered }: Finding, context: Context): boolean {
+  const { from, isRepair } = context
+  if (!isRepair || !request || undelivered.some(({ at }) => at > from)) return false
 
+  const isLeftOver = kind === 'delayed' || (kind === 'blocked' && request.calledAt < from)
+  return isLeftOver && !hasLastingFailures(context) && findResponse(context) !== undefined
+}
+
+function findMilderResults(context: Context): readonly (OwnFinding | undefined)[] {
+  if (!context.isRepair)
+    return [
+      findRemedyCost(context),
+      findFullQueue(context),
+      findStalledCall(context) ?? findRetry(context) ?? findSlowdown(context) ?? findRelief(context),
+    ]
   if (hasLastingFailures(context))
-    return [findRemedyCost(context) ?? findOverload(context) ?? findAbandonedCall(context)]
-  return [findAvoidedServer(context), stalled, findLateRecovery(context) ?? findResponse(context)]
+    return [findRemedyCost(context) ?? findFullQueue(context) ?? findAbandonedCall(context)]
+  return [findAvoidedServer(context), findUnrepairedCall(context), findLateRecovery(context) ?? findResponse(context)]
 }
 
-function findAbandonedCall({ run, names }: Context): Result | undefined {
-  const [note] = run.notes('givenUp')
-  return (
-    note && {
-      kind: 'rejected',
-      at: note.at,
-      nodes: [note.node],
-      text: `requests still fail, because some of ${names(note.node)}’s calls time out`,
-    }
+const getsAllRequests = (server: NodeId, context: Context): boolean =>
+  getPool(context.from, context).front?.id === server &&
+  context.run.events.every(
+    (event) => event.kind !== 'send' || event.message.type !== 'request' || event.messageId.to === server,
   )
+
+function findStoppedFront(context: Context): OwnFinding | undefined {
+  const { from: at, names } = context
+  const { front } = getPool(at, context)
+  if (!front || front.up === 'up' || !getsAllRequests(front.id, context)) return undefined
+
+  const describe = () =>
+    `every request goes through ${names(front.id)}, a single point of failure, and ${describeStopped([front.id], at, context)}`
+  return { kind: 'blocked', at, subject: SERVICE, nodes: [front.id], describe }
 }
 
-function explainRejection(result: ComparedResult, context: Context): string | null | undefined {
-  if (getNotesOfRequest(result, context, 'failsFast').length > 0) return null
-  const note = findNoteBeforeResult(result, context, 'lineFull')
-  return note && `${result.fact}, because ${context.names(note.node)}’s queue is full, so it sheds load`
+/** Finds that faults stop the calls to every server, and that no response arrives any more. */
+function findSilentPool(context: Context): OwnFinding | undefined {
+  const { run, from, names } = context
+  const { front, pool } = getPool(from, context)
+  if (!front || pool.length < 2) return undefined
+
+  const until = getNextActionTime(from, context)
+  const since = getAnswers(front.id, from, context).findLast(({ at }) => at <= until)?.at ?? from
+  const isLasting = ({ at, why }: UndeliveredMessage) =>
+    at >= since && at <= until && why !== 'dropped' && why !== 'lost'
+  const calls = run.undelivered.filter(isLasting).flatMap((lost) => toStalledCall(lost) ?? [])
+  const [first] = calls
+  if (!first || !pool.every((id) => calls.some(({ callee }) => callee === id))) return undefined
+
+  const describe = () =>
+    `${names(front.id)} gets no response from any of its ${pool.length} servers, so no retry can succeed`
+  return { kind: 'blocked', at: first.at, subject: { type: 'pool' }, nodes: pool, describe }
 }
 
-const getHeldRequests = ({ current, queue, open }: State) => [
-  ...(current ? [current] : []),
-  ...queue,
-  ...open.map(({ request }) => request),
-]
-
-function explainNoResponse(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, request, at, undelivered } = result
-  const { run, history, from, action, names } = context
-  const isOfRequest = (id: unknown) => getRequestId(String(id)) === request?.op.id
-  const lost =
-    undelivered[0] ?? history.undelivered.find((sent) => sent.at <= at && isOfRequest(getField(sent.message, 'id')))
-  if (lost?.message.type === 'request') {
-    const isFront = getPool(at, context).front?.id === lost.to
-    const path = isFront ? 'every request goes through' : 'it was sent to'
-    return `${fact}: ${path} ${names(lost.to)}, but ${describeLossCause(lost, context)}`
-  }
-  if (lost) {
-    const [caller, callee] = lost.message.type === 'answer' ? [lost.to, lost.from] : [lost.from, lost.to]
-    return `${fact}: ${names(caller)} waits for ${names(callee)}, but ${describeLossCause(lost, context)}`
-  }
-
-  const target = run.serversAt(from - 1).find(({ id }) => id === getTarget(context))
-  const hasHeld = target && getHeldRequests(target.context).some(({ id }) => isOfRequest(id))
-  if (hasHeld && ['crash', 'wipe', 'restart'].includes(action.do))
-    return `${fact}, because ${names(target.id)} kept the request only in memory, and has lost it`
-
-  const [timeout] = getNotesOfRequest(result, context, 'silent', 'backsOff', 'givenUp')
-  if (!timeout || getDriftPpm(timeout.node, timeout.at, context) <= 0)
-    return `${fact}, because ${describeSlowLink(at, context) ?? 'it is held up by a queue or by an unanswered call'}`
-
-  const text = `${fact}, because ${names(timeout.node)}’s fast clock makes its calls time out before the servers can respond`
-  return { text, at: Math.max(at, timeout.at) }
-}
-
-function findOutage(context: Context): Result | undefined {
-  const { from, names } = context
-  const { front, pool, reachable } = getPool(from, context)
-  if (!front) return undefined
-
-  const obstacle = describeStopped([front.id], from, context)
-  if (!obstacle && (reachable.length > 0 || pool.length === 0)) return undefined
-  const text = obstacle
-    ? `every request goes through ${names(front.id)}, a single point of failure, and ${obstacle}`
-    : `${names(front.id)} reaches none of its ${pool.length} servers, so no retry can succeed`
-  return { kind: 'blocked', at: from, nodes: obstacle ? [front.id] : pool, text }
-}
-
-function findOverload(context: Context): Result | undefined {
+function findFullQueue(context: Context): OwnFinding | undefined {
   const { run, baseline, from, config, names } = context
   const [note] = run.notes('refusedToo')
   if (!note || baseline.notes('refusedToo').length > 0) return undefined
   // A queue that fills only slowly must not hide the retries until then.
   if (note.at > from + msToMicros(config.callTimeoutMs) && findRetry(context)) return undefined
 
-  const { pool, reachable } = getPool(note.at, context)
-  const capacity =
-    reachable.length < pool.length ? `, with only ${reachable.length} of ${pool.length} servers to carry the load` : ''
-  const text = `${names(note.node)} rejects a request, because ${names(String(note.values['peer']))}’s queue is full${capacity}`
-  return { kind: 'rejected', at: note.at, nodes: [note.node], text }
-}
-
-/** Returns an open call at the time of the action that its server has lost, or whose response is lost. */
-function findForgottenCall({ run, from }: Context, isSuspect: (callee: NodeId) => boolean) {
-  const servers = run.serversAt(from)
-  const isAlive = (id: string, callee: NodeId) =>
-    servers.some(
-      (server) =>
-        server.id === callee && server.up === 'up' && getHeldRequests(server.context).some((held) => held.id === id),
-    ) ||
-    run.events.some(
-      (event) => event.kind === 'deliver' && event.messageId.from === callee && getField(event.message, 'id') === id,
-    )
-
-  for (const { id: caller, up, context } of servers) {
-    for (const { id, callee } of context.open.flatMap(({ calls }) => calls))
-      if (up === 'up' && callee !== null && isSuspect(callee) && !isAlive(id, callee)) return { caller, callee }
-  }
-  return undefined
-}
-
-/** After a repair, a wait of more than this many seconds of playback is worth a result. */
-const LONG_TIMEOUT_SECONDS = 10
-
-/** Finds a call that gets no response. The timeout can be long, so the result shows when the call is lost. */
-function findStalledCall(context: Context): Result | undefined {
-  const { run, action, from, isRepair, config, second, names, formatDuration } = context
-  const timeout = `its timeout of ${formatDuration(msToMicros(config.callTimeoutMs))}`
-  if (isRepair) {
-    const isLong = msToMicros(config.callTimeoutMs) > LONG_TIMEOUT_SECONDS * second
-    const old = isLong ? findForgottenCall(context, () => true) : undefined
-    if (!old) return undefined
-    const text = `the repair does not bring back ${names(old.caller)}’s lost call to ${names(old.callee)}, so that request waits for ${timeout}`
-    return { kind: 'delayed', at: from, nodes: [old.caller], text }
-  }
-
-  const isLost = (id: NodeId) => (action.do === 'crash' || action.do === 'wipe') && id === action.node
-  const forgotten = findForgottenCall(context, isLost)
-  const lost = getNewLosses(context).find(
-    ({ message, to }) => message.type === 'call' || (message.type === 'answer' && to !== getTarget(context)),
-  )
-  const ends =
-    lost &&
-    (lost.message.type === 'call' ? { caller: lost.from, callee: lost.to } : { caller: lost.to, callee: lost.from })
-  const { caller, callee } = forgotten ?? ends ?? {}
-  if (caller === undefined || callee === undefined) return undefined
-
-  const at = forgotten || !lost ? from : lost.at
-  const obstacle = describeUnreachable(caller, [callee], at, context)
-  const cause = obstacle ?? describeWipe([callee], context) ?? (lost && describeLossCause(lost, context))
-  const asks = run.serversAt(at).find(({ id }) => id === caller)?.context.disk.spec.asks ?? []
-  const hasSpare = asks.some((group) => group.includes(callee) && group.length > 1)
-  const about = { at, nodes: [caller] }
-  if (obstacle && !hasSpare)
-    return {
-      ...about,
-      kind: 'blocked',
-      text: `${names(caller)} depends on ${names(callee)} and has no other server for this call, but ${cause}`,
-    }
-  if (config.callRetries === 0)
-    return {
-      ...about,
-      kind: 'blocked',
-      text: `one of ${names(caller)}’s calls gets no response and is not retried: ${cause}`,
-    }
-
-  const retry = `${names(caller)} ${hasSpare ? 'tries another server' : 'retries'} only after ${timeout}`
-  const kind = config.callTimeoutMs < config.clientTimeoutMs ? 'delayed' : 'blocked'
-  return { ...about, kind, text: `${cause}, so one call waits: ${retry}` }
-}
-
-/** Finds a retry that no lost message explains. */
-function findRetry(context: Context): Result | undefined {
-  const { baseline, names } = context
-  const [note] = getNewNotes(context, 'silent', 'backsOff')
-  const [usual] = baseline.notes('silent', 'backsOff')
-  if (!note || (usual && usual.at <= note.at + context.second)) return undefined
-
-  const { node, at, values } = note
-  const call = `one of the calls to ${names(String(values['peer']))}`
-  const about = { kind: 'delayed', at, nodes: [node] } as const
-  if (note.note === 'backsOff')
-    return { ...about, text: `${call} fails, so ${names(node)} schedules a retry after a backoff` }
-
-  const isEarly = getDriftPpm(node, at, context) > 0
-  const cause = isEarly ? `${names(node)}’s fast clock shortens the timeout` : describeSlowLink(at, context)
-  const timeout = `${call} times out${cause ? `, because ${cause}` : ` after ${values['waitedMs']} ms`}`
-  const next = String(values['next'])
-  const callee = getServerIds(at, context).includes(next) ? names(next) : next
-  return { ...about, text: `${timeout}, so ${names(node)} retries that call with ${callee}` }
-}
-
-function findAvoidedServer(context: Context): Result | undefined {
-  const { names } = context
-  const called = getFinalSends('call', context).map(({ messageId }) => messageId.to)
-  const lasting = findLasting(context, (at) => {
-    const { front, reachable } = getPool(at, context)
-    const avoided = reachable.find((id) => front?.context.suspected.includes(id) && !called.includes(id))
-    if (!front || avoided === undefined) return undefined
-    return `${names(front.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`
+  return toRejection(note, () => {
+    const full = getNotesUntil(note.at, context, 'lineFull').findLast(({ node }) => node === note.values['peer'])
+    return because(`${names(note.node)} rejects a request`, full && describeFullQueue(full.node, context))
   })
-  return lasting && { kind: 'declared-dead', nodes: [], ...lasting }
 }
 
-function findResponse(context: Context): Result | undefined {
-  const { front, pool, reachable } = getPool(context.from, context)
-  const response = context.run.events.find(
-    (event) => event.kind === 'deliver' && event.node === front?.id && event.message.type === 'answer',
+const describeFullQueue = (server: NodeId, { names }: Context): string =>
+  `${names(server)}’s queue is full, so it sheds load`
+
+/** Any fault changes the throughput a little. A loss of more than this share is a result. */
+const NOTICEABLE_LOSS = 0.2
+
+/** Finds that fewer calls get a response. That includes the background load, which no client's request shows. */
+function findSlowdown(context: Context): OwnFinding | undefined {
+  const { previous, from, second, names } = context
+  const { front } = getPool(from, context)
+  const answers = getAnswers(front?.id, from, context)
+  const usual = getAnswers(front?.id, from, { ...context, run: previous })
+  if (!front || answers.length >= usual.length * (1 - NOTICEABLE_LOSS)) return undefined
+
+  const lastOnTime = answers.findLastIndex(({ at }, index) => at <= (usual[index]?.at ?? 0) + second)
+  const at = usual[lastOnTime + 1]?.at ?? from
+  const describe = () => `throughput drops, and ${names(front.id)} completes fewer calls than without this fault`
+  return { kind: 'side-effect', at, subject: SERVICE, nodes: [front.id], describe }
+}
+
+/** Finds that a wrong clock relieves an overload. */
+function findRelief(context: Context): OwnFinding | undefined {
+  const { run, previous, from, second, names } = context
+  if (!isClockFault(context) || !keepsFailing({ ...context, run: previous })) return undefined
+
+  const usual = previous.notes('givenUp')
+  const first = usual.find(({ at }) => at > from + second)
+  if (!first || run.notes('givenUp').length >= usual.length * (1 - NOTICEABLE_LOSS)) return undefined
+
+  const describe = () => `with this clock, ${names(first.node)} gives up on fewer requests than without this fault`
+  return { kind: 'side-effect', at: first.at, subject: SERVICE, nodes: [first.node], describe }
+}
+
+function findAbandonedCall({ run, names }: Context): OwnFinding | undefined {
+  const [note] = run.notes('givenUp')
+  return note && toRejection(note, () => `requests still fail, because some of ${names(note.node)}’s calls time out`)
+}
+
+/** Finds a server that gets no calls after a repair, but does get them without its fault. */
+function findAvoidedServer(context: Context): OwnFinding | undefined {
+  const { run, baseline, names } = context
+  const { front, pool } = getPool(run.to, context)
+  const getCallees = (side: Context) => getFinalSends('call', side).map(({ messageId }) => messageId.to)
+  const isSuspected = (id: NodeId, at: Micros) => getPool(at, context).front?.context.suspected.includes(id) ?? false
+
+  const called = getCallees(context)
+  const responders = getFinalSends('answer', { ...context, run: baseline }).map(({ node }) => node)
+  const avoided = pool.find((id) => isSuspected(id, run.to) && responders.includes(id) && !called.includes(id))
+  if (!front || avoided === undefined) return undefined
+
+  return {
+    kind: 'declared-dead',
+    at: findOnset(context, (at) => isSuspected(avoided, at)) ?? run.to,
+    subject: { type: 'suspicion', id: avoided },
+    nodes: [avoided],
+    describe: () =>
+      `${names(front.id)} avoids ${names(avoided)}, because a call to it timed out and no health check shows that it is back`,
+  }
+}
+
+/** Finds the first response after a repair that completes a request. */
+function findResponse(context: Context): OwnFinding | undefined {
+  const { from, names } = context
+  const { front, pool } = getPool(from, context)
+  const countOpen = (at: Micros) => getPool(at, context).front?.context.open.length ?? 0
+  if (!front || pool.length === 0 || keepsFailing(context)) return undefined
+
+  const answer = getAnswers(front.id, from, context).find(({ at }) => countOpen(at) < countOpen(at - 1))
+  if (!answer) return undefined
+
+  const describe = () => ({
+    text: `${names(front.id)} serves requests, because each call needs only one server, and ${names(answer.messageId.from)} responds`,
+    remark: describeLeftOver(answer.at, context),
+  })
+  return { kind: 'recovered', at: answer.at, subject: SERVICE, nodes: [front.id], events: [answer.id], describe }
+}
+
+function describeLeftOver(at: Micros, { run, history, from, names, formatRequest }: Context): string | undefined {
+  const lostIds = history.undelivered.flatMap((lost) => (lost.at <= from ? [getField(lost.message, 'id')] : []))
+  const request = run
+    .worldAt(at)
+    .operations.find(({ op, returnedAt }) => returnedAt === undefined && lostIds.includes(op.id))
+  return (
+    request && `${names(request.client)}’s ${formatRequest(request)} was lost before the repair, so it has to time out`
   )
-  if (!front || !response || reachable.length === 0) return undefined
-
-  const text = `requests are served, because ${context.names(front.id)} reaches ${reachable.length} of ${pool.length} servers, and each call needs only one of them`
-  return { kind: 'recovered', at: response.at, nodes: [front.id], text }
 }
 
-const DUPLICATED_MIGRATIONS: Readonly<Record<string, string>> = {
-  move: 'it adds a customer only once',
-  movedIn: 'it ignores the second ack, because it is no longer moving that customer',
+function explainNoDifference(context: Context): string | undefined {
+  if (isIdle(context)) return 'no request follows, and servers call each other only to serve one'
+
+  const { front } = getPool(context.from, context)
+  const countAnswers = (run: ObservedRun<State>) => getAnswers(front?.id, context.from, { ...context, run }).length
+  const usual = countAnswers(context.previous)
+  const isAlike = Math.abs(countAnswers(context.run) - usual) < usual * NOTICEABLE_LOSS
+  return front && isAlike ? `${context.names(front.id)} completes about as many calls either way` : undefined
 }
 
-function explainSuccess(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, request, at } = result
-  const { run, isRepair, names } = context
-  const copy = run.events.filter((event) => event.kind === 'deliver').find(({ messageId }) => messageId.copy > 0)
-  const duplicated =
-    DUPLICATED_MIGRATIONS[copy?.message.type ?? ''] ??
-    'calls and responses carry an ID, so the caller uses only the first response'
-  const harmless = isRepair ? undefined : explainToleratedMessage(result, context, { lost: {}, duplicated })
-  if (harmless || !request) return harmless
+// One request
 
-  const { front, pool, reachable } = getPool(at, context)
+const RULE_REASONS = {
+  'know-repeats': 'a server takes a repeated call for another payment',
+  'one-ledger': 'the retry went to a server that keeps its own records',
+}
+
+function explainDoubleCharge(statement: Statement, context: Context): Wording | undefined {
+  if (statement.check !== 'paid-once') return undefined
+
+  const text = explainRuleOff({ ...statement, fact: 'one payment is charged twice' }, RULE_REASONS, context)
+  return text && { text, remark: statement.fact }
+}
+
+const isOfRequest = (id: unknown, { request }: Statement): boolean => getRequestId(String(id)) === request?.op.id
+
+/** Returns the messages of these types that are sent for the result's request. */
+const getSends = (statement: Statement, { events }: ObservedRun<State>, ...types: readonly string[]) =>
+  events
+    .filter((event) => event.kind === 'send')
+    .filter(({ message }) => types.includes(message.type) && isOfRequest(getField(message, 'id'), statement))
+
+function explainRejection(statement: Statement, context: Context): string | undefined {
+  const { run, names } = context
+  const steps = getSends(statement, run, 'refuse', 'redirect').map(({ step }) => step)
+  const note = getNotesUntil(statement.at, context, 'lineFull', 'failsFast').findLast(({ step }) =>
+    steps.includes(step),
+  )
+  if (!note) return undefined
+
+  const isFull = note.note === 'lineFull'
+  return because(
+    statement.fact,
+    isFull ? describeFullQueue(note.node, context) : `${names(note.node)}’s circuit breaker is open`,
+  )
+}
+
+function explainNoResponse(statement: Statement, context: Context): string | undefined {
+  const { fact, at } = statement
+  const { history, names } = context
+  const lost = history.undelivered.findLast(
+    (sent) => sent.at <= at && isOfRequest(getField(sent.message, 'id'), statement),
+  )
+  if (!lost) return explainForgottenRequest(statement, context) ?? explainEarlyTimeout(statement, context)
+
+  const cause = describeLossCause(lost, context)
+  const call = toStalledCall(lost)
+  const isRetried = getEvents({ since: lost.at, until: at }, context)
+    .filter((event) => event.kind === 'deliver')
+    .some(
+      ({ messageId, message }) =>
+        messageId.from === call?.caller && message.type === 'call' && isOfRequest(getField(message, 'id'), statement),
+    )
+  if (isRetried && lost.at < context.from) return explainEarlyTimeout(statement, context) ?? fact
+  if (call) return `${fact}: ${names(call.caller)} called ${names(call.callee)}, but ${cause}`
+
+  const isAtFront = lost.message.type === 'request' && getsAllRequests(lost.to, context)
+  return isAtFront ? `${fact}: every request goes through ${names(lost.to)}, but ${cause}` : undefined
+}
+
+function explainForgottenRequest(statement: Statement, context: Context): string | undefined {
+  const { run, from, names } = context
   const target = getTarget(context)
-  if (target !== undefined && !pool.includes(target) && describeStopped([target], at, context))
-    return `${fact}, because it needs no further call to ${names(target)}`
-  if (!front || reachable.length === 0) return `${fact}, because every server that it depends on responds`
-  return `${fact}, because each call needs only one server, and ${names(front.id)} reaches ${reachable.length} of ${pool.length}`
+  const holds = (at: Micros) => {
+    const server = run.serversAt(at).find(({ id, up }) => id === target && up !== 'down')
+    return server && getHeldRequests(server.context).some(({ id }) => isOfRequest(id, statement))
+  }
+  if (target === undefined || !holds(from - 1) || holds(from)) return undefined
+
+  return because(statement.fact, `${names(target)} kept the request only in memory and has lost it`)
+}
+
+function explainEarlyTimeout(statement: Statement, context: Context): string | undefined {
+  const steps = getSends(statement, context.run, 'call').map(({ step }) => step)
+  const timeout = getNotesUntil(statement.at, context, 'silent').find(({ step }) => steps.includes(step))
+  if (!timeout) return undefined
+
+  const fact = `${statement.fact}: ${context.names(timeout.node)}’s call timed out before a server responded`
+  return because(fact, describeCallTiming(timeout, context))
+}
+
+function explainClientRetry(statement: Statement, context: Context): Wording | undefined {
+  const { run, names } = context
+  const [lost] = statement.undelivered
+  const retry = lost && getSends(statement, run, 'request').find(({ at }) => at > lost.at)
+  if (!lost || !retry || run.eventAt(retry.cause)?.kind !== 'timer') return undefined
+
+  return {
+    text: because(statement.fact, `${names(retry.node)} timed out and retried on ${names(retry.messageId.to)}`),
+    remark: because('The earlier attempt got no response', describeLossCause(lost, context)),
+  }
+}
+
+function explainOtherServer(statement: Statement, { run, baseline, names }: Context): string | undefined {
+  const [server, usual] = [run, baseline].map((side) => getSends(statement, side, 'answer')[0]?.node)
+  if (statement.request?.op.op !== 'look' || !server || !usual || server === usual) return undefined
+
+  return because(statement.fact, `it went to ${names(server)}, which stores only the writes that it received`)
+}
+
+const DUPLICATE_REASONS: Readonly<Record<string, string>> = {
+  move: 'it adds a customer only once',
+  movedIn: 'it is no longer moving that customer',
+  call: 'calls carry an ID, so the caller uses only the first response',
+  answer: 'calls carry an ID, so it uses only the first response',
+}
+
+const MESSAGE_REASONS: MessageReasons = {
+  lost: { move: ifResent('the data is resent until it is acknowledged') },
+  duplicated: ({ message }) => DUPLICATE_REASONS[message.type],
+}
+
+function explainSuccess(statement: Statement, context: Context): string | undefined {
+  const { fact, what, at, undelivered } = statement
+  const { run, names } = context
+  if (what.is !== 'success' || undelivered.length > 0) return undefined
+
+  const { front, pool } = getPool(at, context)
+  const answer = getAnswers(front?.id, 0, context).find(({ message }) => getField(message, 'id') === what.request.op.id)
+  const server = answer?.messageId.from
+  if (server && pool.length > 1) return because(fact, `its call needs only one server, and ${names(server)} responded`)
+
+  const target = getTarget(context)
+  const isInvolved = getSends(statement, run, 'request', 'call', 'answer', 'response').some(
+    ({ node, messageId }) => node === target || messageId.to === target,
+  )
+  return target === undefined || isInvolved ? undefined : because(fact, `it needs no further call to ${names(target)}`)
 }

@@ -1,23 +1,27 @@
 import {
+  because,
   describeLossCause,
-  describeSlowLink,
   describeStopped,
-  describeUnreachable,
-  describeWipe,
   explainLostResponse,
-  explainMissingRule,
-  explainNoEffect,
-  findNoteBeforeResult,
-  getServerIds,
+  explainRuleOff,
+  explainToleratedMessage,
+  findNextArrival,
+  findNoteOnPath,
+  findReadAt,
+  getNextActionTime,
+  getResponsePath,
   getTarget,
-  isClockFault,
+  ifResent,
+  isIdle,
   plural,
-  type ComparedResult,
+  type MessageReasons,
   type Micros,
   type NodeId,
-  type Result,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import type { State } from './nodes.ts'
 import { getShardForKey } from './placement.ts'
@@ -30,130 +34,183 @@ export const results: ResultRules<State, Config> = {
 
   question: () => 'Can clients reach the shard that owns each key?',
 
-  clocks: () =>
-    'the shard map decides where a key is stored, and clocks only time the retransmissions during a migration',
+  clocks: () => 'the shard map decides where a key is stored, and clocks only time the retransmissions',
 
-  explain(result, context) {
-    const { kind, request } = result
-    switch (kind) {
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
       case 'lost-write':
-        return explainMissingRule(result, context.config.rules, MISSING_RULES) ?? explainWipedShard(result, context)
+        return explainFailure(statement, context)
       case 'different-result':
-        return explainWipedShard(result, context)
+        return explainWipedShard(statement, context)
       case 'blocked':
       case 'rejected':
       case 'outcome-unknown':
-        if (!request) return explainStuckMigration(result, context)
-        return explainUnavailableKey(result, context) ?? explainLostResponse(result, context)
-      case 'unchanged':
-        return explainUnusedShard(result, context)
+        if (!statement.request) return explainStuckMigration(statement, context)
+        return (
+          explainLostResponse(statement, context) ??
+          explainMovingKey(statement, context) ??
+          explainUnavailableKey(statement, context)
+        )
       case 'delayed':
+        return explainResend(statement, context) ?? explainMovedKey(statement, context)
       case 'tolerated':
+        return explainToleratedMessage(statement, context, MESSAGE_REASONS) ?? explainSuccess(statement, context)
       case 'recovered':
-        if (kind === 'tolerated' && isClockFault(context)) return undefined
-        return request
-          ? explainSuccess(result, context)
-          : `${result.fact}, because maps and keys are resent until they are acknowledged`
+        return explainResend(statement, context) ?? explainSuccess(statement, context)
       default:
-        return undefined
+        return statement.what.is === 'noDifference' ? explainUnusedServer(context) : undefined
     }
   },
 }
 
-const OUTDATED_MAP = 'a client with an outdated shard map asked the old owner, which does not redirect it'
+const RULE_REASONS = {
+  'owner-answers': 'a client asked a shard that does not own the key, and was not redirected',
+  'data-first': 'the new owner served the key before it had received it',
+  'keep-until-moved': 'the old owner deleted it before the new owner had acknowledged it',
+}
 
-const MISSING_RULES = {
-  'one-home': { 'owner-answers': OUTDATED_MAP, 'data-first': 'the new owner served the key before it had received it' },
-  'no-key-lost': { 'keep-until-moved': 'the old owner deleted it before the new owner had acknowledged it' },
-  'newest-stays': { 'data-first': 'the new owner accepted a write before it had received the key' },
+const MIGRATION_MESSAGES = ['map', 'move', 'moved', 'settled']
+const RESENDING = 'maps and keys are resent until they are acknowledged'
+
+const MESSAGE_REASONS: MessageReasons = {
+  lost: Object.fromEntries(MIGRATION_MESSAGES.map((type) => [type, ifResent(RESENDING)])),
+  duplicated: () => 'requests and shard maps are numbered, so a duplicate changes nothing',
 }
 
 const findController = (at: Micros, { run }: Context) =>
   run.serversAt(at).find(({ context }) => context.kind === 'controller')
 
-function explainWipedShard({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const wipe = describeWipe(getServerIds(at, context), context)
-  return wipe && `${fact}: ${wipe}, and sharding keeps only one copy of each key`
+function getOwner({ request, at }: Statement, context: Context): NodeId | undefined {
+  const controller = findController(at, context)
+  return request && controller && getShardForKey(controller.context.disk.map, request.op.key ?? '')
 }
 
-function explainUnusedShard(result: ComparedResult, context: Context): string | undefined {
+/** The checker's sentence about a read leaves no room for a reason, so it becomes the remark. */
+function explainFailure(statement: Statement, context: Context): Wording | undefined {
+  const read = statement.check === 'linearizable' ? findReadAt(statement.at, context) : undefined
+  const fact = read && `${context.names(read.client)}’s read of ${read.op.key} misses the latest write`
+  const short = fact ? { ...statement, fact, request: read } : statement
+
+  const text = explainWipedShard(short, context) ?? explainRuleOff(short, RULE_REASONS, context) ?? fact
+  return text && { text, remark: fact && statement.fact }
+}
+
+/** Explains a loss by a wipe at that moment, or by an earlier wipe that has erased a write of the request's key. */
+function explainWipedShard({ fact, check, request, at }: Statement, { run, names }: Context): string | undefined {
+  const hasWrite = (shard: NodeId | undefined, time: Micros) =>
+    run.serversAt(time).some(({ id, context }) => id === shard && context.disk.rows[request?.op.key ?? '']?.op)
+  const wipes = run.actions.filter((action) => action.entry.do === 'wipe' && action.at <= at)
+  const wipe = wipes.findLast(
+    ({ at: wipedAt, nodes: [shard] }) => wipedAt === at || (hasWrite(shard, wipedAt - 1) && !hasWrite(shard, at)),
+  )
+  if (!wipe) return undefined
+
+  const loss = `${names(...wipe.nodes)} lost its disk`
+  return check === 'one-home'
+    ? because(fact, `${loss} and went back to the first shard map`)
+    : because(fact, `${loss}, and sharding keeps only one copy of each key`)
+}
+
+function explainUnusedServer(context: Context): string | undefined {
+  const { run, previous, from, names } = context
+  if (isIdle(context)) return 'no request or migration follows, so no shard is asked for a key'
+
   const target = getTarget(context)
-  const stuck = explainNoEffect(result, 'no request or migration follows, so no shard is asked for a key', context)
-  if (target === undefined || isClockFault(context) || context.isRepair || result.undelivered.length > 0) return stuck
+  const isUsed = [run, previous].some(({ events }) =>
+    events.some((event) => event.kind === 'deliver' && event.node === target),
+  )
+  const server = run.serversAt(from).find(({ id }) => id === target)
+  if (!server || isUsed) return undefined
 
-  const name = context.names(target)
-  if (target === findController(result.at, context)?.id) return `only a change of the shard map needs ${name}`
-  return stuck ?? `a request needs only its key’s shard, and no request gets as far as ${name}`
+  return server.context.kind === 'controller'
+    ? `only a change of the shard map needs ${names(server.id)}`
+    : `a request needs only its key’s shard, and no request gets as far as ${names(server.id)}`
 }
 
-function getOwner({ request, at }: ComparedResult, context: Context) {
+// Migrations
+
+const isOfMigration = ({ message }: UndeliveredMessage): boolean => MIGRATION_MESSAGES.includes(message.type)
+
+function explainStuckMigration({ fact, at }: Statement, context: Context): string | undefined {
   const controller = findController(at, context)
+  const stopped = controller && describeStopped([controller.id], at, context)
+  if (stopped) return because(fact, stopped)
+
+  const losses = context.run.undelivered.filter(
+    (lost) => isOfMigration(lost) && lost.at <= getNextActionTime(at, context),
+  )
+  const lost = losses.find((loss) => !findNextArrival(loss, context))
+  return lost && `${fact}: every shard must confirm that its keys have moved, but ${describeLossCause(lost, context)}`
+}
+
+function explainResend({ kind, fact, note, at }: Statement, context: Context): string | undefined {
+  const { undelivered } = kind === 'recovered' ? context.history : context.run
+  const isResent = (lost: UndeliveredMessage) => (findNextArrival(lost, context)?.at ?? Infinity) <= at
+  const lost = note && undelivered.filter(isOfMigration).find(isResent)
+  if (!lost) return undefined
+
+  return because(
+    fact,
+    kind === 'recovered' ? RESENDING : `${describeLossCause(lost, context)}, so it needed a retransmission`,
+  )
+}
+
+// Requests
+
+function explainMovingKey({ fact, request, at }: Statement, { run, names }: Context): string | undefined {
+  const isQueuedAt = (server: State) =>
+    server.kind === 'shard' && server.blockedRequests.some(({ message }) => message.id === request?.op.id)
+  const shard = run.serversAt(at).find(({ context }) => isQueuedAt(context))
+  if (!shard?.context.disk.previous) return undefined
+
   const key = request?.op.key ?? ''
-  return { key, owner: controller && getShardForKey(controller.context.disk.map, key) }
-}
-
-function explainUnavailableKey(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, request, at } = result
-  const { names } = context
-  const { key, owner } = getOwner(result, context)
-  if (!request || owner === undefined) return undefined
-
-  const obstacle =
-    describeUnreachable(request.client, [owner], at, context) ?? describeStopped([request.client], at, context)
-  if (obstacle) {
-    const text = `${fact}: ${key} belongs to ${names(owner)} alone, and ${obstacle}`
-    return { text, detail: 'Sharding spreads the keys over the servers, but does not replicate them.' }
-  }
-  const wait = findNoteBeforeResult(result, context, 'waitsForKey')
+  const former = getShardForKey(shard.context.disk.previous, key)
   return (
-    wait &&
-    `${fact}, because ${names(wait.node)} may serve ${key} only once it has received the key from ${names(String(wait.values['owner']))}`
+    former &&
+    because(fact, `${names(shard.id)} may serve ${key} only once it has received the key from ${names(former)}`)
   )
 }
 
-function explainStuckMigration({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const controller = findController(context.run.to, context)
-  if (!controller) return undefined
-
-  const involved = [controller.id, ...controller.context.disk.unsettled]
-  const obstacles = involved.flatMap((from) =>
-    involved.flatMap((to) => describeUnreachable(from, [to], at, context) ?? []),
-  )
-  return obstacles[0] && `${fact}: every shard must confirm that its keys have moved, but ${obstacles[0]}`
+function explainMovedKey({ fact, request }: Statement, context: Context): string | undefined {
+  const arrival = findNoteOnPath(request, context, 'takes', 'trades')
+  return arrival && because(fact, `${request?.op.key} was still moving to ${context.names(arrival.node)}`)
 }
 
-function explainSuccess(result: ComparedResult, context: Context): string | undefined {
-  const { kind, fact, request, undelivered, at } = result
-  const { run, action, names } = context
-  const { key, owner } = getOwner(result, context)
-  if (!request || owner === undefined) return undefined
+function explainUnavailableKey(statement: Statement, context: Context): Wording | undefined {
+  const { fact, request, undelivered } = statement
+  const owner = getOwner(statement, context)
+  const lost = undelivered.findLast(({ to, message }) => to === owner && message.type === 'request')
+  if (!lost) return undefined
 
-  if (kind === 'delayed') {
-    const [lost] = undelivered
-    const migration =
-      findNoteBeforeResult(result, context, 'waitsForKey') && `${key} was still moving to ${names(owner)}`
-    const reason =
-      migration ??
-      (lost
-        ? `${describeLossCause(lost, context)}, so the client timed out and retried`
-        : describeSlowLink(at, context))
-    return reason && `${fact}, because ${reason}`
+  return {
+    text: `${fact}: ${request?.op.key} belongs to ${context.names(lost.to)} alone, and ${describeLossCause(lost, context)}`,
+    remark: 'Sharding spreads the keys over the servers, but does not replicate them',
   }
-  if (action.do === 'duplicate')
-    return `${fact}, because writes and shard maps are numbered, so a duplicate changes nothing`
+}
 
+/** Returns the nodes that the action stops, or separates from a client. */
+function getRemovedNodes(client: NodeId, { action }: Context): readonly NodeId[] {
+  if (action.do === 'crash' || action.do === 'pause') return [action.node]
+  if (action.do !== 'partition' || !action.sides.flat().includes(client)) return []
+  return action.sides.filter((side) => !side.includes(client)).flat()
+}
+
+function explainSuccess(statement: Statement, context: Context): string | undefined {
+  const { fact, request, at } = statement
+  const { names } = context
   const controller = findController(at, context)
-  const others = run.serversAt(at).filter(({ id }) => id !== controller?.id)
-  const isUnreachable = (id: NodeId) => describeUnreachable(request.client, [id], at, context) !== undefined
-  if (kind === 'tolerated' && controller && isUnreachable(controller.id))
-    return `${fact}, because the shards have the shard map too, and only a change of the map needs the controller`
-  const spares = others.flatMap(({ id }) =>
-    isUnreachable(id) && !controller?.context.disk.map.shards.includes(id) ? id : [],
-  )
-  const spare =
-    kind === 'tolerated' && spares.length > 0
-      ? `, and ${names(...spares)} ${plural(spares.length, 'owns', 'own')} no keys`
-      : ''
-  return `${fact}, because a request needs only its key’s shard, ${names(owner)}${spare}`
+  const owner = getOwner(statement, context)
+  const senders = getResponsePath(request, context).flatMap((event) => (event.kind === 'send' ? event.node : []))
+  if (request?.outcome !== 'ok' || !controller || !owner || senders[0] !== owner) return undefined
+
+  const unused = getRemovedNodes(request.client, context).filter((id) => !senders.includes(id))
+  if (unused.includes(controller.id))
+    return because(fact, 'the shards have the shard map too, and only a change of the map needs the controller')
+
+  const { members, disk } = controller.context
+  const spares = unused.filter((id) => members.includes(id) && !disk.map.shards.includes(id))
+  const reason = `a request needs only its key’s shard, ${names(owner)}`
+  if (spares.length === 0) return because(fact, reason)
+  return because(fact, `${reason}, and ${names(...spares)} ${plural(spares.length, 'owns', 'own')} no keys`)
 }

@@ -1,21 +1,27 @@
 import {
   areConnected,
+  because,
   describeObstacle,
-  describeUnreachable,
-  findLasting,
-  getDriftPpm,
-  getField,
+  describeStopped,
+  describeTiming,
+  findOnset,
+  getCopy,
+  getNewLosses,
   getNewNotes,
+  getNotesUntil,
   getPeers,
   getRunningServers,
   getTarget,
   isClockFault,
   msToMicros,
   type Micros,
-  type Result,
+  type NodeId,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
-  type TraceEventOf,
+  type Wording,
 } from '#kit'
 import { getEntry, type Config, type State } from './member.ts'
 
@@ -29,145 +35,243 @@ export const results: ResultRules<State, Config> = {
   find(context) {
     const alone = findTooFewMembers(context)
     if (alone) return [findDeclaration(context) ?? alone]
+    if (context.isRepair) return [findRecovery(context) ?? findRemovedMember(context) ?? findDeclaration(context)]
 
-    const result = context.isRepair
-      ? findRecovery(context)
-      : (findDeclaration(context) ?? findRefutation(context) ?? findTolerance(context))
-    return result ? [result] : []
+    return [findDeclaration(context) ?? findSuspicion(context) ?? findSavedProbe(context) ?? findNoSuspicion(context)]
   },
+
+  // A member's state is the phase of its probe, and `find` reports how the probes end.
+  review: ({ kind, request }) => (kind === 'side-effect' && !request ? null : undefined),
 }
 
-function describeClocks({ action, names }: Context): string {
-  if (action.do !== 'drift' || action.driftPpm === 0)
-    return 'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
+const DECLARATIONS = ['gaveUp', 'buries']
+const GROUP = { type: 'membership' }
 
-  const name = names(action.node)
-  return action.driftPpm > 0
-    ? `${name}’s fast clock makes it probe more often and time out sooner, which raises the risk of a false positive`
-    : `${name}’s slow clock makes it probe less often and wait longer for acks, so it would detect a crash later`
+const getPeer = ({ values }: Note): NodeId => String(values['peer'])
+
+const aboutMember = (id: NodeId) => ({ subject: { type: 'member', id }, nodes: [id] })
+
+/** Returns the status of `peer` in the membership list of `node`. */
+function getStatus(node: NodeId, peer: NodeId, at: Micros, run: ObservedRun<State>) {
+  const member = run.serversAt(at).find(({ id }) => id === node)
+  return (member && getEntry(member.context, peer)?.is) ?? 'alive'
 }
 
-function findTooFewMembers(context: Context): Result | undefined {
+function describeClocks(context: Context): string {
+  const { run, previous, names } = context
+  const target = getTarget(context) ?? ''
+  const countProbes = ({ events }: ObservedRun<State>) =>
+    events.filter((event) => event.kind === 'timer' && event.node === target && event.name === 'period').length
+
+  const extra = countProbes(run) - countProbes(previous)
+  if (extra > 1)
+    return `${names(target)} probes more often and times out sooner, which raises the risk of a false positive`
+  if (extra < -1)
+    return `${names(target)} probes less often and waits longer for acks, so it would detect a crash later`
+  return 'SWIM uses clocks only for its probe and suspicion timeouts, and incarnation numbers order the updates'
+}
+
+function findTooFewMembers(context: Context): OwnFinding | undefined {
   const { from: at, names } = context
   const [first, second] = getRunningServers(at, context)
   if (second) return undefined
-  const text = first
-    ? `${names(first.id)} is the only running member, so no other member answers its probes`
-    : 'no member is running, so none is left to probe the others or declare them dead'
-  return { kind: 'blocked', at, nodes: first ? [first.id] : [], text }
+
+  const describe = () =>
+    first
+      ? `${names(first.id)} is the only running member, so no other member answers its probes`
+      : 'no member is running, so none is left to probe the others or declare them dead'
+  return { kind: 'blocked', at, subject: GROUP, nodes: first ? [first.id] : [], describe }
 }
 
-function findDeclaration(context: Context): Result | undefined {
-  const { run, baseline, names } = context
-  const usual = getPeers(baseline.notes('gaveUp', 'buries'))
-  const notes = getNewNotes(context, 'gaveUp', 'buries')
-  const isCutOff = ({ node, at, values }: TraceEventOf<'note'>, side: Context['run']) =>
-    !areConnected(side.worldAt(at), node, String(values['peer']))
-  const isHasty = ({ node, at, values }: TraceEventOf<'note'>) =>
-    getDriftPpm(node, at, context) > 0 && !describeUnreachable(node, [String(values['peer'])], at, context)
+// Suspicions and declarations
 
-  // Any fault shifts the time at which a member is declared dead that is declared dead anyway.
-  const note =
-    notes.find(({ values }) => values['peer'] === getTarget(context)) ??
-    notes.find((other) => isClockFault(context) && other.node === getTarget(context) && isHasty(other)) ??
-    notes.find((other) => isCutOff(other, run) && !isCutOff(other, baseline)) ??
-    notes.find(({ values }) => !usual.includes(String(values['peer'])))
+/** Returns the note that says most about the action. Any fault shifts the accusations that are made anyway. */
+function findNewAccusation(context: Context, ...names: readonly string[]): Note | undefined {
+  const { baseline } = context
+  const target = getTarget(context)
+  const notes = getNewNotes(context, ...names).filter(
+    (note) => getStatus(note.node, getPeer(note), baseline.to, baseline) !== 'dead',
+  )
+  if (notes.length === 0) return undefined
+
+  const usual = getPeers(baseline.notes(...names))
+  const losses = getNewLosses(context)
+  const followsLoss = (note: Note) =>
+    losses.some(({ from, to, why }) => why === 'blocked' && from === note.node && to === getPeer(note))
+  return (
+    notes.find((note) => (isClockFault(context) ? note.node : getPeer(note)) === target) ??
+    notes.find(followsLoss) ??
+    notes.find((note) => !usual.includes(getPeer(note)))
+  )
+}
+
+/** Returns the fault of timing without which the note's node considers the peer alive. */
+function describeHaste(note: Note, context: Context): string | undefined {
+  const { node, at } = note
+  const peer = getPeer(note)
+  const occursIn = (other: ObservedRun<State>) => getStatus(node, peer, other.to, other) !== 'alive'
+  return describeTiming({ nodes: [node, peer], at, occursIn }, context)
+}
+
+function findDeclaration(context: Context): OwnFinding | undefined {
+  const note = findNewAccusation(context, ...DECLARATIONS)
   if (!note) return undefined
 
-  const { node, at, values } = note
-  const peer = String(values['peer'])
-  const reason =
-    note.note === 'buries'
-      ? 'it answered neither a direct nor an indirect probe'
-      : `it was suspected, and no refutation arrived within ${values['waitedMs']} ms`
-  const isDown = run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
-  const obstacle = describeUnreachable(node, [peer], at, context)
-  const detail = isDown
-    ? `${names(peer)} has crashed, so it answers neither direct nor indirect probes.`
-    : `This is a false positive${obstacle ? `: ${obstacle}, and SWIM cannot tell that from a crash` : `: ${names(peer)} is alive`}.`
-  const isEarly = !obstacle && getDriftPpm(node, at, context) > 0
-  const awaited = note.note === 'buries' ? 'an ack' : 'a refutation'
-  const cause = isEarly ? `${names(node)}’s fast clock made it time out before ${awaited} arrived` : reason
-  return {
-    kind: 'declared-dead',
-    at,
-    nodes: [peer],
-    text: `${names(node)} declared ${names(peer)} dead, because ${cause}`,
-    detail,
-  }
+  const describe = () => describeDeclaration(note, context)
+  return { kind: 'declared-dead', at: note.at, ...aboutMember(getPeer(note)), events: [note.id], describe }
 }
 
-function findRefutation(context: Context): Result | undefined {
-  const [suspicion] = getNewNotes(context, 'suspects')
-  const note = context.run.notes('objects').find(({ node }) => node === suspicion?.values['peer'])
-  if (!suspicion || !note || note.at < suspicion.at) return undefined
-
-  const { node, at } = suspicion
-  const peer = context.names(note.node)
-  const isEarly = getDriftPpm(node, at, context) > 0 && !describeObstacle(node, [note.node], at, context)
-  const cause = isEarly ? 'because its fast clock ended the probe before an ack arrived' : 'after a failed probe'
-  const text = `${context.names(node)} suspected ${peer} ${cause}, but ${peer} refutes that with a higher incarnation number`
-  return { kind: 'tolerated', at: note.at, nodes: [note.node], text }
-}
-
-function findTolerance(context: Context): Result | undefined {
-  const { run, from, config, action, names } = context
-  const periodEnd = Math.min(run.to, from + 2 * msToMicros(config.periodMs))
-  if (isClockFault(context)) return { kind: 'tolerated', at: periodEnd, nodes: [], text: describeClocks(context) }
-
-  for (const { node, at, values } of getNewNotes(context, 'asksOthers')) {
-    const peer = String(values['peer'])
-    const ack = run.events.find(
-      (event) =>
-        event.kind === 'deliver' && event.at > at && event.node === node && getField(event.message, 'of') === peer,
-    )
-    if (ack?.kind !== 'deliver' || ack.at > at + msToMicros(config.periodMs)) continue
-    const helper = ack.messageId.from
-    const text =
-      helper === peer
-        ? `${names(peer)}’s ack is late, but reaches ${names(node)} before any member is declared dead`
-        : `${names(node)}’s ping to ${names(peer)} times out, but an indirect probe through ${names(helper)} gets an ack`
-    return { kind: 'tolerated', at: ack.at, nodes: [peer], text }
-  }
-  const text =
-    action.do === 'duplicate'
-      ? 'a duplicate only repeats membership updates, and a member ignores those that it already has'
-      : `this fault gets no further member declared dead, because that takes ${config.rules['suspect-first'] ? 'a failed probe and a suspicion that is not refuted' : 'the failure of a direct probe and of all indirect ones'}`
-  return { kind: 'tolerated', at: periodEnd, nodes: [], text }
-}
-
-/** Returns a running member that lists a member as suspected or dead, although it can reach that member. */
-function findFalseEntry(at: Micros, { run }: Context) {
-  const world = run.worldAt(at)
-  const running = run.serversAt(at).filter(({ up }) => up === 'up')
-  for (const { id, context: list } of running) {
-    for (const { id: peer } of running) {
-      const status = getEntry(list, peer)?.is ?? 'alive'
-      if (status !== 'alive' && areConnected(world, id, peer)) return { id, peer, status }
-    }
-  }
-  return undefined
-}
-
-function findRecovery(context: Context): Result | undefined {
+function describeDeclaration(note: Note, context: Context): Wording {
   const { run, config, names } = context
-  const wrong = findFalseEntry(run.to, context)
-  if (wrong?.status === 'dead' && config.deathIsFinal) {
-    const text = `${names(wrong.id)} lists ${names(wrong.peer)} as dead, because a dead member is removed permanently`
-    const isDead = (at: Micros) =>
-      run.serversAt(at).some(({ id, context: list }) => id === wrong.id && getEntry(list, wrong.peer)?.is === 'dead')
-    const lasting = findLasting(context, (at) => (isDead(at) ? text : undefined))
-    return lasting && { kind: 'declared-dead', nodes: [wrong.peer], ...lasting }
-  }
-  if (wrong) return findDeclaration(context)
+  const { node, at, values } = note
+  const peer = getPeer(note)
+  const wasSuspected = note.note === 'gaveUp'
 
-  const [refutation] = run.notes('objects')
-  const fact = 'all members that reach each other list each other as alive'
-  const text = refutation
-    ? `${fact}, because a higher incarnation number overrides a suspicion or a death`
-    : `${fact}, because their probes get acks`
-  const lasting = findLasting(context, (at) =>
-    at >= (refutation?.at ?? 0) && !findFalseEntry(at, context) ? text : undefined,
+  const fact = `${names(node)} declared ${names(peer)} dead`
+  const text = wasSuspected
+    ? because(fact, `it was suspected, and no refutation arrived within ${values['waitedMs']} ms`)
+    : because(fact, 'its probe got no direct or indirect ack in time')
+  const isDown = run.serversAt(at).some(({ id, up }) => id === peer && up === 'down')
+  if (isDown) return { text, remark: `That is correct: ${describeStopped([peer], at, context)}` }
+
+  const since = at - msToMicros(config.periodMs + (wasSuspected ? config.suspicionMs : 0))
+  const obstacle = describeObstacle(
+    { node, peers: [peer], since, until: at, needs: ({ why }) => why !== 'dropped' },
+    context,
   )
-  return lasting && { kind: 'recovered', nodes: [], ...lasting }
+  if (obstacle) return { text, remark: `This is a false positive: ${names(peer)} is alive, but ${obstacle}` }
+
+  const haste = describeHaste(note, context)
+  return {
+    text: haste ? because(`${fact} before ${wasSuspected ? 'a refutation' : 'an ack'} arrived`, haste) : text,
+    remark: `This is a false positive: ${names(peer)} is alive`,
+  }
+}
+
+function findSuspicion(context: Context): OwnFinding | undefined {
+  const { run, names } = context
+  const note = findNewAccusation(context, 'suspects')
+  if (!note) return undefined
+
+  const peer = getPeer(note)
+  const refutation = run.notes('objects').find(({ node, at }) => node === peer && at >= note.at)
+  const describe = () => {
+    const haste = refutation && describeHaste(note, context)
+    const suspicion = `${names(note.node)} suspected ${names(peer)} ${haste ? `because ${haste}` : 'after a failed probe'}`
+    return refutation ? `${suspicion}, but ${names(peer)} refutes that with a higher incarnation number` : suspicion
+  }
+
+  const { at, id } = refutation ?? note
+  return { kind: refutation ? 'tolerated' : 'side-effect', at, ...aboutMember(peer), events: [id], describe }
+}
+
+// Harmless faults
+
+/** Returns the ack that ends a probe whose ping has timed out, if it arrives within the protocol period. */
+function findLateAck(timeout: Note, { run }: Context) {
+  const end = run.events.find(
+    (event) => event.kind === 'state' && event.node === timeout.node && event.step > timeout.step,
+  )
+  const ack = end && run.eventAt(end.cause)
+  return ack?.kind === 'deliver' ? ack : undefined
+}
+
+function findSavedProbe(context: Context): OwnFinding | undefined {
+  const { previous, names } = context
+  const isUsual = (note: Note) =>
+    previous.notes('asksOthers').some((usual) => usual.node === note.node && getPeer(usual) === getPeer(note))
+  const timeout = getNewNotes(context, 'asksOthers').find((note) => !isUsual(note) && findLateAck(note, context))
+  const ack = timeout && findLateAck(timeout, context)
+  if (!timeout || !ack) return undefined
+
+  const peer = getPeer(timeout)
+  const helper = ack.messageId.from
+  const describe = () => {
+    const rescue =
+      helper === peer
+        ? 'the ack arrives before the protocol period ends'
+        : `an indirect probe through ${names(helper)} gets an ack`
+    return `${names(timeout.node)}’s ping to ${names(peer)} times out, but ${rescue}`
+  }
+  return { kind: 'tolerated', at: ack.at, ...aboutMember(peer), events: [timeout.id, ack.id], describe }
+}
+
+function findNoSuspicion(context: Context): OwnFinding | undefined {
+  const { run, previous, from, config } = context
+  const isUsual = (peer: NodeId) => getPeers(previous.notes('suspects', ...DECLARATIONS)).includes(peer)
+  if (!getPeers(run.notes('suspects', ...DECLARATIONS)).every(isUsual)) return undefined
+
+  const at = Math.min(run.to, from + 2 * msToMicros(config.periodMs))
+  return { kind: 'tolerated', at, subject: GROUP, nodes: [], describe: () => describeNoSuspicion(at, context) }
+}
+
+function describeNoSuspicion(at: Micros, context: Context): string {
+  const { run, names, formatMessage } = context
+  if (isClockFault(context)) return describeClocks(context)
+
+  const copy = getCopy(context)
+  if (copy && copy.at <= at)
+    return `${names(copy.node)} gets a duplicate ${formatMessage(copy.message)}, but a member ignores the updates that it already has`
+
+  const target = getTarget(context)
+  const others = getRunningServers(at, context).filter(({ id }) => id !== target)
+  if (target !== undefined && others.every(({ id }) => getStatus(id, target, at, run) !== 'alive'))
+    return `the other members suspect ${names(target)} or list it as dead anyway`
+  if (run.notes('suspects', ...DECLARATIONS).length > 0)
+    return 'probes fail only for members that are suspected without this fault too'
+  return 'no further member is suspected, which would take the failure of a direct probe and of all indirect ones'
+}
+
+// Repairs
+
+/** Returns the running members that list a member as suspected or dead, although they can reach that member. */
+function getFalseEntries(at: Micros, context: Context) {
+  const world = context.run.worldAt(at)
+  const running = getRunningServers(at, context)
+  const isRunning = (peer: NodeId) => running.some(({ id }) => id === peer)
+
+  return running
+    .flatMap(({ id, context: list }) => Object.entries(list.changedEntries).map(([peer, { is }]) => ({ id, peer, is })))
+    .filter(({ id, peer, is }) => is !== 'alive' && isRunning(peer) && areConnected(world, id, peer))
+}
+
+function findRemovedMember(context: Context): OwnFinding | undefined {
+  const { run, config, names } = context
+  const entry = getFalseEntries(run.to, context).find(({ is }) => is === 'dead')
+  if (!entry || !config.deathIsFinal) return undefined
+
+  const { id, peer } = entry
+  const at = findOnset(context, (time) => getStatus(id, peer, time, run) === 'dead') ?? run.to
+  const describe = () => `${names(id)} lists ${names(peer)} as dead, because a dead member is removed permanently`
+  return { kind: 'declared-dead', at, ...aboutMember(peer), describe }
+}
+
+/** With another fault, the lists may never be all correct. Then a refutation shows the effect of the repair. */
+function findRecovery(context: Context): OwnFinding | undefined {
+  const { run, from } = context
+  const isCorrect = (at: Micros) => getFalseEntries(at, context).length === 0
+  const accusations = run.notes('suspects', 'heardSuspicion', 'heardDeath', ...DECLARATIONS)
+  const lastErrorAt = accusations.findLast((note) => !isCorrect(note.at))?.at ?? from
+
+  const isSettled = lastErrorAt < run.to - (run.to - from) / 4
+  const at = isSettled ? findOnset(context, (time) => time >= lastErrorAt && isCorrect(time)) : undefined
+  if (at === undefined) return findRevival(context)
+
+  const describe = () =>
+    because(
+      'all members that reach each other list each other as alive',
+      getNotesUntil(at, context, 'heardLife').length > 0 &&
+        'a higher incarnation number overrides a suspicion or a death',
+    )
+  return { kind: 'recovered', at, subject: GROUP, nodes: [], describe }
+}
+
+function findRevival({ run, previous, config, names }: Context): OwnFinding | undefined {
+  const isNew = (note: Note) => getStatus(note.node, getPeer(note), previous.to, previous) === 'dead'
+  const note = config.deathIsFinal ? undefined : run.notes('heardLife').find(isNew)
+  if (!note) return undefined
+
+  const describe = () =>
+    `${names(note.node)} learned that ${names(getPeer(note))} is alive, because a higher incarnation number overrides a suspicion or a death`
+  return { kind: 'recovered', at: note.at, ...aboutMember(getPeer(note)), events: [note.id], describe }
 }

@@ -1,18 +1,27 @@
 import {
+  because,
   describeLossCause,
-  describeSlowLink,
-  describeUnreachable,
-  describeWipe,
+  describeNoteTiming,
+  describeStopped,
   explainRuleOff,
+  explainToleratedMessage,
+  findNoteOnPath,
+  findUsualRequest,
+  getField,
   getNewNotes,
   getNotesOfRequest,
-  isClockFault,
-  msToMicros,
-  type ComparedResult,
-  type Result,
+  getObstacle,
+  type Finding,
+  type Note,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
+import type { ClientState } from './client.ts'
 import type { State } from './database.ts'
 import type { Config, IsolationLevel } from './spec.ts'
 
@@ -24,75 +33,119 @@ export const results: ResultRules<State, Config> = {
   clocks: () =>
     'the database orders transactions by locks and commit numbers, and uses its clock only to roll back idle ones',
 
-  find: findStuckTransactions,
+  find: (context) => getNewNotes(context, 'givesUp', 'givesUpCommit').map((note) => findLongWait(note, context)),
 
-  explain(result, context) {
-    const { kind, fact } = result
-    switch (kind) {
+  review: (finding, context) =>
+    finding.kind === 'blocked' || finding.kind === 'outcome-unknown'
+      ? reviewUnknownCommit(finding, context)
+      : undefined,
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'violation':
-        return explainViolation(result, context)
-      case 'unchanged':
-        return result.undelivered.length > 0 ? explainUnchanged(context) : undefined
-      case 'blocked':
-      case 'outcome-unknown':
-        return explainUnknownCommit(result, context)
+        return statement.check === 'commits-stay'
+          ? explainLostCommits(statement, context)
+          : explainAnomaly(statement, context)
       case 'rejected':
-        return explainAbort(result, context)
-      case 'delayed': {
-        const wait = findOwnNote(result, context, 'waits')
-        const lock = wait && `it waited for T${wait.values['holder']}’s lock on ${wait.values['key']}`
-        const slowLink = describeSlowLink(result.at, context)
-        const reason = lock ?? (slowLink && `each statement takes a round trip, and ${slowLink}`)
-        return reason && `${fact}, because ${reason}`
-      }
+        return explainAbort(statement, context)
+      case 'delayed':
+        return explainLockWait(statement, context)
       case 'tolerated':
+        return explainDuplicate(statement, context) ?? explainCommit(statement, context)
       case 'recovered':
-        return isClockFault(context) ? undefined : explainCommit(result, context)
+        return explainCommit(statement, context)
+      case 'unchanged':
+        return explainUnchanged(statement, context)
       default:
         return undefined
     }
   },
 }
 
-function explainUnchanged(context: Context): string {
-  const { baseline, names } = context
-  const [timeout] = baseline.notes('givesUp')
-  const usual = { ...context, run: baseline }
-  const cause = timeout && describeUnreachable(timeout.node, [String(timeout.values['server'])], timeout.at, usual)
-  return timeout && cause
-    ? `${names(timeout.node)}’s transactions time out and abort anyway: ${cause}`
-    : 'the lost messages belong to transactions that end the same way anyway'
+// Timeouts
+
+/** Returns the transaction that a client ends with this note. */
+function getEndedTransaction({ node, at }: Note, { run }: Context) {
+  const client = run.worldAt(at - 1).nodes.find(({ state }) => state.id === node)
+  return (client?.state.context as ClientState | undefined)?.current
+}
+
+/** Returns the statement or the result that has not arrived when a client times out. */
+function findAwaitedMessage(timeout: Note, context: Context): UndeliveredMessage | undefined {
+  const { undelivered, late } = context.history
+  const attemptId = getEndedTransaction(timeout, context)?.attemptId
+  const missing = [...undelivered, ...late.filter(({ arrivedAt }) => arrivedAt > timeout.at)]
+  return missing.find(({ message, at }) => at < timeout.at && getField(message, 'run') === attemptId)
+}
+
+function describeTimeout(timeout: Note, context: Context): string | undefined {
+  const lost = findAwaitedMessage(timeout, context)
+  if (lost && getObstacle(lost, context)) return describeLossCause(lost, context)
+
+  const database = String(timeout.values['server'])
+  return (
+    describeStopped([database], timeout.at, context) ??
+    describeOpenWait(timeout, context) ??
+    describeNoteTiming(timeout, [database], context)
+  )
+}
+
+function describeOpenWait({ node, at }: Note, { run, history }: Context): string | undefined {
+  const transactions = run.serversAt(at).flatMap(({ context }) => context.txns)
+  const waiter = transactions.find(({ client, waiting }) => client === node && waiting)
+  const wait = history.notes('waits').findLast((note) => note.at <= at && note.values['txn'] === waiter?.number)
+  return wait && `T${wait.values['holder']} held the lock on ${wait.values['key']}`
 }
 
 /** A client that times out within this many seconds of playback has its result then. */
 const MAX_TIMEOUT_SECONDS = 12
 
-/** Finds the clients that wait a long time for the result of a statement, because a message is lost. */
-function findStuckTransactions(context: Context): readonly Result[] {
-  const { history, second, names } = context
+/** Finds a client that waits a long time for the result of a statement, because a message is lost. */
+function findLongWait(timeout: Note, context: Context): OwnFinding | undefined {
+  const { from, second, names } = context
+  const lost = findAwaitedMessage(timeout, context)
+  if (!lost || timeout.at - lost.at < MAX_TIMEOUT_SECONDS * second) return undefined
 
-  return getNewNotes(context, 'givesUp', 'givesUpCommit').flatMap(({ note, node, at, values }): Result | [] => {
-    const sentAt = at - msToMicros(Number(values['waitedMs']))
-    const lost = history.undelivered.find(
-      (message) => message.at >= sentAt && [message.from, message.to].includes(node),
-    )
-    if (!lost || at - lost.at < MAX_TIMEOUT_SECONDS * second) return []
-
+  const isCommit = timeout.note === 'givesUpCommit'
+  const describe = () => {
+    const client = names(timeout.node)
     const cause = describeLossCause(lost, context)
-    const about = { at: lost.at, nodes: [node], detail: 'A client resends nothing, and gives up when it times out.' }
-    if (note === 'givesUpCommit')
-      return {
-        ...about,
-        kind: 'outcome-unknown',
-        text: `${names(node)} cannot tell whether the commit took effect, because ${cause}`,
-      }
-    return {
-      ...about,
-      kind: 'blocked',
-      text: `${names(node)}’s transaction cannot continue without the result of its last statement, but ${cause}`,
-    }
-  })
+    const text = isCommit
+      ? `${client} cannot tell whether the commit took effect, because ${cause}`
+      : `${client}’s transaction cannot continue without the result of its last statement, but ${cause}`
+    return { text, remark: 'A client resends nothing, and gives up when it times out' }
+  }
+  return {
+    kind: isCommit ? 'outcome-unknown' : 'blocked',
+    at: Math.max(from, lost.at),
+    subject: { type: 'transaction', id: getEndedTransaction(timeout, context)?.op.id },
+    nodes: [timeout.node],
+    events: [lost.send],
+    describe,
+  }
 }
+
+function reviewUnknownCommit({ request }: Finding, context: Context): Revision | undefined {
+  const note = findNoteOnPath(request, context, 'givesUpCommit', 'isForgotten')
+  if (!note || request?.outcome !== 'unknown') return undefined
+
+  const describe = () => ({
+    text: `${context.names(note.node)} requested a commit and got no acknowledgement, so the transaction may or may not have committed`,
+    remark: note.note === 'givesUpCommit' ? describeTimeout(note, context) : undefined,
+  })
+  return { kind: 'outcome-unknown', at: note.at, events: [note.id], describe }
+}
+
+function explainUnchanged({ what }: Statement, { run, previous, names }: Context): string | undefined {
+  const isUsual = ({ node, at }: Note) =>
+    previous.notes('givesUp').some((other) => other.node === node && other.at === at)
+  const timeout = run.notes('givesUp').find(isUsual)
+  if (what.is !== 'noDifference' || !timeout) return undefined
+
+  return `${names(timeout.node)}’s transaction gets no response in time anyway, so it cannot commit`
+}
+
+// Violations
 
 const LEVEL_REASONS: Partial<Record<IsolationLevel, string>> = {
   'read uncommitted': 'read uncommitted lets a transaction read writes that are not committed',
@@ -107,76 +160,109 @@ const RULE_REASONS = {
   'pivots-abort': 'the database does not roll back a transaction in a dangerous structure',
 }
 
-/** A longer description of an anomaly leaves no room for its reason in the headline. */
-const MAX_ANOMALY_LENGTH = 110
+const getWipes = ({ run }: Context) => run.actions.filter(({ entry }) => entry.do === 'wipe')
 
-function explainViolation({ check, fact, nodes, at, detail = '' }: ComparedResult, context: Context) {
-  const { run, history, config } = context
-  if (check === 'commits-stay') {
-    const wipe = describeWipe(nodes, context)
-    const reasons = { 'commit-is-durable': 'it acknowledged them before they were on disk' }
-    return wipe ? `${fact}, because its only log was on the lost disk` : explainRuleOff(fact, reasons, context)
-  }
+function explainLostCommits(statement: Statement, context: Context): Wording | undefined {
+  const { nodes, at } = statement
+  const fact = `${context.names(...nodes)} lost committed transactions`
+  if (getWipes(context).some((wipe) => wipe.at === at)) return because(fact, 'its only log was on the lost disk')
 
-  const hasOwnLevel = run
-    .worldAt(at)
-    .operations.some(({ op }) => op.txn?.some((step) => step.do === 'begin' && step.value !== undefined))
-  const hasLostData = history.notes('comesBack').some((note) => note.at <= at && note.values['commits'] === 0)
-  if (hasLostData) return undefined
-
-  const isLong = fact.length > MAX_ANOMALY_LENGTH
-  const subject = isLong ? 'the transactions are not isolated' : fact
-  const level = hasOwnLevel ? undefined : LEVEL_REASONS[config.level]
-  const text = explainRuleOff(subject, RULE_REASONS, context) ?? (level && `${subject}, because ${level}`)
-  return text && { text, detail: isLong ? `${fact}. ${detail}`.trim() : detail }
-}
-
-/** Returns the latest of these notes about the result's transaction. */
-const findOwnNote = (result: ComparedResult, context: Context, ...names: readonly string[]) =>
-  getNotesOfRequest(result, context, ...names).findLast(
-    ({ node, values }) => (values['client'] ?? node) === result.request?.client,
+  return explainRuleOff(
+    { ...statement, fact },
+    { 'commit-is-durable': 'it acknowledged them before they were on disk' },
+    context,
   )
-
-function explainUnknownCommit(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const note = findOwnNote(result, context, 'givesUpCommit', 'isForgotten')
-  if (!note) return undefined
-  const text = `${context.names(note.node)} requested a commit and got no acknowledgement, so the transaction may or may not have committed`
-  const [lost] = result.undelivered
-  return { kind: 'outcome-unknown', at: note.at, text, ...(lost && { detail: describeLossCause(lost, context) }) }
 }
+
+/** The checker's description of an anomaly leaves no room for a reason, so it becomes the remark. */
+function explainAnomaly(statement: Statement, context: Context): Wording {
+  // A verdict has the anomaly's name only as the label of its description.
+  const name = /^[A-Z][a-z -]+(?=:)/.exec(statement.fact)?.[0].toLowerCase()
+  const fact = name ? `the run shows the anomaly “${name}”` : 'the transactions are not isolated'
+  const text =
+    explainRuleOff({ ...statement, fact }, RULE_REASONS, context) ?? because(fact, describeLevel(statement, context))
+  return { text, remark: statement.fact }
+}
+
+/** Returns the weakness of the isolation level, unless something else may have caused the anomaly. */
+function describeLevel({ at }: Statement, context: Context): string | undefined {
+  const { run, history, config } = context
+  const steps = run.worldAt(at).operations.flatMap(({ op }) => op.txn ?? [])
+  if (steps.some((step) => step.do === 'begin' && step.value !== undefined)) return undefined
+
+  const losses = [...getWipes(context), ...(config.rules['commit-is-durable'] ? [] : history.notes('comesBack'))]
+  return losses.some((loss) => loss.at <= at) ? undefined : LEVEL_REASONS[config.level]
+}
+
+// Aborts and commits
+
+/** Returns the latest of these notes about the finding's transaction. */
+const findOwnNote = (finding: Finding, context: Context, ...names: readonly string[]) =>
+  getNotesOfRequest(finding, context, ...names).findLast(
+    ({ node, values }) => (values['client'] ?? node) === finding.request?.client,
+  )
 
 const ABORT_REASONS: Readonly<Record<string, string>> = {
   abortsIdle: 'the database saw no statement for too long, and rolled it back to free its locks',
   abortsChanged: 'another transaction changed the row after its snapshot',
   abortsPivot: 'it may not be serializable with a concurrent transaction',
   abortsDeadlock: 'it is the victim of a deadlock',
-  isForgotten: 'the database no longer knows it: a restart keeps only committed transactions',
 }
 
-function explainAbort(result: ComparedResult, context: Context): string | Partial<Result> | undefined {
-  const { fact, undelivered, at } = result
-  const note = findOwnNote(result, context, 'givesUp', ...Object.keys(ABORT_REASONS))
-  if (!note) return undefined
-  if (note.note !== 'givesUp') return `${fact}, because ${ABORT_REASONS[note.note]}`
-
-  const [lost] = undelivered
-  const wait = findOwnNote(result, context, 'waits')
-  const lock = wait && `T${wait.values['holder']} held the lock on ${wait.values['key']}`
-  const cause =
-    (lost && describeLossCause(lost, context)) ??
-    describeUnreachable(note.node, [String(note.values['server'])], at, context) ??
-    describeSlowLink(at, context) ??
-    lock
-  return {
-    text: `${context.names(note.node)} gets no response in time and aborts the transaction before its commit${cause ? `, because ${cause}` : ''}`,
-    detail: 'A transaction is atomic, so none of its writes takes effect.',
+function explainAbort(statement: Statement, context: Context): Wording | undefined {
+  const { fact, request } = statement
+  const end = findNoteOnPath(request, context, 'givesUp', 'isForgotten')
+  if (end?.note === 'givesUp') {
+    const abort = `${context.names(end.node)} times out and aborts the transaction before its commit`
+    return {
+      text: because(abort, describeTimeout(end, context)),
+      remark: 'A transaction is atomic, so none of its writes takes effect',
+    }
   }
+
+  const whole = { ...context, run: context.history }
+  if (end && getNotesOfRequest(statement, whole, 'comesBack').length > 0)
+    return because(fact, 'the database no longer knows it: a restart keeps only committed transactions')
+
+  const rollback = findOwnNote(statement, whole, ...Object.keys(ABORT_REASONS))
+  if (rollback) return because(fact, ABORT_REASONS[rollback.note])
+  return end && because(fact, 'the database no longer knows it')
 }
 
-function explainCommit({ fact, request }: ComparedResult, { action, isRepair }: Context): string | undefined {
-  if (!request) return undefined
-  if (action.do === 'duplicate') return `${fact}, because statements are numbered, so the database runs each only once`
-  if (isRepair && action.do === 'restart')
-    return `${fact}, because the database has recovered its committed rows from disk and rolled back the rest`
-  return `${fact}, because its client reaches the database, and no other transaction keeps the locks that it needs`
+/** Explains a delay by a wait for a lock, if that takes longer than without the action. */
+function explainLockWait(statement: Statement, context: Context): string | undefined {
+  const { fact, request } = statement
+  const { previous, second } = context
+  const wait = findOwnNote(statement, context, 'waits')
+  if (!request || !wait) return undefined
+
+  const usual = measureLockWait(
+    { ...statement, request: findUsualRequest(request, context) },
+    { ...context, run: previous },
+  )
+  if (measureLockWait(statement, context) - usual < second) return undefined
+  return because(fact, `it waited for T${wait.values['holder']}’s lock on ${wait.values['key']}`)
+}
+
+function measureLockWait(finding: Finding, context: Context): number {
+  const start = findOwnNote(finding, context, 'waits')
+  const end = findOwnNote(finding, context, 'goesOn')
+  return start && end ? end.at - start.at : 0
+}
+
+const DUPLICATE_REASONS: Readonly<Record<string, string>> = {
+  statement: 'statements are numbered, so the database runs each only once',
+  result: 'results are numbered, so the client uses each only once',
+}
+
+const explainDuplicate = (statement: Statement, context: Context) =>
+  explainToleratedMessage(statement, context, { duplicated: ({ message }) => DUPLICATE_REASONS[message.type] })
+
+function explainCommit({ fact, request }: Statement, { run, from, config, delayed }: Context): string | undefined {
+  if (request?.outcome !== 'ok' || delayed) return undefined
+
+  const hasRecovered = run.notes('comesBack').some(({ at, values }) => at === from && Number(values['commits']) > 0)
+  return hasRecovered && config.rules['commit-is-durable']
+    ? because(fact, 'the database has recovered its committed rows from disk and rolled back the rest')
+    : because(fact, 'its statements reached the database, and no other transaction keeps the locks that it needs')
 }

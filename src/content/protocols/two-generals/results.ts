@@ -1,14 +1,22 @@
 import {
-  describeDelay,
-  describeLossCause,
-  describeUnreachable,
-  describeWrongClock,
+  because,
+  describeObstacle,
+  describeStopped,
+  describeTiming,
+  findMissing,
+  getEvents,
+  getField,
+  getObstacle,
+  getRunningServers,
   isClockFault,
+  isSameJsonValue,
   type Micros,
   type NodeState,
-  type Result,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
+  type UndeliveredMessage,
+  type Wording,
 } from '#kit'
 import { getMessageName, getMissingMessages, type Config, type State } from './protocol.ts'
 
@@ -18,98 +26,126 @@ type General = NodeState<State>
 const CLOCK_USE = 'the generals time the night by their own clocks'
 const DAWN_NOTES = ['attacks', 'attacksUnconfirmed', 'staysInCamp']
 
+const subject = { type: 'decision' }
+
 export const results: ResultRules<State, Config> = {
   question: () => 'Do both generals attack at dawn?',
 
-  clocks: () => `${CLOCK_USE}, and the same messages arrive within it`,
+  clocks: (context) => (hasUsualDecisions(context) ? `${CLOCK_USE}, and here that changes no decision` : undefined),
 
-  find(context) {
-    const dawn = context.run.notes(...DAWN_NOTES).at(-1)
-    if (dawn) return describeDawn(dawn.at, context)
-    const isAnyRunning = context.run.serversAt(context.from).some(({ up }) => up === 'up')
-    return isAnyRunning
-      ? []
-      : [{ kind: 'blocked', at: context.from, nodes: [], text: 'neither general is running to attack' }]
-  },
+  find: (context) => [findDawn(context) ?? findNoGeneral(context)],
 
-  explain({ kind, check, at }, context) {
-    if (kind === 'unchanged' && !isClockFault(context))
-      return 'a general decides only by the messages that arrive before dawn, and each decides as it would anyway'
-
-    if (!check) return undefined
-
+  review({ check, at }, context) {
     const dawns = context.run.notes(...DAWN_NOTES)
-    if (dawns.some((dawn) => dawn.at <= at))
-      return check === 'no-attack-without-messages' ? undefined : explainStaying(at, context)
+    if (!check || dawns.some((dawn) => dawn.at <= at)) return undefined
 
     // The violation is from an earlier night. It counts only if the generals disagree again.
-    const dawnAt = dawns.at(-1)?.at ?? at
-    const isAttacking = context.run.serversAt(dawnAt).some(({ leaf }) => leaf.path === 'attacking')
-    const text = check === 'same-decision' && dawnAt > at && isAttacking && explainStaying(dawnAt, context)
-    return text ? { at: dawnAt, text } : null
+    const dawn = dawns.at(-1)
+    if (!dawn || check !== 'same-decision') return null
+    return getAttackers(dawn.at, context).length > 0 && findStayer(dawn.at, context) ? { at: dawn.at } : null
+  },
+
+  explain({ what, check, at }, context) {
+    if (what.is === 'noDifference' && hasUsualDecisions(context))
+      return 'a general decides only by the messages that arrive before dawn, and each decides as it would anyway'
+
+    const stayer = findStayer(at, context)
+    return stayer && check && check !== 'no-attack-without-messages' ? explainStaying(stayer, at, context) : undefined
   },
 }
 
-function explainStaying(at: Micros, context: Context): string | undefined {
-  const generals = context.run.serversAt(at)
-  const [stayer] = getStayers(generals)
-  if (!stayer) return undefined
-
-  const missing = describeMissing(stayer, at, context)
-  const attacker = generals.find(({ leaf }) => leaf.path === 'attacking')
-  if (!attacker) return `neither general attacks, because ${missing}`
-  const name = context.names(attacker.id)
-  return `${name} attacks alone, because ${missing}, and no acknowledgement tells ${name} so`
+function hasUsualDecisions({ run, previous }: Context): boolean {
+  const list = (side: Context['run']) =>
+    side
+      .notes(...DAWN_NOTES)
+      .map(({ node, note }) => `${node} ${note}`)
+      .toSorted()
+  return list(run).length > 0 && isSameJsonValue(list(run), list(previous))
 }
 
-/** Returns the generals that do not attack. The first one lacks the earliest message. */
-const getStayers = (generals: readonly General[]): readonly General[] =>
-  generals
-    .filter(({ up, leaf }) => up === 'up' && leaf.path === 'notAttacking')
-    .toSorted((a, b) => (getMissingMessages(a.context)[0] ?? 0) - (getMissingMessages(b.context)[0] ?? 0))
+const getFirstMissing = ({ context }: General): number => getMissingMessages(context)[0] ?? 1
 
-function describeMissing({ id, context: general }: General, at: Micros, context: Context): string {
-  const { run, names } = context
-  const name = getMessageName(getMissingMessages(general)[0] ?? 1)
-  const wrongClock = describeWrongClock([id, general.other], at, context)
-  const isIgnored = run
-    .notes('tooLate')
-    .some((note) => note.node === id && note.at <= at && note.values['name'] === name)
-  if (wrongClock && isIgnored) return `${wrongClock}, so ${names(id)} ignores ${name} as not belonging to this night`
+const getAttackers = (at: Micros, context: Context): readonly General[] =>
+  getRunningServers(at, context).filter(({ leaf }) => leaf.path === 'attacking')
 
-  const lost = run.undelivered.findLast((message) => message.to === id && message.at <= at && message.why === 'dropped')
-  const cause = describeUnreachable(id, [general.other], at, context)
-  if (lost && !cause) return `${names(general.other)}’s ${name} to ${names(id)} was lost`
-  const missed = context.history.undelivered.findLast((message) => message.to === id && message.why !== 'dropped')
-  const delay = context.delayed?.to === id && context.delayed.at > at ? describeDelay(at, context) : undefined
-  const obstacle = cause ?? delay ?? (missed && missed.at <= at ? describeLossCause(missed, context) : undefined)
-  return `${names(id)} did not get ${name} before dawn${obstacle ? ` (${obstacle})` : ''}`
+/** Returns the general that does not attack, and lacks the earliest message. */
+const findStayer = (at: Micros, context: Context): General | undefined =>
+  getRunningServers(at, context)
+    .filter(({ leaf }) => leaf.path === 'notAttacking')
+    .toSorted((a, b) => getFirstMissing(a) - getFirstMissing(b))[0]
+
+function explainStaying(stayer: General, at: Micros, context: Context): Wording {
+  const missing = describeMissing(stayer, at, context)
+  const attacker = context.run.serversAt(at).find(({ leaf }) => leaf.path === 'attacking')
+  if (!attacker) {
+    const remark = 'A general attacks only after receiving every message that the protocol expects'
+    return { text: because('neither general attacks', missing), remark }
+  }
+
+  const name = context.names(attacker.id)
+  return `${name} attacks alone, because ${missing}, and nothing tells ${name} so`
+}
+
+function describeMissing(stayer: General, at: Micros, context: Context): string {
+  const { names } = context
+  const {
+    id,
+    context: { other },
+  } = stayer
+  const number = getFirstMissing(stayer)
+  const name = getMessageName(number)
+
+  // The message is sent only if the one before it arrives.
+  const needs = ({ message, sentAt }: UndeliveredMessage) =>
+    sentAt >= since && [number - 1, number].includes(Number(getField(message, 'number')))
+  const since =
+    getEvents({ since: 0, until: at }, context).findLast((event) => event.kind === 'call' && event.node === id)?.at ?? 0
+  const wait = { node: id, peers: [other], since, until: at, needs }
+  const lost = findMissing(wait, context).at(-1)
+  if (lost?.to === id && getObstacle(lost, context) === 'loss')
+    return `${names(other)}’s ${name} to ${names(id)} was lost`
+
+  const occursIn = (side: Context['run']) =>
+    side.serversAt(side.to).some((general) => general.id === id && general.leaf.path === 'notAttacking')
+  const cause = describeObstacle(wait, context) ?? describeTiming({ nodes: [id, other], at, occursIn }, context)
+  const missed = `${names(id)} did not get ${name} before dawn`
+  return cause ? `${missed} (${cause})` : missed
+}
+
+function findNoGeneral(context: Context): OwnFinding | undefined {
+  if (getRunningServers(context.from, context).length > 0) return undefined
+  return {
+    kind: 'blocked',
+    at: context.from,
+    subject,
+    nodes: [],
+    describe: () => 'neither general is running to attack',
+  }
 }
 
 /** A disagreement between two running generals is left to the checker. */
-function describeDawn(at: Micros, context: Context): readonly Result[] {
+function findDawn(context: Context): OwnFinding | undefined {
   const { run, isRepair, names } = context
-  const running = run.serversAt(at).filter(({ up }) => up === 'up')
-  const attackers = running.filter(({ leaf }) => leaf.path === 'attacking')
-  const stayers = getStayers(running)
-  const nodes = running.map(({ id }) => id)
+  const dawn = run.notes(...DAWN_NOTES).at(-1)
+  if (!dawn) return undefined
 
-  if (attackers.length === 2) {
-    const text = isClockFault(context)
-      ? `${CLOCK_USE}, and every message still arrived within it`
-      : 'both generals attack, because each received every message that it expected before dawn'
-    return [{ kind: isRepair ? 'recovered' : 'tolerated', at, nodes, text }]
+  const { at } = dawn
+  const about = { at, subject, nodes: getRunningServers(at, context).map(({ id }) => id), events: [dawn.id] }
+  const [attacker, ally] = getAttackers(at, context)
+  if (ally) return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => explainAttack(context) }
+
+  const stayer = findStayer(at, context)
+  if (!attacker) return stayer && { ...about, kind: 'blocked', describe: () => explainStaying(stayer, at, context) }
+  if (about.nodes.length > 1) return undefined
+
+  const describe = () => {
+    const stop = describeStopped([attacker.context.other], at, context)
+    return `${names(attacker.id)} attacks alone, because all expected messages arrived and none says that ${stop}`
   }
-
-  const [general] = [...attackers, ...stayers]
-  if (!general || attackers.length * stayers.length > 0) return []
-  const cause = describeUnreachable(general.id, [general.context.other], at, context)
-  if (attackers.length === 1) {
-    const text = `${names(general.id)} attacks alone, because all expected messages arrived and none says that ${cause}`
-    return cause ? [{ kind: 'different-result', at, nodes, text }] : []
-  }
-
-  const missing = describeMissing(general, at, context)
-  const detail = 'A general attacks only after receiving every message that the protocol expects.'
-  return [{ kind: 'blocked', at, nodes, text: `neither general attacks, because ${missing}`, detail }]
+  return { ...about, kind: 'different-result', describe }
 }
+
+const explainAttack = (context: Context): string =>
+  isClockFault(context)
+    ? `${CLOCK_USE}, and every message still arrived within it`
+    : 'both generals attack, because each received every message that it expected before dawn'

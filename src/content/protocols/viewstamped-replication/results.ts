@@ -1,16 +1,29 @@
 import {
-  describeDelay,
+  because,
   explainWithLeader,
+  findFailingElections,
+  getNextActionTime,
   getNotesUntil,
+  getRequestReceivers,
+  getRunningServers,
+  ifDecided,
+  ifInTime,
+  ifResent,
   majorityOf,
   measureLateness,
   plural,
+  reviewWithLeader,
   withGuarantee,
-  type ComparedResult,
   type LeaderAlgorithm,
-  type Result,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type OwnFinding,
+  type Quorum,
   type ResultContext,
   type ResultRules,
+  type Statement,
+  type Wording,
 } from '#kit'
 import { getStatus, type State } from './server.ts'
 
@@ -29,68 +42,105 @@ export const results: ResultRules<State> = {
       config.rules,
     ),
 
-  find: (context) => (context.delayed ? findDelayedStep(context) : []),
+  find: (context) => [
+    findStuckRecovery(context) ?? findFailingElections(context, describeViewstampedReplication(context)),
+    findDelayedStep(context),
+  ],
 
-  explain(result, context) {
-    const lost = result.kind === 'lost-write' ? explainLostWrite(result, context) : undefined
-    const stuck = result.kind === 'blocked' ? explainStuckRecovery(result, context) : undefined
-    return lost ?? stuck ?? explainWithLeader(result, context, describeViewstampedReplication(context))
-  },
+  review: (finding, context) => reviewWithLeader(finding, context, describeViewstampedReplication(context)),
+
+  explain: (statement, context) =>
+    explainLostWrite(statement, context) ??
+    explainLostMajority(statement, context) ??
+    explainStuckRequest(statement, context) ??
+    explainWithLeader(statement, context, describeViewstampedReplication(context)),
 }
 
-const RESENDS = 'the primary needs only a majority, and resends PREPARE until the operation commits'
-const CHANGES_VIEW = 'a view change needs only a majority, and starts again if it times out'
-const RECOVERS = 'a recovering replica resends RECOVERY until it has enough responses'
+const ATTEMPT_NOTES = ['suspectsPrimary', 'abandonsView', 'repeatsViewChange']
+const SIGNALS = ['prepare', 'commit', 'startView']
+
+const ifCommitted = ifDecided('commits', 'opNumber', 'a majority stores the operation without that backup')
+const ifViewStarts = ifDecided('startsView', 'view', 'a majority completes the view change without it')
+const ifRecoveryRepeats = ifResent('the recovering replica sends RECOVERY again')
+
+function getMajority({ id, context: { members } }: NodeState<State>, ...replies: readonly string[]): Quorum {
+  return {
+    node: id,
+    voters: members,
+    need: majorityOf(members.length),
+    noun: 'replicas',
+    isReply: ({ message }) => replies.includes(message.type),
+  }
+}
 
 function describeViewstampedReplication(context: Context): LeaderAlgorithm<State> {
   const { names } = context
+  const findNote = (nodes: readonly NodeId[], at: Micros, ...notes: readonly string[]) =>
+    getNotesUntil(at, context, ...notes).findLast(({ node }) => nodes.includes(node))
+
   return {
     words: {
       leader: 'primary',
       epoch: 'view-number',
       quorum: 'a majority',
-      signal: 'messages',
-      election: 'for a view change',
+      election: 'a view change',
+      failure: 'no new view starts',
+      goal: 'for a view change',
     },
-    timeoutNotes: ['suspectsPrimary'],
+    signals: SIGNALS,
+    attemptNotes: ATTEMPT_NOTES,
+    epochKey: 'view',
+    shortFacts: {
+      'committed-operations-survive': 'a new view lacks a committed operation',
+      'state-machine-safety': 'different operations are executed at the same op-number',
+    },
     unsafeSteps: {
-      skipsRecovery: 'lost its log in a crash, and took part again without recovering it',
+      skipsRecovery: 'took part again without recovering its lost log',
       acceptsOldNonce: 'recovered from responses to an earlier recovery',
       truncatesEarly: 'truncated its log before it had the new one',
-      startsViewWithLongest: 'started a view with the longest log, instead of the one from the latest normal view',
+      startsViewWithLongest: 'chose the longest log instead of the latest normal view’s',
       mayForgetView: 'recovered without knowing which view change it had joined',
     },
     lost: {
-      commit: 'the primary’s next message carries the commit-number too, and arrives before the view change timeout',
-      prepare: RESENDS,
-      prepareOk: RESENDS,
-      startViewChange: CHANGES_VIEW,
-      doViewChange: CHANGES_VIEW,
-      startView: 'a replica that sees a later view fetches its log with GET-STATE',
-      recovery: RECOVERS,
-      recoveryResponse: RECOVERS,
+      commit: ifInTime(
+        SIGNALS,
+        ATTEMPT_NOTES,
+        'the primary’s next message carries the commit-number too, and arrives in time',
+      ),
+      prepare: ifCommitted,
+      prepareOk: ifCommitted,
+      startViewChange: ifViewStarts,
+      doViewChange: ifViewStarts,
+      startView: ({ to }, at) => findNote([to], at, 'catchesUp') && `${names(to)} fetches the new log with GET-STATE`,
+      recovery: ifRecoveryRepeats,
+      recoveryResponse: ifRecoveryRepeats,
     },
-    duplicated: 'a copy has the same view-number and op-number, so it adds nothing to the log',
+    duplicated: ({ message }) =>
+      'opNumber' in message
+        ? 'the copy has the same view-number and op-number, so it adds nothing to the log'
+        : undefined,
 
     isLeader: ({ leaf }) => leaf.path === 'normal.primary',
     getEpoch: ({ context: { viewNumber } }) => viewNumber,
-    getQuorum: ({ id, context: { members } }) => ({
-      node: id,
-      voters: members,
-      need: majorityOf(members.length),
-      noun: 'replicas',
-    }),
+    getElectionQuorum: (server) => getMajority(server, 'startViewChange', 'doViewChange'),
+    getCommitQuorum: (server) => getMajority(server, 'prepareOk'),
 
-    describeElection: ({ id, context: { viewNumber } }) =>
-      `a majority changed to view ${viewNumber}, whose primary is ${names(id)}`,
+    describeElection(id, at) {
+      const start = findNote([id], at, 'startsView', 'startsViewWithLongest')
+      return start && `A majority changed to view ${start.values['view']}, whose primary is ${names(id)}`
+    },
 
-    describeCatchUp({ id }, at) {
-      const [recovery] = getNotesUntil(at, context, 'recovers')
-      return recovery
-        ? `${names(recovery.node)} lost its log in the crash, and copied it from the primary after a majority responded`
-        : `a replica that is behind gets the missing operations from the primary, ${names(id)}`
+    describeCatchUp(nodes, at) {
+      const step = findNote(nodes, at, ...Object.keys(CATCH_UPS))
+      return step && `${names(step.node)} ${CATCH_UPS[step.note]}`
     },
   }
+}
+
+const CATCH_UPS: Readonly<Record<string, string>> = {
+  recovers: 'copied its lost log from the primary after a majority responded to its RECOVERY',
+  catchesUp: 'fetched the missing operations with GET-STATE',
+  entersView: 'received the new primary’s log in START-VIEW',
 }
 
 const STEPS: Readonly<Record<string, string>> = {
@@ -100,33 +150,62 @@ const STEPS: Readonly<Record<string, string>> = {
 }
 
 /** Finds a view change or a recovery that waits for the delayed message. No request may show that. */
-function findDelayedStep(context: Context): readonly Result[] {
-  for (const note of context.run.notes(...Object.keys(STEPS))) {
+function findDelayedStep(context: Context): OwnFinding | undefined {
+  const { run, delayed, names } = context
+  if (!delayed) return undefined
+
+  for (const note of run.notes(...Object.keys(STEPS))) {
     const lateness = measureLateness(note, 'view', context)
-    const delay = describeDelay(note.at, context)
-    if (lateness?.kind !== 'delayed' || !delay) continue
-    const text = `${context.names(note.node)} ${STEPS[note.note]} ${lateness.later}, because ${delay}`
-    return [{ kind: 'delayed', at: note.at, text, nodes: [note.node] }]
+    if (lateness?.kind !== 'delayed') continue
+
+    const subject = { type: 'view', id: String(note.values['view']) }
+    const describe = () =>
+      `${names(note.node)} ${STEPS[note.note]} ${lateness.later}, because ${delayed.name} is delayed`
+    return { kind: 'delayed', at: note.at, subject, nodes: [note.node], events: [note.id], describe }
   }
-  return []
+  return undefined
 }
 
-function explainLostWrite({ fact, at }: ComparedResult, { action, from, names }: Context): string | undefined {
-  if (action.do !== 'crash' || at !== from) return undefined
-  return `${fact}. Replicas keep their logs only in memory, and ${names(action.node)} had the last copy`
+/** Explains a write that is lost at the instant of a crash. */
+function explainLostWrite({ kind, fact, at }: Statement, { run, names }: Context): string | undefined {
+  const crashed = run.actions.flatMap((action) => (action.entry.do === 'crash' && action.at === at ? action.nodes : []))
+  if (kind !== 'lost-write' || crashed.length !== 1) return undefined
+  return because(fact, `logs are only in memory, and ${names(...crashed)} had the last copy`)
 }
 
-/** Explains why replicas that have lost their logs never finish their recovery. */
-function explainStuckRecovery({ at }: ComparedResult, { run, names }: Context): string | undefined {
-  const getRecovering = (time: number) =>
-    run.serversAt(time).flatMap((server) => (server.up === 'up' && getStatus(server) === 'recovering' ? server.id : []))
-  const stuck = getRecovering(at).filter((id) => getRecovering(run.to).includes(id))
-  const servers = run.serversAt(at)
-  const intact = servers.filter((server) => server.up === 'up' && getStatus(server) !== 'recovering')
-  const need = majorityOf(servers.length)
-  if (stuck.length === 0 || intact.length >= need) return undefined
+/** Finds replicas that have lost their logs, while too few others run to complete a recovery. */
+function findStuckRecovery(context: Context): OwnFinding | undefined {
+  const { run, from, names } = context
+  const isRecovering = (server: NodeState<State>) => getStatus(server) === 'recovering'
+  const running = getRunningServers(from, context)
+  const unrecovered = getRunningServers(run.to, context).filter(isRecovering)
+  const stuck = running.filter(isRecovering).map(({ id }) => id)
+  const intact = running.length - stuck.length
+  const need = majorityOf(run.serversAt(from).length)
+  if (stuck.length === 0 || intact >= need) return undefined
+  if (!stuck.every((id) => unrecovered.some((server) => server.id === id))) return undefined
 
-  const loss = `${names(...stuck)} lost ${plural(stuck.length, 'its log', 'their logs')}`
-  const running = intact.length === 0 ? 'none is' : `only ${intact.length} ${plural(intact.length, 'is', 'are')}`
-  return `${loss} and cannot recover. Recovery needs ${need} of ${servers.length} replicas that kept their state, and ${running} running`
+  const describe = () => {
+    const count = intact === 0 ? 'none is' : `only ${intact} ${plural(intact, 'is', 'are')}`
+    return `${names(...stuck)} cannot recover ${plural(stuck.length, 'its log', 'their logs')}, because that needs ${need} replicas that kept their state, and ${count} running`
+  }
+  return { kind: 'blocked', at: from, subject: { type: 'recovery' }, nodes: stuck, describe }
+}
+
+function explainLostMajority({ check, at, nodes }: Statement, { run, names }: Context): string | undefined {
+  const replicas = run.serversAt(at)
+  const need = majorityOf(replicas.length)
+  const intact = replicas.filter((server) => server.up !== 'down' && getStatus(server) !== 'recovering')
+  if (check !== 'replicas-return-to-normal' || intact.length >= need || intact.some(({ id }) => nodes.includes(id)))
+    return undefined
+
+  const loss = `${names(...nodes)} can never recover ${plural(nodes.length, 'its log', 'their logs')}`
+  return because(loss, `recovery needs ${need} of ${replicas.length} replicas that still have a log`)
+}
+
+function explainStuckRequest({ kind, at, request }: Statement, context: Context): Wording | undefined {
+  if (kind !== 'blocked' || !request || at > getNextActionTime(context.from, context)) return undefined
+  return getRequestReceivers(request, context.run.to, context).length > 0
+    ? findStuckRecovery(context)?.describe()
+    : undefined
 }

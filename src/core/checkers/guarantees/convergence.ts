@@ -169,12 +169,17 @@ function findGaps(replicas: readonly Replica[], protocol: Protocol): readonly Ga
   })
 }
 
-function describeGap({ copy, holders, lacking }: Gap, count: number, { operations }: CheckerInput): string {
-  const record = operations.find(({ op }) => op.id === copy.op)
+function describeGap({ copy, holders, lacking }: Gap, count: number, input: CheckerInput): string {
+  const record = input.operations.find(({ op }) => op.id === copy.op)
   const subject = record ? describeOperationRecord(record) : `${copy.key} = ${formatValueForVerdict(copy.value)}`
   const others = count > 1 ? ` (plus ${countWithNoun(count - 1, 'other difference')})` : ''
   const lack = lacking.length === 1 ? 'is missing' : 'are missing'
   const hold = holders.length === 1 ? 'has' : 'have'
+
+  const hasCopy = ({ node, copies }: Replica) =>
+    lacking.includes(node.id) && copies.some((other) => isSame(other, copy))
+  if (runningReplicas(input).some(hasCopy))
+    return `${joinWithAnd(holders)} ${hold} more copies of ${subject} than ${joinWithAnd(lacking)}${others}.`
   return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
 }
 

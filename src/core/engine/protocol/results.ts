@@ -1,11 +1,11 @@
 import type { Intervention } from '../faults/interventions.ts'
-import type { Config, Message, Micros, NodeId, NodeState } from './base-types.ts'
+import type { Config, Message, Micros, NodeId, NodeState, Value } from './base-types.ts'
 import type { MessageLossReason, TraceEvent, TraceEventOf } from '../trace.ts'
 import type { OperationRecord, WorldSnapshot } from '../world.ts'
 
 /** The result of a fault is what it caused. See “The result of a fault” in `docs/extending.md`. */
 
-/** The names of the results, most severe first. `recovered` follows only a repair. */
+/** The names of the results, in the order in which pages list them. `recovered` follows only a repair. */
 export const resultLabels = {
   'lost-write': 'Lost write',
   'split-brain': 'Split brain',
@@ -21,8 +21,8 @@ export const resultLabels = {
   prevented: 'Prevented',
   delayed: 'Delayed',
   recovered: 'Recovered',
+  'side-effect': 'Side effect',
   tolerated: 'Tolerated',
-  'same-outcome': 'Same outcome',
   unchanged: 'Nothing changes',
   pending: 'No result yet',
 } as const
@@ -38,15 +38,20 @@ export interface ResultRules<S = unknown, C = Config> {
    * depend on the action and on the servers at that time, but not on requests, which a sandbox adds a moment later.
    */
   question?(context: ResultContext<S, C>): string
-  /** Returns what the algorithm uses clocks for. It is the reason for a skew or drift that does no harm. */
-  clocks(context: ResultContext<S, C>): string
-  /** Returns the results that the comparison of requests, milestones, leaders, replicas and verdicts cannot see. */
-  find?(context: ResultContext<S, C>): readonly Result[]
+  /** Returns what the comparison of requests, milestones, leaders, replicas, states and verdicts cannot see. */
+  find?(context: ResultContext<S, C>): readonly (OwnFinding | undefined)[]
+  /** Revises a finding of that comparison before it is ranked. Returns `null` if it is no result of this algorithm. */
+  review?(finding: Finding, context: ResultContext<S, C>): Revision | null | undefined
   /**
-   * Returns a better sentence for a result of that comparison, other fields to replace, or `null` if it is no result.
-   * `undefined` keeps the general sentence.
+   * Returns the algorithm's own sentence for a finding of that comparison that has been chosen. Returns `undefined`, and
+   * so keeps the general sentence, unless the run shows what the reason claims.
    */
-  explain?(result: ComparedResult, context: ResultContext<S, C>): string | Partial<Result> | null | undefined
+  explain?(statement: Statement, context: ResultContext<S, C>): Wording | undefined
+  /**
+   * Returns what the algorithm uses clocks for, as the reason why a skew or drift is harmless. It takes the place of
+   * `explain`. Returns `undefined` if the run does not show that reason.
+   */
+  clocks?(context: ResultContext<S, C>): string | undefined
 }
 
 /** An output of an algorithm. The phrases can use the note's placeholders. */
@@ -61,37 +66,129 @@ export interface Milestone {
   readonly kind?: ResultKind
 }
 
-export interface Result {
-  readonly kind: ResultKind
-  /** The time from which the run shows the result. */
-  readonly at: Micros
-  /**
-   * The sentence after the result's name, without a capital or a final period. It must be true from `at` until the next
-   * fault or repair, and tell of nothing that happens after `at`. For `unchanged`, it follows “because”.
-   */
-  readonly text: string
-  /** The nodes that it is about: the new leader, the rivals, the client, or those that wait. `find` should name them. */
-  readonly nodes?: readonly NodeId[]
-  /** The request that it is about, as it is at the end of the observed time. */
-  readonly request?: OperationRecord
-  /** A second, smaller sentence, such as what the algorithm does not guarantee. */
-  readonly detail?: string
+/** The thing that a result is about. */
+export interface Subject {
+  /** A noun, such as `write`, `request`, `leader`, `transaction`, `lock`, `token` or `broadcast`. */
+  readonly type: string
+  /** Tells it from others of its type, and is the same in every run: a request's id, `T1` or `m3`. */
+  readonly id?: string | undefined
 }
 
-/** A result of the general comparison, with what it is about. */
-export interface ComparedResult extends Result {
-  /** The event, without the reason: `Ana’s x = 2 gets no response`. */
-  readonly fact: string
+/**
+ * One sentence of about 20 words that follows the result's name, without a capital or a final period. It must be true
+ * from the finding's time until the next fault or repair, and tell of no later event. A `remark` is a further sentence.
+ */
+export type Wording = string | { readonly text: string; readonly remark?: string | undefined }
+
+/** Something that a run shows, before it has any words. */
+export interface Finding {
+  readonly kind: ResultKind
+  /** The time from which the run shows it. */
+  readonly at: Micros
+  readonly what: Fact
+  readonly subject: Subject
+  /** The new leader, the rivals, the client, or the nodes that wait. */
   readonly nodes: readonly NodeId[]
-  /** For a split brain that is over, how long it lasted. */
-  readonly duration?: Micros
-  /** The milestone. If it is missing, this is its event in the run without faults. */
-  readonly note?: TraceEventOf<'note'>
-  /** The id of the violated check. */
-  readonly check?: string
-  /** The messages up to `at` that did not arrive, and that the request or the milestone depends on. */
+  /** The trace ids of the events that show it, apart from those of `request`, `note` and `undelivered`. */
+  readonly events?: readonly number[] | undefined
+  /** The messages that the subject depends on, and that have not arrived by `at`. */
   readonly undelivered: readonly UndeliveredMessage[]
+  /** The request that it is about, as it is at the end of the observed time. */
+  readonly request?: OperationRecord | undefined
+  /** The milestone. If it is missing, this is its event in the baseline. */
+  readonly note?: TraceEventOf<'note'> | undefined
+  /** The id of the violated check. */
+  readonly check?: string | undefined
+  /** For a split brain that is over, how long it lasted. */
+  readonly duration?: Micros | undefined
+  /** True if the baseline has it too. */
+  readonly isAnyway?: boolean
+  /** Returns the protocol's words. It is called only if the finding is chosen. See `Statement` for `fact`. */
+  readonly describe?: (fact: string) => Wording
 }
+
+/** A protocol's own finding. Two of them are the same if their kinds, subjects and nodes are. */
+export interface OwnFinding extends Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'request'> {
+  readonly describe: () => Wording
+}
+
+export type Revision = Partial<Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'describe'>>
+
+/** A chosen finding of the general comparison. */
+export interface Statement extends Finding {
+  /** The event, without a reason: `Ana’s x = 2 gets no response`. */
+  readonly fact: string
+}
+
+/** The event that has happened to a finding's subject. */
+export type Fact = CheckFact | LeaderFact | ReplicaFact | WorkFact | StateFact | ActionFact | { readonly is: 'own' }
+
+/** `checkedAt` is the time of the verdict. */
+export type CheckFact = { readonly check: string; readonly checkedAt: Micros } & (
+  | { readonly is: 'violation' | 'rivals' }
+  | { readonly is: 'lostWrites'; readonly writes: readonly OperationRecord[] }
+)
+
+type LeaderFact =
+  /**
+   * A server becomes the leader after `former`, which may be the same server. `since` is when a fault began to affect
+   * `former`, if that is known. `nth` counts the takeovers since the action, from 1.
+   */
+  | { readonly is: 'takeover'; readonly former: NodeId; readonly since: Micros | undefined; readonly nth: number }
+  /** Takeovers go on for as long as the run is observed. There have been `count` of them so far. */
+  | { readonly is: 'repeatedTakeovers'; readonly count: number }
+  /** A running server stops being a leader. `leader` is the one that remains. */
+  | { readonly is: 'stepDown'; readonly leader: NodeId | undefined }
+
+type ReplicaFact =
+  /** Only the crashed `holders` have these acknowledged writes. `leader` serves without them. */
+  | {
+      readonly is: 'unavailableWrites'
+      readonly writes: readonly OperationRecord[]
+      readonly holders: readonly NodeId[]
+      readonly leader: NodeId | undefined
+    }
+  | { readonly is: 'divergence'; readonly sides: readonly [readonly NodeId[], readonly NodeId[]] }
+  /** The replicas agree again. The finding's nodes were only behind, or there are none. `changed` were the last to adapt. */
+  | { readonly is: 'convergence'; readonly changed: readonly NodeId[] }
+
+type WorkFact =
+  | { readonly is: 'success' | 'failure' | 'timeout' | 'noResponse'; readonly request: OperationRecord }
+  /** The request ends in another way than `usual`, which is the same request without the action. */
+  | { readonly is: 'otherOutcome'; readonly request: OperationRecord; readonly usual: OperationRecord }
+  | { readonly is: 'otherValue'; readonly request: OperationRecord; readonly usual: Value | undefined }
+  /** A milestone. `usual` is its value in the baseline, if that is another one. */
+  | { readonly is: 'output'; readonly phrase: string; readonly value: string; readonly usual?: string | undefined }
+  | { readonly is: 'noOutput'; readonly phrase: string; readonly isRepeat: boolean }
+  /** `work` happens `by` later than without the action. A negative duration is earlier. */
+  | { readonly is: 'shifted'; readonly work: WorkFact | StateFact; readonly by: Micros }
+
+/** `state` is a path in the node's statechart. */
+type StateFact =
+  | { readonly is: 'stateEntered' | 'stateMissed'; readonly state: string }
+  /** No running node changes its state any more. Without the action, the finding's nodes keep entering `state`. */
+  | { readonly is: 'standstill'; readonly state: string }
+  /** The node ends with another value in a `field` of its context. */
+  | { readonly is: 'otherData'; readonly field: string }
+
+/** Only the action itself has happened. */
+export type ActionFact =
+  /** The action drops a message that does not arrive without it either. `usual` is that loss. */
+  | { readonly is: 'futile'; readonly usual: UndeliveredMessage }
+  /** The action was not applied. The simulator gives the `reason`. */
+  | { readonly is: 'skipped'; readonly reason: string }
+  /**
+   * - `redundant`: it sets what was set already.
+   * - `separated`: it cuts a link that a partition blocks already.
+   * - `unmatched`: it waits for a message that is never sent.
+   * - `unusedPartition`: it heals a partition that has stopped no message.
+   * - `absorbed`: it drops, delays or duplicates a message, and the next message or the message itself arrives.
+   * - `noDifference`: the runs have the same responses, leaders and states.
+   * - `pending`: it has no result yet.
+   */
+  | {
+      readonly is: 'redundant' | 'separated' | 'unmatched' | 'unusedPartition' | 'absorbed' | 'noDifference' | 'pending'
+    }
 
 export interface UndeliveredMessage {
   readonly from: NodeId
@@ -99,10 +196,25 @@ export interface UndeliveredMessage {
   readonly message: Message
   /** The trace id of the `send` event. */
   readonly send: number
+  readonly sentAt: Micros
   /** The time at which the message was lost, or became overdue. */
   readonly at: Micros
   /** `waiting`: a link holds the message, or its receiver is paused. */
   readonly why: MessageLossReason | 'waiting'
+}
+
+/** A message that had to wait, and then arrived. */
+export interface LateMessage extends UndeliveredMessage {
+  readonly arrivedAt: Micros
+}
+
+/** A fault or a repair that the run has applied. */
+export interface AppliedAction {
+  readonly entry: Intervention
+  readonly isRepair: boolean
+  readonly at: Micros
+  /** Its node, or the ends of its link, with names such as `@leader` resolved. */
+  readonly nodes: readonly NodeId[]
 }
 
 /** A message that the user has held for some time, and that then arrived. */
@@ -119,6 +231,11 @@ export interface DelayedMessage extends Pick<UndeliveredMessage, 'from' | 'to' |
 export interface ObservedRun<S = unknown> {
   readonly events: readonly TraceEvent[]
   readonly undelivered: readonly UndeliveredMessage[]
+  readonly late: readonly LateMessage[]
+  /** The faults and repairs of the whole run, including earlier ones. */
+  readonly actions: readonly AppliedAction[]
+  /** Returns an event of the whole run by its trace id. Ids differ between runs. */
+  readonly eventAt: (id: number) => TraceEvent | undefined
   /** The end of the observed time. */
   readonly to: Micros
   readonly worldAt: (at: Micros) => WorldSnapshot
@@ -145,6 +262,12 @@ export interface ResultContext<S = unknown, C = Config> {
   readonly previous: ObservedRun<S>
   /** The run from its first fault on. Unlike `run`, it has the causes that precede `action`. */
   readonly history: ObservedRun<S>
+  /** Returns `baseline` from the same time on as `history`. */
+  readonly getBaselineHistory: () => ObservedRun<S>
+  /** Simulates `history` without one entry of its script, up to `to`. This is slow, so use it only for words. */
+  readonly replayWithout: (entry: Intervention, to: Micros) => ObservedRun<S> | undefined
+  /** Returns true if a safety rule is off, and the run with that rule on does not violate the finding's check. */
+  readonly needsRuleOff: (rule: string, finding: Finding) => boolean
   /** The message that `action` has delayed. */
   readonly delayed: DelayedMessage | undefined
   /** One second of playback. A shorter delay counts as tolerated. */

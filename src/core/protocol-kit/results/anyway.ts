@@ -1,6 +1,4 @@
-import type { Result, ResultContext } from '#core/engine/protocol/results.ts'
-
-/** Explains or leaves out the harm that a run has without the user's latest action too. */
+import type { OwnFinding, ResultContext } from '#core/engine/protocol/results.ts'
 
 /**
  * Returns the harm that `find` reports, unless the baseline has it as soon, and for all the same nodes. The baseline may
@@ -8,22 +6,14 @@ import type { Result, ResultContext } from '#core/engine/protocol/results.ts'
  */
 export function findNewHarm<S, C>(
   context: ResultContext<S, C>,
-  find: (context: ResultContext<S, C>) => Result | undefined,
-): Result | undefined {
+  find: (context: ResultContext<S, C>) => OwnFinding | undefined,
+): OwnFinding | undefined {
   const { run, baseline, second } = context
   const harm = run === baseline ? undefined : find(context)
-  const usual = harm && find({ ...context, run: baseline, history: baseline, previous: baseline, delayed: undefined })
+  const usual =
+    harm &&
+    find({ ...context, run: baseline, history: context.getBaselineHistory(), previous: baseline, delayed: undefined })
   if (!harm || usual?.kind !== harm.kind || usual.at > harm.at + second) return harm
 
-  return harm.nodes?.some((id) => !usual.nodes?.includes(id)) ? harm : undefined
-}
-
-/** Adds a reason to `fact`, if exactly one of the safety rules that `reasons` lists is off. */
-export function explainRuleOff(
-  fact: string,
-  reasons: Readonly<Record<string, string>>,
-  { config }: { readonly config: Pick<ResultContext['config'], 'rules'> },
-): string | undefined {
-  const [reason, other] = Object.entries(reasons).flatMap(([rule, text]) => (config.rules[rule] === false ? text : []))
-  return reason === undefined || other !== undefined ? undefined : `${fact}, because ${reason}`
+  return harm.nodes.some((id) => !usual.nodes.includes(id)) ? harm : undefined
 }

@@ -2,182 +2,209 @@ import { plural } from '#lib/format-text.ts'
 import { areConnected } from '#core/engine/network/reachability.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Context } from './context.ts'
+import { getArrivals, getEvents, type Period } from './messages.ts'
 
 /**
- * Describes the faults that a run shows. Each function returns a clause, or `undefined` if there is no such fault. A
- * fault that the run repairs is in the past tense, because the sentence stays after the repair.
+ * Reads from the trace which message did not arrive, and what stopped it. A `describe` function returns a clause, or
+ * `undefined` if the run shows no such cause. A fault that the run repairs is in the past tense, because the sentence
+ * stays after the repair.
  */
 
-type LinkEnds = Pick<UndeliveredMessage, 'from' | 'to'>
+/** Returns `{fact}, because {reason}`, or only the fact if there is no reason. */
+export const because = (fact: string, reason: string | false | undefined): string =>
+  reason ? `${fact}, because ${reason}` : fact
+
+/** Returns the world after each later action, and at the end. */
+function getLaterWorlds(since: Micros, run: Context['run']): readonly WorldSnapshot[] {
+  const changes = run.actions.map(({ at }) => at).filter((at) => at > since && at < run.to)
+  return [...changes, run.to].map((at) => run.worldAt(at))
+}
 
 // Nodes
 
-/** Returns `S2 has crashed` or `S2 and S3 are paused`, for those of `ids` that are not running. */
-export function describeStopped(ids: readonly NodeId[], at: Micros, { run, names }: Context): string | undefined {
-  const states = run.worldAt(at).nodes.flatMap(({ state }) => (ids.includes(state.id) ? state : []))
-  const runsAgain = (id: NodeId) => run.worldAt(run.to).nodes.some(({ state }) => state.id === id && state.up === 'up')
+const getStatus = ({ nodes }: WorldSnapshot, id: NodeId) => nodes.find(({ state }) => state.id === id)?.state.up
 
-  const crashed = states.flatMap(({ id, up }) => (up === 'down' ? id : []))
-  if (crashed.some(runsAgain)) return `${names(...crashed)} ${plural(crashed.length, 'was', 'were')} down`
-  if (crashed.length > 0) return `${names(...crashed)} ${plural(crashed.length, 'has', 'have')} crashed`
+/** Returns `S2 has crashed` or `S2 and S3 are paused`, for those of `ids` that are not running at `at`. */
+export function describeStopped(ids: readonly NodeId[], at: Micros, context: Context): string | undefined {
+  const world = context.run.worldAt(at)
+  const crashed = ids.filter((id) => getStatus(world, id) === 'down')
+  if (crashed.length > 0) return formatStopped(crashed, 'down', at, context)
 
-  const paused = states.flatMap(({ id, up }) => (up === 'paused' ? id : []))
-  if (paused.some(runsAgain)) return `${names(...paused)} ${plural(paused.length, 'was', 'were')} paused`
-  return paused.length > 0 ? `${names(...paused)} ${plural(paused.length, 'is', 'are')} paused` : undefined
+  const paused = ids.filter((id) => getStatus(world, id) === 'paused')
+  return paused.length > 0 ? formatStopped(paused, 'paused', at, context) : undefined
 }
 
-/** Returns `S2 has lost its disk`, if the latest action has wiped one of `ids`. */
-export const describeWipe = (ids: readonly NodeId[], { action, names }: Context): string | undefined =>
-  action.do === 'wipe' && ids.includes(action.node) ? `${names(action.node)} has lost its disk` : undefined
+function formatStopped(
+  ids: readonly NodeId[],
+  status: 'down' | 'paused',
+  since: Micros,
+  { run, names }: Context,
+): string {
+  const { size } = new Set(ids)
+  const isOver = getLaterWorlds(since, run).some((world) => ids.some((id) => getStatus(world, id) !== status))
 
-/** Returns `S2 has lost its memory in a crash`, or its disk, if the latest action has restarted one of `ids`. */
-export function describeRestart(ids: readonly NodeId[], context: Context): string | undefined {
-  const { action, names } = context
-  if (action.do !== 'restart') return describeWipe(ids, context)
-  return ids.includes(action.node) ? `${names(action.node)} has lost its memory in a crash` : undefined
+  if (isOver) return `${names(...ids)} ${plural(size, 'was', 'were')} ${status}`
+  if (status === 'paused') return `${names(...ids)} ${plural(size, 'is', 'are')} paused`
+  return `${names(...ids)} ${plural(size, 'has', 'have')} crashed`
 }
 
-/** Returns `S2’s clock is behind`, for the first of `nodes` whose clock differs from the true time. */
-export function describeWrongClock(nodes: readonly NodeId[], at: Micros, { run, names }: Context): string | undefined {
-  const node = run.worldAt(at).nodes.find(({ state, clock }) => nodes.includes(state.id) && clock.offset !== 0)
-  return node && `${names(node.state.id)}’s clock is ${node.clock.offset > 0 ? 'ahead' : 'behind'}`
-}
-
-// Links
-
-/** Returns why `node` cannot exchange messages with some of `peers`: they have stopped, or a partition or a cut. */
-export function describeUnreachable(
-  node: NodeId,
-  peers: readonly NodeId[],
-  at: Micros,
-  context: Context,
-): string | undefined {
+/** Returns `S2 lost its disk` or `S2 lost its memory in a crash`, if one of `ids` was wiped or restarted in a period. */
+export function describeAmnesia(ids: readonly NodeId[], period: Period, context: Context): string | undefined {
   const { run, names } = context
-  const stopped = describeStopped(peers, at, context)
-  if (stopped) return stopped
+  const wipes = run.actions.filter(({ entry, at }) => entry.do === 'wipe' && at >= period.since && at <= period.until)
+  const wiped = wipes.flatMap(({ nodes }) => nodes).findLast((id) => ids.includes(id))
+  if (wiped !== undefined) return `${names(wiped)} lost its disk`
 
-  const world = run.worldAt(at)
-  const isHealed = (id: NodeId) => areConnected(run.worldAt(run.to), node, id)
-  const separated = peers.filter((id) => !areConnected({ sides: world.sides, links: [] }, node, id))
-  const separates = separated.some(isHealed) ? 'separated' : 'separates'
-  if (separated.length > 0) return `a partition ${separates} ${names(node)} from ${names(...separated)}`
-
-  const peer = peers.find((id) => !areConnected(world, node, id))
-  if (peer === undefined) return undefined
-
-  const cuts = world.links.filter((link) => link.cut && isBetween(link, node, peer))
-  const direction = cuts.length === 1 ? ' in one direction' : ''
-  return `the link between ${names(node, peer)} ${isHealed(peer) ? 'was' : 'is'} cut${direction}`
+  const starts = getEvents(period, context).filter((event) => event.kind === 'start')
+  const restart = starts.findLast(({ node, isRestart }) => isRestart && ids.includes(node))
+  return restart && `${names(restart.node)} lost its memory in a crash`
 }
 
-const isBetween = ({ from, to }: LinkEnds, a: NodeId, b: NodeId): boolean =>
-  (from === a && to === b) || (from === b && to === a)
+// One message
 
-export const formatSlowLink = ({ from, to }: LinkEnds, { names }: Context): string =>
-  `the link between ${names(from, to)} is slow`
+/** `crash` and `pause` are those of the receiver. `loss` is a drop or a lossy link. */
+type Obstacle = 'crash' | 'pause' | 'partition' | 'cut' | 'delay' | 'loss'
+type Link = Pick<UndeliveredMessage, 'from' | 'to'>
 
-/** Returns `the link between S1 and S2 is slow` if a message has crossed a slow link since the fault. */
-export function describeSlowLink(at: Micros, context: Context): string | undefined {
-  const { run } = context
-  const isUsed = (from: NodeId, to: NodeId) =>
-    run.events.some(
-      (event) => event.kind === 'send' && event.at <= at && event.node === from && event.messageId.to === to,
-    )
+const isPartitioned = ({ sides }: WorldSnapshot, { from, to }: Link) => !areConnected({ sides, links: [] }, from, to)
 
-  const link = run.worldAt(at).links.find(({ from, to, slowUs }) => slowUs > 0 && isUsed(from, to))
-  return link && formatSlowLink(link, context)
+const isCut = ({ links }: WorldSnapshot, { from, to }: Link) =>
+  links.some((link) => link.cut && link.from === from && link.to === to)
+
+/** Returns true if the barrier that has stopped a message is never lifted. A later one is not the same fault. */
+function lasts(isBarred: typeof isCut, lost: UndeliveredMessage, { run }: Context): boolean {
+  return getLaterWorlds(lost.at, run).every((world) => isBarred(world, lost))
 }
 
-// Messages
+function findBarrier(world: WorldSnapshot, link: Link): Obstacle | undefined {
+  if (isPartitioned(world, link)) return 'partition'
+  return isCut(world, link) ? 'cut' : undefined
+}
+
+/** Returns what stopped a message. Returns `undefined` if no fault did, as in the queue of a slow node. */
+export function getObstacle(lost: UndeliveredMessage, { run }: Context): Obstacle | undefined {
+  switch (lost.why) {
+    case 'refused':
+      return 'crash'
+    case 'dropped':
+    case 'lost':
+      return 'loss'
+    case 'blocked':
+      return findBarrier(run.worldAt(lost.sentAt), lost) ?? findBarrier(run.worldAt(lost.at), lost)
+    case 'waiting':
+      return findHoldUp(run.worldAt(lost.at), lost)
+  }
+}
+
+function findHoldUp(world: WorldSnapshot, lost: UndeliveredMessage): Obstacle | undefined {
+  const flight = world.inFlight.find(({ sendId }) => sendId === lost.send)
+  if (flight?.waitsFor === 'link') return findBarrier(world, lost)
+  if (flight?.heldAt !== undefined) return 'delay'
+  return getStatus(world, lost.to) === 'paused' ? 'pause' : undefined
+}
 
 /** Returns `S1’s ACK to S2 was lost`. A message that is only held back is not called lost. */
-export function describeLoss(
-  { from, to, message, why }: UndeliveredMessage,
-  { names, formatMessage }: Context,
+export function describeLoss(lost: UndeliveredMessage, { names, formatMessage }: Context): string {
+  const subject = `${names(lost.from)}’s ${formatMessage(lost.message)}`
+  if (lost.why !== 'waiting') return `${subject} to ${names(lost.to)} was lost`
+  return 'arrivedAt' in lost
+    ? `${subject} to ${names(lost.to)} is delayed`
+    : `${subject} did not reach ${names(lost.to)}`
+}
+
+/**
+ * Returns the fault that stopped a message: `S2 has crashed`, `a partition separates S1 from S2`. It also names the
+ * receivers of those of `others` that were sent with the message, and stopped in the same way.
+ */
+export function describeLossCause(
+  lost: UndeliveredMessage,
+  context: Context,
+  others: readonly UndeliveredMessage[] = [],
 ): string {
-  const subject = `${names(from)}’s ${formatMessage(message)}`
-  return why === 'waiting' ? `${subject} did not reach ${names(to)}` : `${subject} to ${names(to)} was lost`
-}
+  const { names } = context
+  const obstacle = getObstacle(lost, context)
+  const siblings = others.filter(({ from, sentAt }) => from === lost.from && sentAt === lost.sentAt)
+  const alike = [lost, ...siblings.filter((other) => getObstacle(other, context) === obstacle)]
+  const receivers = alike.map(({ to }) => to)
 
-/** Returns `S1’s ACK to S2 is delayed`, if the latest action has delayed a message that was due by `at`. */
-export function describeDelay(at: Micros, { delayed }: Context): string | undefined {
-  return delayed && delayed.dueAt <= at ? `${delayed.name} is delayed` : undefined
-}
-
-/** Returns the fault of a node or a link that stopped a message, or else that the message was lost. */
-export function describeLossCause(lost: UndeliveredMessage, context: Context): string {
-  const { from, to, at, why } = lost
-  if (why === 'dropped' || why === 'lost') return describeLoss(lost, context)
-
-  return (
-    describeStopped([from, to], at, context) ??
-    describeUnreachable(from, [to], at, context) ??
-    describeLoss(lost, context)
-  )
-}
-
-/** Returns why `node` lacks a message from `peers`: they are unreachable, or a message was lost or delayed. */
-export function describeObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
-  const isWithPeer = (link: LinkEnds) => peers.some((peer) => isBetween(link, node, peer))
-  const lost = context.run.undelivered.find((message) => message.at <= at && isWithPeer(message))
-
-  const { delayed } = context
-  const delay = delayed && isWithPeer(delayed) ? describeDelay(at, context) : undefined
-
-  return describeUnreachable(node, peers, at, context) ?? (lost ? describeLoss(lost, context) : delay)
-}
-
-/** Like `describeObstacle`, but omits a cut that has stopped no message. What `node` lacks was then lost before the cut. */
-export function describeActiveObstacle(node: NodeId, peers: readonly NodeId[], at: Micros, context: Context) {
-  // A peer's own request is not what the node waits for.
-  const needed = context.run.undelivered.filter(({ to, message }) => to !== node || message.type !== 'request')
-  const affected = peers.filter((peer) => needed.some((lost) => isBetween(lost, node, peer)))
-
-  return describeStopped(peers, at, context) ?? describeObstacle(node, affected, at, context)
-}
-
-/** Returns why `watcher` timed out on `peer` at `at`, such as `S2 crashed`. `signal` is what `peer` sends regularly. */
-export function describeTimeoutCause(
-  { watcher, peer, signal }: { readonly watcher: NodeId; readonly peer: NodeId; readonly signal: string },
-  at: Micros,
-  { run, delayed, names }: Context,
-): string | undefined {
-  const { nodes, links } = run.worldAt(at)
-  const getNode = (id: NodeId) => nodes.find(({ state }) => state.id === id)
-  const name = names(peer)
-  const watcherName = names(watcher)
-
-  const up = getNode(peer)?.state.up
-  if (up !== 'up') return `${name} ${up === 'paused' ? 'is paused' : 'crashed'}`
-
-  const hasRestarted = run.events.some((event) => event.kind === 'start' && event.node === peer && event.at <= at)
-  if (hasRestarted) return `${name} restarted`
-
-  const isToWatcher = ({ from, to }: LinkEnds) => from === peer && to === watcher
-  const isOverdue = delayed && isToWatcher(delayed) && delayed.dueAt <= at && delayed.at > at
-  const isMissing = isOverdue || run.undelivered.some((lost) => isToWatcher(lost) && lost.at <= at)
-  if (isMissing) return `${name}’s ${signal} did not reach ${watcherName} in time`
-
-  const isLinkSlow = links.some((link) => isToWatcher(link) && link.slowUs > 0)
-  if (isLinkSlow) return `the slow link delayed ${name}’s ${signal}`
-
-  if ((getNode(watcher)?.clock.driftPpm ?? 0) > 0) return `${watcherName}’s fast clock made it time out early`
-  if ((getNode(peer)?.clock.driftPpm ?? 0) < 0) return `${name}’s slow clock delayed its ${signal}`
-  return undefined
-}
-
-/** Returns the undelivered messages that are due to the latest action, and not to another fault. */
-export function getNewLosses({ action, run, baseline, second }: Context): readonly UndeliveredMessage[] {
-  const isUsual = ({ from, to, why, at }: UndeliveredMessage) => {
-    const isSingle = why === 'dropped'
-    const isByThen = (time: Micros) => (isSingle ? time === at : time <= at + second)
-    return baseline.undelivered.some((old) => old.from === from && old.to === to && old.why === why && isByThen(old.at))
+  switch (obstacle) {
+    case 'crash':
+      return formatStopped(receivers, 'down', lost.at, context)
+    case 'pause':
+      return formatStopped(receivers, 'paused', lost.at, context)
+    case 'partition': {
+      const verb = alike.every((other) => lasts(isPartitioned, other, context)) ? 'separates' : 'separated'
+      return `a partition ${verb} ${names(lost.from)} from ${names(...receivers)}`
+    }
+    case 'cut':
+      return `the link from ${names(lost.from)} to ${names(lost.to)} ${lasts(isCut, lost, context) ? 'is' : 'was'} cut`
+    default:
+      return describeLoss(lost, context)
   }
-  const isAffected = ({ from, to, why }: UndeliveredMessage) => {
-    if (action.do === 'drop') return why === 'dropped'
-    if (action.do === 'skew' || action.do === 'drift' || action.do === 'duplicate') return false
-    return 'node' in action ? from === action.node || to === action.node : why !== 'refused' && why !== 'dropped'
-  }
-  return run.undelivered.filter((lost) => isAffected(lost) && !isUsual(lost))
+}
+
+// A node that waits
+
+/** `node` has waited for `peers` from `since`, when it asked them or last got their signal, up to `until`. */
+export interface Wait extends Period {
+  readonly node: NodeId
+  readonly peers: readonly NodeId[]
+  /** Selects the messages between them that the wait depends on, such as one transaction's requests and replies. */
+  readonly needs: (message: UndeliveredMessage) => boolean
+}
+
+/** Returns the messages that a wait depends on, and that a fault has stopped. A message that was resent does not count. */
+export function findMissing(wait: Wait, context: Context): readonly UndeliveredMessage[] {
+  const { node, peers, since, until, needs } = wait
+  const { undelivered, late } = context.history
+  const isWithPeer = ({ from, to }: Link) => (from === node ? peers.includes(to) : to === node && peers.includes(from))
+  const isOfWait = (lost: UndeliveredMessage) => lost.at >= since && lost.at <= until && isWithPeer(lost) && needs(lost)
+
+  const held = late.filter((lost) => lost.arrivedAt > until && isOfWait(lost) && getObstacle(lost, context))
+  const missing = [...undelivered.filter(isOfWait), ...held].toSorted((a, b) => a.at - b.at)
+  if (missing.length === 0) return []
+
+  const toKey = ({ from, to }: Link, message: unknown) => JSON.stringify([from, to, message])
+  const receivers = [...new Set(missing.map(({ to }) => to))]
+  const arrivals = receivers.flatMap((id) => getArrivals(id, wait, context))
+  const lastArrivedSend = new Map(arrivals.map(({ messageId, message, send }) => [toKey(messageId, message), send]))
+  return missing.filter((lost) => (lastArrivedSend.get(toKey(lost, lost.message)) ?? -1) < lost.send)
+}
+
+/** Returns what has stopped the first missing message of a wait. If none is missing, a peer may have stopped. */
+export function describeObstacle(wait: Wait, context: Context): string | undefined {
+  const missing = findMissing(wait, context)
+  const [first] = missing
+  if (!first) return describeStopped(wait.peers, wait.until, context)
+
+  const isAttempt = ({ from, to, message }: UndeliveredMessage) =>
+    from === first.from && to === first.to && message.type === first.message.type
+  return describeLossCause(missing.findLast(isAttempt) ?? first, context, missing)
+}
+
+/** Returns a clause for each kind of obstacle between a node and its peers. A quorum can do without any single peer. */
+export function listObstacles(wait: Wait, context: Context): readonly string[] {
+  const { node, peers, until } = wait
+  const { run, names } = context
+  const getPeer = ({ from, to }: Link) => (from === node ? to : from)
+  const missing = findMissing(wait, context)
+  const losses = peers.flatMap((peer) => missing.find((lost) => getPeer(lost) === peer) ?? [])
+
+  const separated = losses.filter((lost) => getObstacle(lost, context) === 'partition')
+  const verb = separated.every((lost) => lasts(isPartitioned, lost, context)) ? 'separates' : 'separated'
+  const partition =
+    separated.length > 0 && `a partition ${verb} ${names(node)} from ${names(...separated.map(getPeer))}`
+
+  const others = losses.filter((lost) => !separated.includes(lost))
+  const silent = peers.filter((peer) => losses.every((lost) => getPeer(lost) !== peer))
+  const select = (status: string) => silent.filter((id) => getStatus(run.worldAt(until), id) === status)
+  const clauses = [
+    partition,
+    describeStopped(select('down'), until, context),
+    describeStopped(select('paused'), until, context),
+    ...others.map((lost) => describeLossCause(lost, context, others)),
+  ]
+  return [...new Set(clauses.flatMap((clause) => clause || []))]
 }

@@ -1,4 +1,3 @@
-import { getReachableNodes } from '#core/engine/network/reachability.ts'
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
 import type { ResultContext } from '#core/engine/protocol/results.ts'
 
@@ -13,9 +12,9 @@ export const getServerIds = (at: Micros, { run }: Context): readonly NodeId[] =>
 export const getRunningServers = <S>(at: Micros, { run }: Context<S>): readonly NodeState<S>[] =>
   run.serversAt(at).filter(({ up }) => up === 'up')
 
-/** Returns the running servers that `node` can reach. */
-export const getReachableServers = (node: NodeId, at: Micros, context: Context): readonly NodeId[] =>
-  getReachableNodes(context.run.worldAt(at), node, getServerIds(at, context))
+/** Returns the time of the first fault or repair after `at`, or else the end. A result must stay true until then. */
+export const getNextActionTime = (at: Micros, { run }: Context): Micros =>
+  run.actions.find((action) => action.at > at)?.at ?? run.to
 
 /** Returns how much faster than the true time a node's clock runs. It is negative for a slow clock. */
 export const getDriftPpm = (node: NodeId, at: Micros, { run }: Context): number =>

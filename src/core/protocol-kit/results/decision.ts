@@ -1,10 +1,15 @@
+import { plural } from '#lib/format-text.ts'
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { Result } from '#core/engine/protocol/results.ts'
-import { describeWrongClock } from './causes.ts'
+import type { ObservedRun, OwnFinding } from '#core/engine/protocol/results.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
+import { because } from './causes.ts'
 import type { Context } from './context.ts'
 import { findLongestLasting } from './lasting.ts'
+import { describeTiming } from './timing.ts'
 
 /** The results of an algorithm that runs once, and in which each node makes one final decision. */
+
+type Note = TraceEventOf<'note'>
 
 interface Decider {
   readonly hasCrashed: boolean
@@ -20,88 +25,158 @@ export interface DecisionRules<S> {
   /** Default: every node. */
   readonly mustDecide?: (node: S) => boolean
   /** Returns the clause after `because` for nodes that agree. */
-  readonly explainAgreement: (nodes: readonly NodeState<S>[], at: Micros) => string
-  /** Returns why a node that never decides is waiting at a time. */
-  readonly explainWaiting: (node: NodeState<S>, at: Micros) => string | undefined
+  readonly explainAgreement: (nodes: readonly NodeState<S>[], at: Micros) => string | undefined
+  readonly remarkOnAgreement?: (nodes: readonly NodeState<S>[], at: Micros) => string | undefined
+  /** Returns why the decision is late. Default: a fault of timing. */
+  readonly explainLateness?: (nodes: readonly NodeState<S>[]) => string | undefined
+  /** Returns what an undecided node waits for, as a small JSON value. It is blocked from the last change of that. */
+  readonly getWait?: (node: NodeState<S>, at: Micros) => unknown
+  /** Returns the sentence for a node that never decides. Default: a fault of timing. */
+  readonly explainWaiting?: (node: NodeState<S>, at: Micros) => string
 }
 
 /** A sentence counts the nodes that decide if there are more than this, and otherwise names them. */
 const MAX_NAMED_NODES = 3
+const DEFAULT_NOUN = 'correct nodes'
+
+const subject = { type: 'decision' }
 
 /** Finds every result but a disagreement that begins after the action, which a checker reports. */
-export function findDecisionResults<S extends Decider>(
-  {
-    notes,
-    getDecision,
-    noun = 'correct nodes',
-    mustDecide = () => true,
-    explainAgreement,
-    explainWaiting,
-  }: DecisionRules<S>,
+export function findDecisionResult<S extends Decider>(
+  rules: DecisionRules<S>,
   context: Context<S>,
-): readonly Result[] {
-  const { run, baseline, from, isRepair, names } = context
+): OwnFinding | undefined {
+  const { run, from } = context
+  if (getUndecided(rules, run).length > 0) return findUndecided(rules, context)
 
-  const isCorrect = ({ up, byzantine, context: node }: NodeState<S>) =>
-    up === 'up' && !byzantine && !node.hasCrashed && mustDecide(node)
-  const correct = run.serversAt(run.to).filter(isCorrect)
-  const ids = correct.map(({ id }) => id)
-  const decisions = new Set(correct.map((node) => getDecision(node.context)))
+  const restart = findFutileRestart(context)
+  if (restart) return restart
 
-  if (decisions.has(undefined)) {
-    const getUndecided = (nodes: readonly NodeState<S>[]) =>
-      nodes.flatMap((node) => (isCorrect(node) && getDecision(node.context) === undefined ? node.id : []))
-    const usual = getUndecided(baseline.serversAt(baseline.to))
-    const undecided = getUndecided(correct).filter((id) => !usual.includes(id))
-    const describe = (at: Micros) =>
-      run.serversAt(at).flatMap((node) => (undecided.includes(node.id) && explainWaiting(node, at)) || [])
-
-    if (undecided.length === 0)
-      return [{ kind: 'unchanged', at: from, text: `${names(...getUndecided(correct))} cannot decide anyway` }]
-    const waiting = findLongestLasting(context, describe)
-    return waiting ? [{ kind: 'blocked', ...waiting, nodes: undecided }] : []
+  const nodes = getCorrect(rules, run).map(({ id }) => id)
+  if (nodes.length === 0) {
+    const describe = () => `no ${rules.noun ?? DEFAULT_NOUN} are left running that could decide`
+    return { kind: 'blocked', at: from, subject, nodes, describe }
   }
 
-  const [restart] = run.notes('staysOut')
-  if (isRepair && restart) {
-    const text = `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`
-    return [
-      { kind: 'blocked', at: restart.at, nodes: [restart.node], text, detail: 'It still counts as a crashed node.' },
-    ]
-  }
-
-  const [decision] = decisions
-  if (decision === undefined) {
-    return [{ kind: 'blocked', at: from, nodes: [], text: `no ${noun} are left running that could decide` }]
-  }
-
-  const at = run.notes(...notes).findLast(({ node }) => ids.includes(node))?.at
-  if (at === undefined) return [describeFinishedRun(decisions.size === 1, ids, context)]
-  if (decisions.size > 1) return []
-
-  const subject = ids.length > MAX_NAMED_NODES ? `all ${ids.length} ${noun}` : names(...ids)
-  const fact = `${subject} ${ids.length > 1 ? 'decide' : 'decides'} ${decision}`
-  const text = `${fact}, because ${explainAgreement(correct, at)}`
-
-  const expected = baseline.serversAt(baseline.to).filter(isCorrect)
-  const usual = [...new Set(expected.flatMap((node) => getDecision(node.context) ?? []))]
-  const about = { at, nodes: ids, text }
-  if (usual.every((value) => value === decision)) return [{ kind: isRepair ? 'recovered' : 'tolerated', ...about }]
-
-  const contrast = usual.length > 1 ? 'the nodes disagree' : `the decision is ${usual[0]}`
-  return [{ kind: 'different-result', ...about, detail: `Without this fault, ${contrast}.` }]
+  const agrees = getDecisions(rules, run).length === 1
+  const last = findLastDecision(rules, nodes, run)
+  if (!last) return findFinishedRun(agrees, nodes, context)
+  return agrees ? findAgreement(rules, last, context) : undefined
 }
 
-function describeFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, isRepair }: Context): Result {
+function getCorrect<S extends Decider>({ mustDecide = () => true }: DecisionRules<S>, run: ObservedRun<S>) {
+  return run
+    .serversAt(run.to)
+    .filter(({ up, byzantine, context }) => up === 'up' && !byzantine && !context.hasCrashed && mustDecide(context))
+}
+
+const getUndecided = <S extends Decider>(rules: DecisionRules<S>, run: ObservedRun<S>): readonly NodeId[] =>
+  getCorrect(rules, run).flatMap(({ id, context }) => (rules.getDecision(context) === undefined ? id : []))
+
+const getDecisions = <S extends Decider>(rules: DecisionRules<S>, run: ObservedRun<S>): readonly string[] => [
+  ...new Set(getCorrect(rules, run).flatMap(({ context }) => rules.getDecision(context) ?? [])),
+]
+
+const findLastDecision = <S>({ notes }: DecisionRules<S>, nodes: readonly NodeId[], run: ObservedRun<S>) =>
+  run.notes(...notes).findLast(({ node }) => nodes.includes(node))
+
+/** Returns the fault of timing without which `node` decides before `at`. */
+function describeSlowness<S>({ getDecision }: DecisionRules<S>, node: NodeId, at: Micros, context: Context<S>) {
+  const occursIn = (other: ObservedRun<S>) =>
+    other.serversAt(at - 1).some((server) => server.id === node && getDecision(server.context) === undefined)
+  return describeTiming({ nodes: context.run.serversAt(at).map(({ id }) => id), at, occursIn }, context)
+}
+
+function findUndecided<S extends Decider>(rules: DecisionRules<S>, context: Context<S>): OwnFinding | undefined {
+  const { run, baseline, from, names } = context
+  const undecided = getUndecided(rules, run)
+  const usual = getUndecided(rules, baseline)
+  const nodes = undecided.filter((id) => !usual.includes(id))
+  if (nodes.length === 0) {
+    const describe = () => `${names(...undecided)} cannot decide anyway`
+    return findNewDecision(rules, context) ?? { kind: 'unchanged', at: from, subject, nodes: undecided, describe }
+  }
+
+  const getWaiting = (at: Micros) => run.serversAt(at).filter(({ id }) => nodes.includes(id))
+  const lasting = findLongestLasting(context, (at) =>
+    getWaiting(at).map((node) => ({ id: node.id, wait: rules.getWait?.(node, at) })),
+  )
+  const node = lasting && getWaiting(lasting.at).find(({ id }) => id === lasting.fact.id)
+  if (!lasting || !node) return undefined
+
+  const describe = () =>
+    rules.explainWaiting?.(node, lasting.at) ??
+    because(
+      `${names(node.id)} does not reach the end of its last round`,
+      describeSlowness(rules, node.id, run.to, context),
+    )
+  return { kind: 'blocked', at: lasting.at, subject, nodes, describe }
+}
+
+/** Finds a decision that needs the action, although other nodes stay undecided. */
+function findNewDecision<S extends Decider>(rules: DecisionRules<S>, context: Context<S>): OwnFinding | undefined {
+  const { run, previous, isRepair, names } = context
+  const note = findLastDecision(rules, getUndecided(rules, previous), run)
+  if (!note) return undefined
+
+  const kind = isRepair ? 'recovered' : 'side-effect'
+  const describe = () => `${names(note.node)} now decides, but ${names(...getUndecided(rules, run))} still cannot`
+  return { kind, at: note.at, subject, nodes: [note.node], events: [note.id], describe }
+}
+
+function findFutileRestart({ run, from, isRepair, names }: Context): OwnFinding | undefined {
+  const restart = run.notes('staysOut').find(({ at }) => at === from)
+  if (!isRepair || !restart) return undefined
+
+  const describe = () => ({
+    text: `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`,
+    remark: 'It still counts as a crashed node',
+  })
+  return { kind: 'blocked', at: from, subject, nodes: [restart.node], events: [restart.id], describe }
+}
+
+function findFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, isRepair }: Context): OwnFinding {
+  const about = { at: from, subject, nodes }
   if (!agrees)
-    return { kind: 'diverged', at: from, nodes, text: 'the nodes still disagree, because a decision is final' }
+    return { ...about, kind: 'diverged', describe: () => 'the nodes still disagree, because a decision is final' }
 
-  const text = 'the correct nodes have already decided, and a decision is final'
-  return { kind: isRepair ? 'unchanged' : 'tolerated', at: from, nodes, text }
+  const describe = () => 'the running correct nodes have already decided, and a decision is final'
+  return { ...about, kind: isRepair ? 'unchanged' : 'tolerated', describe }
 }
 
-/** Explains a node of a synchronous algorithm that is undecided because of its clock. `clockUse` is the clause of `clocks`. */
-export function explainWaitingForClock(id: NodeId, clockUse: string, at: Micros, context: Context): string | undefined {
-  const wrongClock = describeWrongClock([id], at, context)
-  return wrongClock && `${context.names(id)} has not decided, because ${clockUse} and ${wrongClock}`
+function findAgreement<S extends Decider>(rules: DecisionRules<S>, last: Note, context: Context<S>): OwnFinding {
+  const { run, baseline, previous, isRepair, second, names, formatDuration } = context
+  const { at } = last
+  const correct = getCorrect(rules, run)
+  const nodes = correct.map(({ id }) => id)
+  const [decision] = getDecisions(rules, run)
+  const about = { at, subject, nodes, events: [last.id] }
+
+  const describeFact = () => {
+    const deciders =
+      nodes.length > MAX_NAMED_NODES ? `all ${nodes.length} ${rules.noun ?? DEFAULT_NOUN}` : names(...nodes)
+    return `${deciders} ${plural(nodes.length, 'decides', 'decide')} ${decision}`
+  }
+  const describe = (contrast?: string) => ({
+    text: because(describeFact(), rules.explainAgreement(correct, at)),
+    remark: contrast ?? rules.remarkOnAgreement?.(correct, at),
+  })
+
+  const usual = getDecisions(rules, baseline)
+  if (usual.some((value) => value !== decision)) {
+    const contrast = usual.length > 1 ? 'the nodes disagree' : `the decision is ${usual[0]}`
+    return { ...about, kind: 'different-result', describe: () => describe(`Without the fault, ${contrast}`) }
+  }
+  if (isRepair) return { ...about, kind: 'recovered', describe: () => describe() }
+
+  const lateness = at - (findLastDecision(rules, nodes, previous)?.at ?? at)
+  if (lateness < second) return { ...about, kind: 'tolerated', describe: () => describe() }
+
+  const describeDelay = () => {
+    const reason = rules.explainLateness?.(correct) ?? describeSlowness(rules, last.node, at, context)
+    const later = `${formatDuration(lateness)} later`
+    if (!reason) return describe(`The last decision is ${later} than without this fault`)
+    return because(`${describeFact()}, but the last decision is ${later}`, reason)
+  }
+  return { ...about, kind: 'delayed', describe: describeDelay }
 }

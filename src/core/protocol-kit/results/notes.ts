@@ -1,11 +1,11 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { ComparedResult, ResultKind } from '#core/engine/protocol/results.ts'
+import type { Finding, ResultKind } from '#core/engine/protocol/results.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
 import type { Context } from './context.ts'
 
 /** Selects the notes that the nodes have written since the user's latest action. */
 
-type Note = TraceEventOf<'note'>
+export type Note = TraceEventOf<'note'>
 
 /** Returns the notes with these names up to `at`. */
 export const getNotesUntil = (at: Micros, { run }: Context, ...names: readonly string[]): readonly Note[] =>
@@ -13,7 +13,7 @@ export const getNotesUntil = (at: Micros, { run }: Context, ...names: readonly s
 
 /** Returns the notes with these names from the call of the result's request until its return, even after the result. */
 export function getNotesOfRequest(
-  { request }: ComparedResult,
+  { request }: Finding,
   { run }: Context,
   ...names: readonly string[]
 ): readonly Note[] {
@@ -22,7 +22,7 @@ export function getNotesOfRequest(
 }
 
 /** Returns the latest note with one of these names from the call of the result's request until the result. */
-export const findNoteBeforeResult = ({ request, at }: ComparedResult, context: Context, ...names: readonly string[]) =>
+export const findNoteBeforeResult = ({ request, at }: Finding, context: Context, ...names: readonly string[]) =>
   getNotesUntil(at, context, ...names).findLast((note) => note.at >= (request?.calledAt ?? 0))
 
 /** Returns the notes that the run without faults does not have at the same node and time. */

@@ -13,7 +13,7 @@ import { getLimits, getTaskSteps } from '#runtime/tasks/steps.ts'
 import { metricAt, verdictsAt } from '#runtime/verdicts.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/result.ts'
-import { formatShownResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { formatResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { showTask } from './task-actions.ts'
@@ -79,7 +79,7 @@ function formatLimit(limit: Limit, { answer, run, result, violation }: Awaited<R
     Task: text,
     Setup: (size ?? knobs ?? rulesOff) && JSON.stringify({ size, ...knobs, rulesOff }),
     Steps: run.plan.script.map((entry) => describeIntervention(entry, run.plan)).join('; '),
-    Result: result ? formatShownResult(result) : violation?.text,
+    Result: result ? formatResult(result) : violation?.text,
     Answer: answer,
     Remedy: remedy,
   }

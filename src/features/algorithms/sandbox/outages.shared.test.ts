@@ -11,7 +11,7 @@ import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { getTaskSteps, isTaskAction, selectsNode, withTaskSettings } from '#runtime/tasks/steps.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { formatResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { setUpTask, showTask } from './task-actions.ts'
@@ -29,15 +29,15 @@ const MAX_WAIT_SECONDS = 40
 /** How the caption names each failure. */
 const failures: Readonly<Record<string, RegExp>> = {
   'asynchronous-replication': /^Lost write: Ana’s x = 1 .* S1 replied without waiting for a backup/m,
-  'write-concern': /^Lost write: .* has now rolled back its log/m,
-  'cascading-failover': /There was a failover to S\d, but S1 is slow, not dead/,
+  'write-concern': /^Lost write: .* has rolled back its log/m,
+  'cascading-failover': /^Split brain: .* S\d was elected .*S1 is slow, not dead/m,
   'failover-to-a-stale-replica': /^Lost write: .* to match the new primary, S3/m,
-  'cross-region-failover': /^Lost write: .* has now rolled back its log/m,
-  'gray-failure': /^Blocked: .* only the primary, S1, accepts requests/m,
+  'cross-region-failover': /^Lost write: .* has rolled back its log/m,
+  'gray-failure': /^Blocked: .* does not reach the primary, as the link from Ana to S1 is cut/m,
   'partition-detection': /^Split brain: S1 and S2 are both able to accept writes/m,
   'concurrent-updates-without-a-leader': /got an OK for “add .* to list”, but the write is lost/,
   'in-sync-replicas': /^Lost write: .* unclean election/m,
-  'failover-by-monitors': /^Lost write: .* After a monitor demoted it/m,
+  'failover-by-monitors': /^Lost write: .* a monitor demoted S1/m,
   'replication-without-persistence': /^Lost write: .* S1 restarted as an empty primary/m,
   'leader-lease-and-store-outage': /^Blocked: .*lease/m,
   'arbiter-and-majority-writes': /^Blocked: .*arbiter/m,
@@ -75,7 +75,7 @@ function waitFor(user: SandboxUser, step: TaskEvent, since: number): void {
 /** Returns the results of the user's last fault, one on each line, or the caption if there is no fault. */
 function readPage(user: SandboxUser): string {
   const run = user.player.run()
-  if (run.plan.script.some(isFault)) return user.answer.results.map(({ text }) => text).join('\n')
+  if (run.plan.script.some(isFault)) return user.answer.results.map(formatResult).join('\n')
   return getStageCaption(run, user.player.getState().moment).text
 }
 

@@ -1,133 +1,111 @@
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import { explain, findResults, isSameResult, type FoundResult } from '../explanation.ts'
-import { findBlame } from '../blame.ts'
-import { compareWithoutFaults, getOwnedActions } from '../finding/comparison.ts'
-import { getStoppedMessages } from '../finding/harmless.ts'
-import { findFutileDrop, findNoOp, findUnchanged } from '../finding/unchanged.ts'
-import { withRepairedFault } from './repair.ts'
+import { isLasting, toCandidate, withAside, type Candidate } from '../candidate.ts'
+import { createContext, type Context } from '../context.ts'
+import { findCandidates } from '../finding/candidates.ts'
+import { compareWithoutFaults } from '../finding/comparison.ts'
+import { getStoppedMessages } from '../finding/finding.ts'
+import { aboutAction, findFutileDrop, findNoOp } from '../finding/unchanged.ts'
 import { selectResults } from '../ranking.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
-import { createContext, type Context } from '../wording/context.ts'
-import { withDelayRemark } from '../wording/delay.ts'
-import { describeFinding } from '../wording/reasons.ts'
-import { askQuestion, LASTING_STATES } from '../wording/remarks.ts'
+import { withRepairedFault } from './repair.ts'
 
-/** A further fact beside a result. It becomes a remark. */
-export type Aside =
-  | { readonly is: 'blame'; readonly faults: readonly Intervention[] | undefined }
-  | { readonly is: 'drift' }
-  | { readonly is: 'own' | 'lasting'; readonly result: FoundResult }
-
-export interface Headline extends FoundResult {
-  readonly asides?: readonly Aside[]
-  /** The time of the result, if `at` is that of a later second line. */
-  readonly since?: Micros
-  readonly faults?: readonly Intervention[] | undefined
+/** Returns the results of the edit itself. Other harm becomes an aside, unless it is a new failure of safety. */
+export function chooseHeadlines(found: readonly Candidate[], edit: UserScriptEdit, context: Context) {
+  const own = chooseOwn(found, edit, context)
+  const headlines = withOtherFailures(own, found, context) ?? withLastingHarm(own, found, context)
+  return withQuestion(headlines, context)
 }
 
-/** Returns the results of the edit itself. Other harm takes the second line, unless it is a new failure of safety. */
-export function findHeadlines(edit: UserScriptEdit, context: Context): readonly Headline[] {
-  const found = findResults(context)
-  const own = findOwnResults(edit, found, context)
-  const ownFailures = own.filter(({ kind }) => UNSAFE_KINDS.has(kind))
+const isUnsafe = ({ kind }: Candidate): boolean => UNSAFE_KINDS.has(kind)
 
-  const isNewFailure = ({ kind, at, isAnyway }: FoundResult) => isAnyway && UNSAFE_KINDS.has(kind) && at > context.from
-  const otherFailures = selectResults(found.filter(isNewFailure), context)
-    .filter(({ at }) => at < (ownFailures[0]?.at ?? Infinity))
-    .map((failure) => ({ ...failure, detail: '' }))
-  const [first] = otherFailures
-  const blame = (result: Headline) => withBlame(result, context)
-  if (!first) return withLastingHarm(own, found, context).map(blame)
-
-  const headlines = [...own.filter(({ at }) => at < first.at), ...otherFailures, ...ownFailures].map(blame)
-  const hidden = ownFailures.length === 0 && !context.isOtherEdit ? own.at(-1) : undefined
-  // That a request succeeds says little beside a failure, which may even be the loss of that request.
-  const isWorthSaying = hidden && !(MILD_KINDS.has(hidden.kind) && hidden.request)
-  return isWorthSaying ? withSecondLine(headlines, { is: 'own', result: hidden }, hidden.at) : headlines
-}
-
-function findOwnResults(edit: UserScriptEdit, found: readonly FoundResult[], context: Context): readonly Headline[] {
+function chooseOwn(found: readonly Candidate[], edit: UserScriptEdit, context: Context): readonly Candidate[] {
   const noOp = findNoOp(edit, context) ?? findFutileDrop(context)
-  if (noOp) return [describeFinding(noOp, context)]
+  if (noOp) return [{ ...toCandidate(noOp, context), isGeneral: true }]
 
-  const selected = selectResults(
-    found.filter(({ isAnyway }) => !isAnyway),
-    context,
+  const selected = selectResults(found.filter(({ isAnyway }) => !isAnyway))
+  // The narration gives the outcome of a request that the user has added, and the states that it leads to.
+  if (edit.intervention.do === 'op')
+    return selected.filter(({ kind }) => kind !== 'unchanged' && kind !== 'side-effect')
+  return context.isRepair ? withRepairedFault(selected, context) : selected
+}
+
+/** Returns `undefined` unless other faults cause a new failure of safety before the action does. */
+function withOtherFailures(own: readonly Candidate[], found: readonly Candidate[], context: Context) {
+  const ownFailures = own.filter(isUnsafe)
+  const isNewFailure = (result: Candidate) => result.isAnyway && isUnsafe(result) && result.since > context.from
+  const others = selectResults(found.filter(isNewFailure)).filter(
+    ({ since }) => since < (ownFailures[0]?.since ?? Infinity),
   )
-  const results = context.isRepair ? withRepairedFault(selected, context) : withDelayRemark(selected, context)
-  const last = results.at(-1)
-  if (!last) {
-    // The narration gives the outcome of a request that the user has added.
-    if (edit.intervention.do === 'op') return []
-    const unchanged = findUnchanged(context)
-    return [explain(unchanged, context) ?? describeFinding(unchanged, context)]
-  }
+  const [first] = others
+  if (!first) return undefined
 
-  const isHarmless = last.kind === 'tolerated' || last.kind === 'unchanged'
-  return isHarmless ? results : withSecondLine(results, { is: 'drift' }, last.at)
+  // Replicas may converge by discarding the very write that is lost.
+  const sound = own.filter(({ what }) => what.is !== 'convergence' || first.kind !== 'lost-write')
+  const headlines = [...sound.filter(({ shownAt }) => shownAt < first.since), ...others, ...ownFailures]
+  const hidden = own.at(-1)
+  // That the action does no harm says little beside a failure, which may even be the loss of its request.
+  const isWorthSaying = hidden && !isUnsafe(hidden) && !MILD_KINDS.has(hidden.kind) && !context.isOtherEdit
+  return isWorthSaying ? withAside(headlines, { is: 'hidden', other: hidden }, hidden.since) : headlines
 }
 
 /** Harm that shows more than this many seconds of playback after a result is not mentioned with it. */
-const MAX_SECOND_LINE_SECONDS = 15
+const MAX_ASIDE_SECONDS = 15
 
 /** Adds the harm of other faults that still lasts, such as a client that was already blocked. */
-function withLastingHarm(own: readonly FoundResult[], found: readonly FoundResult[], context: Context) {
-  if (own.some(({ kind }) => UNSAFE_KINDS.has(kind))) return own
+function withLastingHarm(own: readonly Candidate[], found: readonly Candidate[], context: Context) {
+  const last = own.at(-1)
+  if (!last || own.some(isUnsafe)) return own
 
-  const withoutFaults = compareWithoutFaults(context)
-  const candidates = withoutFaults ? findResults(createContext(withoutFaults)) : found
-  const isOwn = (result: FoundResult) => found.some((other) => !other.isAnyway && isSameResult(other, result))
-  const lasting = candidates.filter(
-    (result) => result.kind in LASTING_STATES && result.duration === undefined && !isOwn(result),
-  )
-  const hasEnded = candidates.some(({ duration }) => duration !== undefined)
-  const harm = selectResults(
-    lasting.filter(({ kind }) => kind !== 'split-brain' || !hasEnded),
-    context,
-  ).at(-1)
-  const latest = (own.at(-1)?.at ?? 0) + MAX_SECOND_LINE_SECONDS * context.second
-  if (!harm || harm.at > latest) return own
-  // Two requests can be blocked for one reason.
-  if (own.some((result) => isSameResult(result, harm) || result.text === harm.text)) return own
+  const harm = findLastingHarm([...own, ...found.filter(({ isAnyway }) => !isAnyway)], found, context)
+  if (!harm) return own
+
+  // “Recovered” alone would say that all is well.
+  if (last.kind !== 'recovered' && harm.since > last.since + MAX_ASIDE_SECONDS * context.second) return own
+
+  // A protocol's words hold only until the next fault or repair.
+  const isOutdated = context.run.actions.some(({ at }) => at > harm.since && at > context.from && at <= last.since)
+  if (harm.what.is === 'own' && isOutdated) return own
 
   // Work that was blocked anyway may now be stopped by the action.
-  const stopped = new Set(getStoppedMessages(context).map(({ send }) => send))
-  const isByAction = harm.undelivered?.some(({ send }) => stopped.has(send))
-  if (isByAction && own.every(({ kind }) => kind === 'unchanged')) return [{ ...harm, isAnyway: true }]
+  const isByAction = !context.isRepair && getStoppedMessages(harm.undelivered, context).length > 0
+  if (isByAction && last.what.is === 'futile') return own
+  if (isByAction && last.kind === 'unchanged') return [{ ...harm, isAnyway: true }]
 
-  return withSecondLine(own, { is: 'lasting', result: harm }, harm.at)
+  return withAside(own, { is: 'lasting', other: harm }, harm.since)
 }
 
-/** Adds an aside to the last result, from the time `at` on. */
-function withSecondLine(results: readonly Headline[], aside: Aside, at: Micros): readonly Headline[] {
-  const last = results.at(-1)
-  if (!last) return results
+function findLastingHarm(ofAction: readonly Candidate[], found: readonly Candidate[], context: Context) {
+  const withoutFaults = compareWithoutFaults(context)
+  const candidates = withoutFaults ? findCandidates(createContext(withoutFaults)) : found
 
-  const extended = { ...last, asides: [...(last.asides ?? []), aside] }
-  return at <= last.at
-    ? [...results.slice(0, -1), extended]
-    : [...results, { ...extended, at, since: last.since ?? last.at }]
+  const hasEnded = ({ kind }: Candidate) =>
+    candidates.some((other) => other.kind === kind && other.duration !== undefined)
+  const isKnown = (harm: Candidate) => ofAction.some((own) => covers(own, harm))
+  return selectResults(
+    candidates.filter((harm) => isLasting(harm) && !hasEnded(harm) && !isOvertaken(harm) && !isKnown(harm)),
+  ).at(-1)
 }
 
-/** Names the faults that a failure of safety needs, unless that is only the action and the user has no other. */
-function withBlame(result: Headline, context: Context): Headline {
-  const { plan, action } = context
-  if (!result.check || !UNSAFE_KINDS.has(result.kind)) return result
+/** One blocked request stands for all those of its client, and one blocked transaction for all transactions. */
+const covers = (own: Candidate, harm: Candidate): boolean =>
+  own.kind === harm.kind && own.subject.type === harm.subject.type && own.request?.client === harm.request?.client
 
-  const isOther = (entry: Intervention) =>
-    isFault(entry) && entry.atMs !== action.atMs && msToMicros(entry.atMs) <= result.at
-  if (!result.isAnyway && !plan.script.some(isOther)) return result
+/** Returns true if the client of a blocked request has given up on it, and succeeds with a later one. */
+function isOvertaken({ kind, request, context: { run } }: Candidate): boolean {
+  if (kind !== 'blocked' || !request) return false
 
-  const faults = findBlame(result, context)
-  const isObvious = faults?.length === 1 && faults[0] === action && !getOwnedActions(plan).some(isOther)
-  return isObvious ? result : { ...result, faults, asides: [{ is: 'blame', faults }, ...(result.asides ?? [])] }
+  const { client, returnedAt = Infinity } = request
+  const later = run
+    .worldAt(run.to)
+    .operations.filter((other) => other.client === client && other.calledAt >= returnedAt)
+  return later.some(({ outcome }) => outcome === 'ok')
 }
 
 /** Begins with one steady line, if the first result takes time. */
-export function withQuestion(results: readonly Headline[], context: Context): readonly Headline[] {
+function withQuestion(results: readonly Candidate[], context: Context): readonly Candidate[] {
   const { from, isOtherEdit } = context
-  if (isOtherEdit || results[0]?.at === from) return results
-  return [{ kind: 'pending', at: from, text: askQuestion(context) }, ...results]
+  if (isOtherEdit || results[0]?.shownAt === from) return results
+
+  const question = toCandidate({ ...aboutAction({ is: 'pending' }, from), kind: 'pending' }, context)
+  return [{ ...question, isGeneral: true }, ...results]
 }

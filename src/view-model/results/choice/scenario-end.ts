@@ -1,97 +1,72 @@
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Run } from '#runtime/run.ts'
 import { getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
+import { toCandidate, withAside, type Candidate } from '../candidate.ts'
+import type { Context } from '../context.ts'
 import { findEndings, type Ending } from '../finding/ending.ts'
-import { MILD_KINDS, type FaultAnswer, type ShownResult } from '../result.ts'
-import { describeEnding } from '../wording/ending.ts'
-import { formatResult, joinSentences } from '../wording/remarks.ts'
+import { MILD_KINDS } from '../result.ts'
 
-/** Cuts an answer off at the end of a scenario, and adds what the edit has done to its stakes. Throws `ScenarioError`. */
-export function endWithScenario({ results, until }: FaultAnswer, run: Run, edit: UserScriptEdit): FaultAnswer {
-  const { plan } = run
-  const { endsAt } = plan
-  // That nothing changes is known at any time.
-  const timed = results.map((result) =>
-    result.kind === 'unchanged' && result.since > endsAt ? { ...result, at: endsAt, since: endsAt } : result,
-  )
-  const shown = timed.filter(({ at }) => at <= endsAt)
+/** Cuts the results off at the end of a scenario, and adds what the edit has done to its stakes. Throws `ScenarioError`. */
+export function endWithScenario(results: readonly Candidate[], run: Run, edit: UserScriptEdit, context: Context) {
+  const { endsAt } = run.plan
+  const timed = results.map((result) => showByEnd(result, endsAt))
+  const shown = timed.filter(({ shownAt }) => shownAt <= endsAt)
   const last = shown.at(-1)
   const isCutShort = last?.kind === 'pending' || timed.some(({ since, isAnyway }) => since > endsAt && !isAnyway)
-  if (until < endsAt) return { results: shown, until, isCutShort }
+  if (context.run.to < endsAt) return { shown, isCutShort }
 
-  const endings = findEndings(run, edit)
-  const final = findFinalResult(last, endings, { edit, plan, isCutShort })
-  if (!final) return { results: shown, until, isCutShort }
+  const ending = findEndings(run, edit).find((candidate) => isNews(candidate, last))
+  if (!ending) return { shown, isCutShort }
+
+  // The ending takes the headline of a harmless result, and is an aside to any other.
+  const takesHeadline = ending.count !== ending.usual && !isCutShort && (!last || MILD_KINDS.has(last.kind))
+  if (!takesHeadline) return { shown: withAside(shown, { is: 'ending', ending, isCutShort }, endsAt), isCutShort }
 
   // If the end differs, it was not true that nothing changes.
-  const isSameEnd = endings.every(({ count, usual }) => count === usual)
-  const earlier = shown.filter(
-    ({ at, kind }) => at < endsAt && (isSameEnd || (kind !== 'unchanged' && kind !== 'same-outcome')),
-  )
-  return { results: [...earlier, final], until, isCutShort }
+  const earlier = shown.filter(({ shownAt, kind }) => shownAt < endsAt && kind !== 'unchanged')
+  return { shown: [...earlier, toHeadline(ending, endsAt, last, context)], isCutShort }
 }
 
-interface EndContext {
-  readonly edit: UserScriptEdit
-  readonly plan: RunPlan
-  readonly isCutShort: boolean
-}
+/** That nothing changes is known at any time. */
+const showByEnd = (result: Candidate, endsAt: Micros): Candidate =>
+  result.kind === 'unchanged' && result.since > endsAt && result.shownAt === result.since
+    ? { ...result, at: endsAt, since: endsAt, shownAt: endsAt, undelivered: [], asides: [] }
+    : result
 
-/** The ending takes the second line of a harmful result, and the headline of any other. */
-function findFinalResult(
-  last: ShownResult | undefined,
-  endings: readonly Ending[],
-  { edit, plan, isCutShort }: EndContext,
-): ShownResult | undefined {
-  const isHeadline = ({ subject }: Ending) =>
-    subject === 'lostWrites' ? last?.kind === 'lost-write' : subject !== 'stakes' && subject.check === last?.check
+function isNews({ subject, count, usual, effect }: Ending, last: Candidate | undefined): boolean {
+  if (!last) return count !== usual
+  if (count === usual && last.isAnyway) return false
+
   // The headline already says that the edit causes its violation, or that it happens anyway.
-  const isRepetition = (candidate: Ending) =>
-    isHeadline(candidate) && candidate.effect !== 'more' && candidate.effect !== 'less'
+  const isHeadline =
+    subject === 'lostWrites' ? last.kind === 'lost-write' : subject !== 'stakes' && subject.check === last.check
+  if (isHeadline) return effect === 'more' || effect === 'less'
+
   // After some harm, a check may hold only because a server or a response is missing.
-  const isHollow = ({ subject, count }: Ending) =>
-    typeof subject !== 'string' && count === 0 && last !== undefined && !MILD_KINDS.has(last.kind)
-  const ending = endings.find((candidate) => !isRepetition(candidate) && !isHollow(candidate))
-  if (!ending) return undefined
-
-  const at = plan.endsAt
-  const { now, contrast } = describeEnding(ending, edit, plan)
-  const kind = contrast === undefined ? undefined : getEndingKind(ending, plan)
-  const takesHeadline = kind !== undefined && !isCutShort && (!last || MILD_KINDS.has(last.kind))
-  if (takesHeadline) {
-    const { subject } = ending
-    const verdict = typeof subject === 'string' ? undefined : subject
-    const isExplained = kind === 'prevented' && last?.kind === 'delayed'
-    return {
-      kind,
-      at,
-      since: at,
-      until: Infinity,
-      nodes: verdict?.evidence.nodes ?? [],
-      request: undefined,
-      check: verdict?.check,
-      faults: edit.isRemoved ? [] : getEditInterventions(edit),
-      isAnyway: false,
-      text: formatResult({ kind, text: `with this change, ${now}` }),
-      neutralText: joinSentences(`with this change, ${now}`),
-      detail: isExplained ? last.text : '',
-      contrast: joinSentences(contrast),
-    }
-  }
-
-  if (!last) return undefined
-  if (contrast === undefined) {
-    const isNews = ending.effect !== 'other' && !last.isAnyway
-    return isNews ? { ...last, at, contrast: joinSentences(`with or without this change, ${now}`) } : undefined
-  }
-  const stakes = `${isCutShort ? 'so far' : 'by the end'}, ${now}`
-  return { ...last, at, detail: joinSentences(last.detail, stakes), contrast: joinSentences(contrast) }
+  const isHollow = typeof subject !== 'string' && count === 0 && !MILD_KINDS.has(last.kind)
+  return !isHollow
 }
 
-function getEndingKind({ subject, effect }: Ending, { protocol }: RunPlan): ResultKind {
+function toHeadline(ending: Ending, at: Micros, last: Candidate | undefined, context: Context): Candidate {
+  const { subject, edit } = ending
+  const kind = getEndingKind(ending, context)
+  const about =
+    typeof subject === 'string'
+      ? { subject: { type: 'stakes' }, nodes: [] }
+      : { subject: { type: 'guarantee', id: subject.check }, nodes: subject.evidence.nodes ?? [], check: subject.check }
+
+  return {
+    ...toCandidate({ ...about, kind, at, what: { is: 'own' }, undelivered: [] }, context),
+    ending,
+    faults: edit.isRemoved ? [] : getEditInterventions(edit),
+    asides: kind === 'prevented' && last?.kind === 'delayed' ? [{ is: 'also', other: last }] : [],
+  }
+}
+
+function getEndingKind({ subject, effect }: Ending, { plan }: Context): ResultKind {
   if (effect === 'prevented') return 'prevented'
   if (subject === 'stakes') return 'different-result'
-  return subject === 'lostWrites' ? 'lost-write' : getResultKind(subject, protocol)
+  return subject === 'lostWrites' ? 'lost-write' : getResultKind(subject, plan.protocol)
 }

@@ -1,4 +1,10 @@
-import { isFault, isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import {
+  isFault,
+  isFaultOrRepair,
+  isRepair,
+  type Intervention,
+  type InterventionKind,
+} from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { DelayedMessage, ResultRules } from '#core/engine/protocol/results.ts'
@@ -18,12 +24,16 @@ export interface Comparison {
   readonly plan: RunPlan
   readonly rules: ResultRules | undefined
   readonly action: Intervention
+  /** The user's faults and repairs at the instant of `action`. They are judged together. */
+  readonly simultaneous: readonly Intervention[]
   readonly isRepair: boolean
   /** True if the edit is no fault and no repair, such as a new setting or a fault that was removed. */
   readonly isOtherEdit: boolean
   readonly from: Micros
   /** For a repair, the first fault that it ends. Otherwise `action`. */
   readonly fault: Intervention
+  /** The faults that a repair ends. */
+  readonly repaired: readonly Intervention[]
   /** The time of `fault`. */
   readonly since: Micros
   readonly run: Observation
@@ -96,19 +106,21 @@ export function createComparison(
   const repaired = repairs ? findRepairedFaults(actions, action) : []
   const [fault = action] = repaired
 
-  const latest = actions.filter(({ atMs }) => atMs === action.atMs)
-  const previous = observe(isOtherEdit ? withoutEdit(run.source, edit) : withoutEntries(run.source, latest))
-  const baseline = repaired.length > 0 ? observe(withoutEntries(run.source, [...repaired, ...latest])) : previous
+  const simultaneous = actions.filter(({ atMs }) => atMs === action.atMs)
+  const previous = observe(isOtherEdit ? withoutEdit(run.source, edit) : withoutEntries(run.source, simultaneous))
+  const baseline = repaired.length > 0 ? observe(withoutEntries(run.source, [...repaired, ...simultaneous])) : previous
   const firstAt = msToMicros(plan.script.find(isFault)?.atMs ?? Infinity)
 
   return {
     plan,
     rules,
     action,
+    simultaneous,
     isRepair: repairs,
     isOtherEdit,
     from,
     fault,
+    repaired,
     since: repairs ? msToMicros(fault.atMs) : from,
     run,
     baseline,
@@ -158,12 +170,21 @@ function simulateWithinBudget({ timeline, plan }: Run, from: Micros, minTo: Micr
   return { to, dueAt: workUntil + Math.floor(((to - workUntil) * DUE_SECONDS) / OBSERVED_SECONDS) }
 }
 
-/** Returns the faults that a repair ends: the last one of its node, or those of the network since the last heal. */
+/** The kinds of fault that a node's repair ends, if that is not the repair's own kind. */
+const REPAIRED_KINDS: Partial<Record<InterventionKind, InterventionKind>> = { restart: 'crash', resume: 'pause' }
+
+/** Returns the faults that a repair ends: one of its node, or those of the network since the last heal. */
 function findRepairedFaults(actions: readonly Intervention[], repair: Intervention): readonly Intervention[] {
   const earlier = actions.slice(0, actions.indexOf(repair))
-  if ('node' in repair) return earlier.filter((entry) => 'node' in entry && entry.node === repair.node).slice(-1)
+  if ('node' in repair) {
+    const kinds = [repair.do, REPAIRED_KINDS[repair.do]]
+    const last = earlier.findLast((entry) => kinds.includes(entry.do) && 'node' in entry && entry.node === repair.node)
+    return last && isFault(last) ? [last] : []
+  }
 
   const sinceHeal = earlier.slice(earlier.findLastIndex((entry) => entry.do === 'heal') + 1)
   const restartsAll = repair.do === 'heal' && repair.all === true
-  return sinceHeal.filter((entry) => restartsAll || !('node' in entry))
+  // Nothing brings back a dropped message, or takes back a copy.
+  const lasting = sinceHeal.filter((entry) => entry.do !== 'drop' && entry.do !== 'duplicate')
+  return lasting.filter((entry) => restartsAll || !('node' in entry))
 }

@@ -21,6 +21,7 @@ export interface Ending {
   readonly usual: number
   /** `other`: both counts are acceptable. */
   readonly effect: 'caused' | 'more' | 'less' | 'prevented' | 'anyway' | 'other'
+  readonly edit: UserScriptEdit
 }
 
 function measureEnd(run: Run) {
@@ -49,7 +50,7 @@ export function findEndings(run: Run, edit: UserScriptEdit): readonly Ending[] {
 
   const endings: Ending[] = []
   const add = (subject: Ending['subject'], count: number, usual: number, toHarm = (value: number) => value) =>
-    endings.push({ subject, count, usual, effect: getEffect(toHarm(count), toHarm(usual)) })
+    endings.push({ subject, count, usual, edit, effect: getEffect(toHarm(count), toHarm(usual)) })
 
   if (stakes && now.stakes !== null && other.stakes !== null)
     add('stakes', now.stakes, other.stakes, (count) => getHarmBeyondThreshold(count, stakes))

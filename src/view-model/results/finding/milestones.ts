@@ -1,9 +1,9 @@
 import type { Micros } from '#core/engine/protocol.ts'
-import type { Milestone } from '#core/engine/protocol/results.ts'
+import type { Finding, Milestone } from '#core/engine/protocol/results.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
 import { fillNoteTemplate } from '#view-model/scene/text/event-sentences.ts'
 import type { Comparison } from './comparison.ts'
-import { getEvidenceTime, type Finder, type Finding } from './finding.ts'
+import { getEvidenceTime, type Finder } from './finding.ts'
 import { getUndeliveredBefore, observeRun, type Observation } from './observed-run.ts'
 
 /** The results that show in the notes that a protocol declares as its output. */
@@ -13,7 +13,9 @@ interface ReachedMilestone {
   readonly milestone: Milestone
   readonly phrase: string
   readonly value: string
-  /** Counts the node's milestones with this phrase, from 1. */
+  /** Identifies the output in every run, by the values of the note that its phrase uses. */
+  readonly key: string
+  /** Counts the node's milestones with this key, from 1. */
   readonly nth: number
 }
 
@@ -26,26 +28,34 @@ export function getMilestones(side: Observation, { rules, since, from }: Compari
     const milestone = declared[note.note]
     if (!milestone || (milestone.isPeriodic && note.at < from)) return []
     const phrase = fillNoteTemplate(milestone.phrase, note)
-    const nth = (counts.get(`${note.node} ${phrase}`) ?? 0) + 1
-    counts.set(`${note.node} ${phrase}`, nth)
+    const key = getOutputKey(milestone, note)
+    const nth = (counts.get(`${note.node} ${key}`) ?? 0) + 1
+    counts.set(`${note.node} ${key}`, nth)
     if (milestone.isPeriodic && nth > 1) return []
-    return { note, milestone, phrase, value: fillNoteTemplate(milestone.value ?? '', note), nth }
+    return { note, milestone, key, phrase, value: fillNoteTemplate(milestone.value ?? '', note), nth }
   })
 }
 
-const findCounterpart = ({ note, phrase, nth }: ReachedMilestone, others: readonly ReachedMilestone[]) =>
-  others.find((other) => other.note.node === note.node && other.phrase === phrase && other.nth === nth)
+function getOutputKey({ phrase }: Milestone, { values }: TraceEventOf<'note'>): string {
+  const used = Object.keys(values).filter((name) => phrase.includes(`{${name}}`))
+  return JSON.stringify([phrase, ...used.toSorted().map((name) => values[name])])
+}
+
+const findCounterpart = ({ note, key, nth }: ReachedMilestone, others: readonly ReachedMilestone[]) =>
+  others.find((other) => other.note.node === note.node && other.key === key && other.nth === nth)
+
+const toSubject = ({ note }: TraceEventOf<'note'>) => ({ type: 'output', id: note })
 
 /** Returns the first of `reached`, with all nodes that have the same output. `at` is when the last of them has it. */
 export function findFirstOutput(reached: readonly ReachedMilestone[]) {
   const [first] = reached
   if (!first) return undefined
 
-  const { phrase, value, note } = first
-  const alike = reached.filter((other) => other.phrase === phrase && other.value === value)
+  const { key, phrase, value, note } = first
+  const alike = reached.filter((other) => other.key === key && other.value === value)
   const nodes = [...new Set(alike.map((other) => other.note.node))]
   const at: Micros = Math.max(...nodes.map((id) => alike.find((other) => other.note.node === id)?.note.at ?? 0))
-  return { at, nodes, note, fact: { is: 'output', phrase, value } as const }
+  return { at, nodes, note, subject: toSubject(note), undelivered: [], what: { is: 'output', phrase, value } as const }
 }
 
 export const findMilestoneChanges: Finder = (comparison) => {
@@ -66,26 +76,26 @@ function findMissing(
   const { run, baseline, dueAt, from } = comparison
   const running = run.worldAt(run.to).nodes.flatMap(({ state }) => (state.up === 'up' ? state.id : []))
   // Nothing is expected of a crashed node, unless it is the only one that has this output.
-  const isExpected = ({ note, phrase }: ReachedMilestone) =>
-    running.includes(note.node) || expected.every((other) => other.phrase !== phrase || other.note.node === note.node)
+  const isExpected = ({ note, key }: ReachedMilestone) =>
+    running.includes(note.node) || expected.every((other) => other.key !== key || other.note.node === note.node)
   const missing = expected.filter(
     (entry) => entry.note.at <= dueAt && isExpected(entry) && !findCounterpart(entry, reached),
   )
   const [first] = missing
   if (!first) return []
 
-  const alike = missing.filter(({ phrase, nth }) => phrase === first.phrase && nth > 1 === first.nth > 1)
+  const alike = missing.filter(({ key, nth }) => key === first.key && nth > 1 === first.nth > 1)
   const nodes = [...new Set(alike.map(({ note }) => note.node))]
   const undelivered = getUndeliveredBefore(run, baseline, first.note)
-  const earlier = reached.filter(({ note, phrase }) => phrase === first.phrase && nodes.includes(note.node))
+  const earlier = reached.filter(({ note, key }) => key === first.key && nodes.includes(note.node))
   const at = Math.max(
     from,
     first.note.at,
     getEvidenceTime(undelivered, comparison),
     ...earlier.map(({ note }) => note.at),
   )
-  const fact = { is: 'noOutput', phrase: first.phrase, isRepeat: first.nth > 1 } as const
-  return [{ kind: 'blocked', at, nodes, note: first.note, undelivered, fact }]
+  const what = { is: 'noOutput', phrase: first.phrase, isRepeat: first.nth > 1 } as const
+  return [{ kind: 'blocked', at, nodes, subject: toSubject(first.note), note: first.note, undelivered, what }]
 }
 
 function findUnexpected(
@@ -101,9 +111,10 @@ function findUnexpected(
   const output = findFirstOutput(unexpected)
   if (!first || !output) return []
 
-  const fact = { ...output.fact, usual: findCounterpart(first, others)?.value }
+  const what = { ...output.what, usual: findCounterpart(first, others)?.value }
   const kind = first.milestone.kind ?? 'different-result'
-  return [{ ...output, kind, fact, undelivered: comparison.run.undelivered }]
+  const undelivered = comparison.run.undelivered.filter(({ to }) => output.nodes.includes(to))
+  return [{ ...output, kind, what, undelivered }]
 }
 
 function findDelayed(
@@ -119,7 +130,7 @@ function findDelayed(
     if (!other || !output || delay < second) continue
 
     const undelivered = getUndeliveredBefore(run, previous, other.note)
-    return [{ ...output, kind: 'delayed', undelivered, fact: { is: 'late', work: output.fact, by: delay } }]
+    return [{ ...output, kind: 'delayed', undelivered, what: { is: 'shifted', work: output.what, by: delay } }]
   }
   return []
 }

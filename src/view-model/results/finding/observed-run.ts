@@ -1,6 +1,12 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros, type NodeState } from '#core/engine/protocol.ts'
-import type { DelayedMessage, ObservedRun, UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type {
+  AppliedAction,
+  DelayedMessage,
+  LateMessage,
+  ObservedRun,
+  UndeliveredMessage,
+} from '#core/engine/protocol/results.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { Run } from '#runtime/run.ts'
@@ -18,7 +24,8 @@ export function observeRun(start: Run, from: Micros, to: Micros): Observation {
   timeline.advanceTo(to)
 
   const momentAt = (at: Micros) => timeline.momentAt(Math.min(at, to))
-  const worldAt = (at: Micros) => timeline.worldAt(momentAt(at))
+  const end = timeline.worldAt(momentAt(to))
+  const worldAt = (at: Micros) => (at >= to ? end : timeline.worldAt(momentAt(at)))
   const serversAt = (at: Micros): readonly NodeState[] =>
     worldAt(at).nodes.flatMap(({ client, state }) => (client ? [] : state))
   const events = timeline.trace.slice(timeline.traceCount(momentAt(from - 1)), timeline.traceCount(momentAt(to)))
@@ -27,11 +34,41 @@ export function observeRun(start: Run, from: Micros, to: Micros): Observation {
 
   const earlierSends = worldAt(from - 1).inFlight.flatMap(({ sendId }) => timeline.trace[sendId] ?? [])
   // A message in the inbox of a slow node has reached it.
-  const running = worldAt(to).nodes.filter(({ state }) => state.up === 'up')
+  const running = end.nodes.filter(({ state }) => state.up === 'up')
   const isQueued = ({ why, message, to: receiver }: UndeliveredMessage) =>
     why === 'waiting' && running.some(({ state, inbox }) => state.id === receiver && inbox.includes(message))
   const undelivered = findUndelivered([...earlierSends, ...events], from, to).filter((lost) => !isQueued(lost))
-  return { source, from, to, events, undelivered, momentAt, worldAt, serversAt, notes }
+
+  const eventAt = (id: number) => timeline.trace[id]
+  const late = findLate(events, eventAt)
+  const actions = findActions(source, to)
+  return { source, from, to, events, undelivered, late, actions, eventAt, momentAt, worldAt, serversAt, notes }
+}
+
+function findActions({ timeline, plan }: Run, to: Micros): readonly AppliedAction[] {
+  const events = timeline.trace.filter((event) => event.kind === 'script')
+  return events.flatMap(({ line, applied, at, nodes }) => {
+    const entry = plan.script[line]
+    return entry && applied && at <= to && isFaultOrRepair(entry) ? { entry, isRepair: isRepair(entry), at, nodes } : []
+  })
+}
+
+const toSentMessage = ({ id, at, messageId: { from, to }, message }: TraceEventOf<'send'>) => ({
+  from,
+  to,
+  message,
+  send: id,
+  sentAt: at,
+})
+
+function findLate(events: readonly TraceEvent[], eventAt: ObservedRun['eventAt']): readonly LateMessage[] {
+  const late: LateMessage[] = []
+  for (const event of events) {
+    const send = event.kind === 'deliver' ? eventAt(event.send) : undefined
+    if (send?.kind === 'send' && event.at > send.arrivesAt)
+      late.push({ ...toSentMessage(send), at: send.arrivesAt, why: 'waiting', arrivedAt: event.at })
+  }
+  return late
 }
 
 /** Returns the messages that never arrive, in the order in which that shows. */
@@ -48,9 +85,9 @@ function findUndelivered(events: readonly TraceEvent[], from: Micros, to: Micros
   const latestSend = (from + to) / 2
   return [...sends.values()]
     .filter(({ id, arrivesAt }) => losses.has(id) || arrivesAt <= latestSend)
-    .map(({ id, messageId, message, arrivesAt }): UndeliveredMessage => {
-      const { at = arrivesAt, why = 'waiting' as const } = losses.get(id) ?? {}
-      return { from: messageId.from, to: messageId.to, message, send: id, at: Math.max(at, from), why }
+    .map((send): UndeliveredMessage => {
+      const { at = send.arrivesAt, why = 'waiting' as const } = losses.get(send.id) ?? {}
+      return { ...toSentMessage(send), at: Math.max(at, from), why }
     })
     .toSorted((a, b) => a.at - b.at)
 }

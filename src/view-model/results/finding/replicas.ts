@@ -1,30 +1,14 @@
 import { findReplicaGaps, type Gap } from '#core/checkers/guarantees/convergence.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import { getLeadershipIntervalsUpTo } from '#view-model/narration/visible-state.ts'
+import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { Finding } from '#core/engine/protocol/results.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import type { Comparison } from './comparison.ts'
-import { getEvidenceTime, type Finder, type Finding } from './finding.ts'
+import { getEvidenceTime, type Finder } from './finding.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
-/** The results about leaders, and about what the replicas store. */
+/** The results about what the replicas store. */
 
-export const findFailover: Finder = ({ run, baseline, from }) => {
-  const getIntervals = (side: Observation) => getLeadershipIntervalsUpTo(side.source, side.momentAt(side.to))
-  const intervals = getIntervals(run)
-  const formerLeaders = intervals.findLast((interval) => interval.from < from && interval.leaders.length > 0)?.leaders
-  if (!formerLeaders) return []
-
-  const expected = getIntervals(baseline).flatMap((interval) => (interval.from >= from ? interval.leaders : []))
-  const isNew = (id: string) => !formerLeaders.includes(id) && !expected.includes(id)
-  const undelivered = run.undelivered.filter((message) => formerLeaders.includes(message.from))
-
-  // The protocol may reject the first successor, such as a server that restarts in an old term.
-  const later = intervals.filter((interval) => interval.from >= from)
-  const successors = [...new Set(later.flatMap(({ leaders }) => leaders.filter(isNew)))].slice(0, 2)
-  return successors.map((node) => {
-    const at = later.find(({ leaders }) => leaders.includes(node))?.from ?? from
-    return { kind: 'failover', at, nodes: [node], undelivered, fact: { is: 'takeover' } }
-  })
-}
+const REPLICAS = { type: 'replicas' }
 
 export const getGaps = ({ source, serversAt }: Observation, at: Micros): readonly Gap[] =>
   findReplicaGaps(serversAt(at), source.plan.protocol)
@@ -69,21 +53,83 @@ export const findDivergence: Finder = (comparison) => {
   const left = first.holders.filter((id) => second.lacking.includes(id))
   const right = second.holders.filter((id) => first.lacking.includes(id))
   const undelivered = run.undelivered.filter((message) => left.includes(message.from) && right.includes(message.to))
-  const fact = { is: 'divergence', sides: [left, right] } as const
-  return [{ kind: 'diverged', at, nodes: [...left, ...right], undelivered, fact }]
+  const what = { is: 'divergence', sides: [left, right] } as const
+  return [{ kind: 'diverged', at, nodes: [...left, ...right], subject: REPLICAS, undelivered, what }]
+}
+
+/** Leaves out the servers that catch up without the repair too, unless all do. */
+function getRepairedGaps({ run, previous, from }: Comparison): readonly Gap[] {
+  const gaps = getGaps(run, from)
+  const lasting = gaps
+    .map((gap) => ({
+      ...gap,
+      lacking: gap.lacking.filter((id) => !storesWrite(previous, id, gap.copy.op, previous.to)),
+    }))
+    .filter(({ lacking }) => lacking.length > 0)
+  return lasting.length > 0 && !findMutualGaps(gaps) ? lasting : gaps
+}
+
+function getChangedReplicas({ source, serversAt }: Observation, at: Micros): readonly NodeId[] {
+  const toData = (state: NodeState) => JSON.stringify([state.id, source.plan.protocol.replica(state)])
+  const before = new Set(serversAt(at - 1).map(toData))
+  return serversAt(at).flatMap((state) => (before.has(toData(state)) ? [] : state.id))
+}
+
+const getKeysAtRepair = memoizeWeak(({ run, from }: Comparison) => new Set(getGaps(run, from).map(toKey)))
+
+/** Returns the gaps at `at` that were open at the repair too. */
+const getOldGaps = (comparison: Comparison, at: Micros): readonly Gap[] =>
+  getGaps(comparison.run, at).filter((gap) => getKeysAtRepair(comparison).has(toKey(gap)))
+
+/** Returns the servers that were only behind, and when they have caught up. All gaps are closed at `closedAt`. */
+function findCatchUp(closedAt: Micros, comparison: Comparison) {
+  const { run } = comparison
+  const gaps = getRepairedGaps(comparison)
+  const haveWrites = (at: Micros) =>
+    gaps.every(({ copy, lacking }) => lacking.every((id) => storesWrite(run, id, copy.op, at)))
+  if (findMutualGaps(gaps) || !haveWrites(closedAt)) return undefined
+
+  const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
+  const lackAny = (at: Micros) =>
+    getOldGaps(comparison, at).some(({ lacking }) => lacking.some((id) => nodes.includes(id)))
+  return { nodes, at: findFirstTime(run, (at) => at >= closedAt || (haveWrites(at) && !lackAny(at))) }
+}
+
+/** Finds that a server catches up after its restart, while another fault keeps others behind. */
+function findLoneCatchUp(comparison: Comparison): Omit<Finding, 'kind'> | undefined {
+  const { run, action, from } = comparison
+  if (action.do !== 'restart' && action.do !== 'resume') return undefined
+
+  const missed = getGaps(run, from).filter(({ lacking }) => lacking.includes(action.node))
+  const hasWrites = (at: Micros) => missed.every(({ copy }) => storesWrite(run, action.node, copy.op, at))
+  if (hasWrites(from) || !hasWrites(run.to)) return undefined
+
+  const nodes = [action.node]
+  const what = { is: 'convergence', changed: nodes } as const
+  return { at: findFirstTime(run, hasWrites), nodes, subject: REPLICAS, undelivered: [], what }
+}
+
+/** Finds that a server catches up as it resumes, from the messages that have waited for it. */
+export function findCatchUpAtResume({ run, plan, action, from }: Comparison): Omit<Finding, 'kind'> | undefined {
+  if (action.do !== 'resume') return undefined
+
+  const { node } = action
+  const copies = run.serversAt(from - 1).flatMap((state) => plan.protocol.replica(state))
+  const gainsWrite = copies.some(({ op }) => !storesWrite(run, node, op, from - 1) && storesWrite(run, node, op, from))
+  if (!gainsWrite || getGaps(run, from).some(({ lacking }) => lacking.includes(node))) return undefined
+
+  return { at: from, nodes: [node], subject: REPLICAS, undelivered: [], what: { is: 'convergence', changed: [node] } }
 }
 
 /** Returns when the running replicas agree on the writes on which they differed at a repair. */
-export function findConvergence({ run, from }: Comparison): Omit<Finding, 'kind'> | undefined {
-  const gaps = getGaps(run, from)
-  const keys = new Set(gaps.map(toKey))
-  const areClosed = (at: Micros) => getGaps(run, at).every((gap) => !keys.has(toKey(gap)))
-  if (gaps.length === 0 || !areClosed(run.to)) return undefined
+export function findConvergence(comparison: Comparison): Omit<Finding, 'kind'> | undefined {
+  const { run, from } = comparison
+  const areClosed = (at: Micros) => getOldGaps(comparison, at).length === 0
+  if (areClosed(from)) return undefined
+  if (!areClosed(run.to)) return findLoneCatchUp(comparison)
 
-  const at = findFirstTime(run, (time) => areClosed(time) && !findMutualGaps(getGaps(run, time)))
-  const behind = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
-  const hasCaughtUp = (id: NodeId) =>
-    gaps.every(({ copy, lacking }) => !lacking.includes(id) || storesWrite(run, id, copy.op, at))
-  const isCatchUp = !findMutualGaps(gaps) && behind.every(hasCaughtUp)
-  return { at, nodes: isCatchUp ? behind : [], fact: { is: 'convergence' } }
+  const closedAt = findFirstTime(run, (at) => areClosed(at) && !findMutualGaps(getGaps(run, at)))
+  const { at, nodes } = findCatchUp(closedAt, comparison) ?? { at: closedAt, nodes: [] }
+  const what = { is: 'convergence', changed: getChangedReplicas(run, at) } as const
+  return { at, nodes, subject: REPLICAS, undelivered: [], what }
 }

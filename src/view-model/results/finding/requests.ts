@@ -1,13 +1,12 @@
-import type { Message } from '#core/engine/protocol.ts'
-import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { Message, Micros } from '#core/engine/protocol.ts'
+import type { Finding, UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import { getAddedInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
 import { wasResponseAwaited, type OperationRecord } from '#core/engine/world.ts'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy, uniqueBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
 import type { Comparison } from './comparison.ts'
-import { getEvidenceTime, type Finder, type Finding } from './finding.ts'
+import { getEvidenceTime, type Finder } from './finding.ts'
 import { getCause, getUndeliveredAfter, type Observation } from './observed-run.ts'
 
 /** The results that clients see. Requests are paired by their ids. */
@@ -28,23 +27,34 @@ export const findCounterpart = ({ op }: OperationRecord, other: Observation) => 
 
 export const hasResponse = ({ outcome }: OperationRecord): boolean => outcome === 'ok' || outcome === 'failed'
 
+export const aboutRequest = (request: OperationRecord) => ({
+  subject: { type: 'request', id: request.op.id },
+  nodes: [request.client],
+  request,
+})
+
 /** Returns the undelivered messages of a request. Those of servers come first, because they say more. */
 function getUndeliveredOfRequest(request: OperationRecord, { run, history, from }: Comparison) {
   const { callId, calledAt, client, returnedAt = Infinity } = request
   const earlier = calledAt < from ? getUndeliveredAfter(history, callId).filter(({ at }) => at < from) : []
-  const later = getUndeliveredAfter(run, callId).filter(({ send }) => earlier.every((lost) => lost.send !== send))
+  const later = getUndeliveredAfter(run, callId)
 
   // A message that was sent with the response, or after it, is not its cause.
   const responseStep = findResponseStep(request, run)
-  const messages = [...earlier, ...later].filter(
-    ({ at, send }) => at <= returnedAt && (run.source.timeline.trace[send]?.step ?? 0) < responseStep,
-  )
+  const isBeforeResponse = ({ at, send }: UndeliveredMessage) =>
+    at <= returnedAt && (run.eventAt(send)?.step ?? 0) < responseStep
+  // After a wait in a queue, the response is caused by another request.
+  const responses = history.undelivered.filter((lost) => isResponseTo(request, lost))
+  const messages = uniqueBy([...earlier, ...later, ...responses], ({ send }) => send).filter(isBeforeResponse)
   return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
 }
 
-/** Returns the step in which the message was sent that ends a request. Infinity if it is open, or has timed out. */
+const isResponseTo = ({ client, op }: OperationRecord, { to, message }: UndeliveredMessage): boolean =>
+  to === client && message.type === 'response' && 'id' in message && message.id === op.id
+
+/** Returns the step in which a request's response was sent, even if it came too late. Infinity if none has arrived. */
 function findResponseStep({ op }: OperationRecord, run: Observation): number {
-  const end = run.events.find((event) => event.kind === 'return' && event.op === op.id)
+  const end = run.events.findLast((event) => event.kind === 'return' && event.op === op.id)
   const arrival = run.events.find(({ kind, step }) => kind === 'deliver' && step === end?.step)
   return (arrival && getCause(run, arrival)?.step) ?? Infinity
 }
@@ -52,23 +62,49 @@ function findResponseStep({ op }: OperationRecord, run: Observation): number {
 /** If many changed requests have the same outcome, the first ones stand for the others. */
 const MAX_COMPARED_REQUESTS = 30
 
-/** Returns true if a request does not end as it does in the baseline, or ends noticeably later. */
+/** A request that takes more than this many times as long is delayed, however fast the playback is. */
+const MAX_SLOWDOWN = 4
+
+/** Returns how much later a request ends than `usual`, or `undefined` if that is too little to notice. */
+function findShift(request: OperationRecord, usual: OperationRecord, second: Micros): Micros | undefined {
+  const getDuration = ({ calledAt, returnedAt = Infinity }: OperationRecord) => returnedAt - calledAt
+  const shift = (request.returnedAt ?? Infinity) - (usual.returnedAt ?? 0)
+
+  const isMuchSlower = shift > 0 && getDuration(request) > MAX_SLOWDOWN * getDuration(usual)
+  return Math.abs(shift) >= second || isMuchSlower ? shift : undefined
+}
+
+/** Returns true if a request was open at a repair, and would have ended sooner without the fault. */
+export function hasWaitedForRepair(request: OperationRecord, { baseline, from, second }: Comparison): boolean {
+  const usual = findCounterpart(request, baseline)
+  return request.calledAt < from && (!usual || !hasResponse(usual) || (findShift(request, usual, second) ?? 0) > 0)
+}
+
+/** Returns true if a request does not end as it does in the baseline, or at a noticeably different time. */
 function hasChanged(request: OperationRecord, { baseline, second }: Comparison): boolean {
   const expected = findCounterpart(request, baseline)
-  if (!expected || !hasResponse(expected)) return false
+  if (!expected) return false
+  if (!hasResponse(expected)) return hasResponse(request)
 
-  const delay = (request.returnedAt ?? Infinity) - (expected.returnedAt ?? 0)
-  return request.outcome !== expected.outcome || !hasSameJsonText(request.value, expected.value) || delay >= second
+  const isShifted = findShift(request, expected, second) !== undefined
+  return request.outcome !== expected.outcome || !hasSameJsonText(request.value, expected.value) || isShifted
+}
+
+/** After a repair, a request that was lost earlier does not show that the system is still blocked. */
+function isOutdated(request: OperationRecord, requests: readonly OperationRecord[], comparison: Comparison): boolean {
+  const { isRepair, from } = comparison
+  if (!isRepair || request.calledAt >= from) return false
+
+  const isFollowed = requests.some(({ client, calledAt }) => client === request.client && calledAt > request.calledAt)
+  const isServiceBack = requests.some(({ calledAt, outcome }) => calledAt >= from && outcome === 'ok')
+  return isFollowed || (isServiceBack && request.outcome === 'unknown')
 }
 
 export const findRequestChanges: Finder = (comparison) => {
   const requests = getRequests(comparison)
-  // After a repair, a request that was lost earlier does not show that the system is still blocked.
-  const isOutdated = ({ calledAt, client }: OperationRecord) =>
-    comparison.isRepair &&
-    calledAt < comparison.from &&
-    requests.some((later) => later.client === client && later.calledAt > calledAt)
-  const changed = requests.filter((request) => hasChanged(request, comparison) && !isOutdated(request))
+  const changed = requests.filter(
+    (request) => hasChanged(request, comparison) && !isOutdated(request, requests, comparison),
+  )
   const byOutcome = groupBy(changed, ({ outcome }) => outcome)
   return [...byOutcome.values()]
     .flatMap((alike) => alike.slice(0, MAX_COMPARED_REQUESTS))
@@ -80,40 +116,47 @@ export const findRequestChanges: Finder = (comparison) => {
 export const hasLaterRequest = ({ plan, action }: Comparison): boolean =>
   getAddedInterventions(plan).some((entry) => entry.do === 'op' && entry.atMs >= action.atMs)
 
-/** Returns the one of `requests` that has led to the delayed message. */
-export function findRequestOfDelayed(requests: readonly OperationRecord[], { run, delayed }: Comparison) {
-  let event: TraceEvent | undefined = delayed && run.source.timeline.trace[delayed.send]
+/** Returns the one of `requests` that has led to a message, given the trace id of its `send` event. */
+export function findRequestOf(send: number, requests: readonly OperationRecord[], run: Observation) {
+  let event = run.eventAt(send)
   while (event && event.kind !== 'call') event = getCause(run, event)
   return requests.find(({ callId }) => callId === event?.id)
 }
 
 function compareRequest(request: OperationRecord, comparison: Comparison): readonly Finding[] {
-  const { baseline, previous, from, isRepair, second } = comparison
+  const { baseline, previous, isRepair } = comparison
   const expected = findCounterpart(request, baseline) ?? request
   const undelivered = getUndeliveredOfRequest(request, comparison)
-  if (!hasResponse(request)) {
-    // Later requests say more about the action than one whose message was lost before it.
-    const wasLostEarlier = request.calledAt < from && undelivered.every(({ at }) => at < from)
-    const isBesideThePoint = wasLostEarlier && comparison.action.do !== 'hold' && hasLaterRequest(comparison)
-    return isBesideThePoint ? [] : [findMissingResponse(request, expected, undelivered, comparison)]
-  }
+  if (!hasResponse(request)) return [findMissingResponse(request, expected, undelivered, comparison)]
 
-  const at = request.returnedAt ?? Infinity
-  const about = { at, request, nodes: [request.client], undelivered }
+  const about = { ...aboutRequest(request), at: request.returnedAt ?? Infinity, undelivered }
   if (request.outcome === 'failed' && expected.outcome === 'ok')
-    return [{ ...about, kind: 'rejected', fact: { is: 'failure', request } }]
+    return [{ ...about, kind: 'rejected', what: { is: 'failure', request } }]
 
-  const other = findCounterpart(request, previous)
-  if (isRepair || request.outcome !== 'ok' || other?.outcome !== 'ok') return []
+  const usual = isRepair ? undefined : findCounterpart(request, previous)
+  return usual ? compareResponses(request, usual, comparison).map((difference) => ({ ...about, ...difference })) : []
+}
+
+type Difference = Pick<Finding, 'kind' | 'what'>
+
+function compareResponses(
+  request: OperationRecord,
+  usual: OperationRecord,
+  { second }: Comparison,
+): readonly Difference[] {
+  if (request.outcome !== usual.outcome) return [{ kind: 'side-effect', what: { is: 'otherOutcome', request, usual } }]
 
   // A protocol may dismiss the other value. The request is then still late.
-  const differences: Finding[] = []
-  if (!request.op.txn && !hasSameJsonText(request.value, other.value))
-    differences.push({ ...about, kind: 'different-result', fact: { is: 'otherValue', request, usual: other.value } })
+  const differences: Difference[] = []
+  const isOk = request.outcome === 'ok'
+  if (isOk && !request.op.txn && !hasSameJsonText(request.value, usual.value))
+    differences.push({ kind: 'different-result', what: { is: 'otherValue', request, usual: usual.value } })
 
-  const by = at - (other.returnedAt ?? at)
-  if (by >= second)
-    differences.push({ ...about, kind: 'delayed', fact: { is: 'late', work: { is: 'success', request }, by } })
+  const by = findShift(request, usual, second)
+  if (by !== undefined) {
+    const work = { is: isOk ? 'success' : 'failure', request } as const
+    differences.push({ kind: isOk && by > 0 ? 'delayed' : 'side-effect', what: { is: 'shifted', work, by } })
+  }
   return differences
 }
 
@@ -124,9 +167,9 @@ function findMissingResponse(
   comparison: Comparison,
 ): Finding {
   const { client, returnedAt, late } = request
-  const about = { request, nodes: [client] }
+  const about = aboutRequest(request)
   if (late && returnedAt !== undefined)
-    return { ...about, kind: 'outcome-unknown', at: returnedAt, undelivered, fact: { is: 'timeout', request } }
+    return { ...about, kind: 'outcome-unknown', at: returnedAt, undelivered, what: { is: 'timeout', request } }
 
   const isAbout = (message: Message) => !('id' in message) || message.id === request.op.id
   const lostResponses = undelivered.filter(
@@ -139,5 +182,5 @@ function findMissingResponse(
   const overdueAt = request.calledAt + (expected.returnedAt ?? 0) - expected.calledAt
   const at = Math.max(Math.min(overdueAt, returnedAt ?? Infinity), getEvidenceTime(reasons, comparison))
   const kind = isInDoubt ? 'outcome-unknown' : 'blocked'
-  return { ...about, kind, at, undelivered: reasons, fact: { is: 'noResponse', request } }
+  return { ...about, kind, at, undelivered: reasons, what: { is: 'noResponse', request } }
 }

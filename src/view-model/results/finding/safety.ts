@@ -1,5 +1,6 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Finding } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
@@ -7,7 +8,6 @@ import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '#view-model/narration/visible-state.ts'
 import { getResultKind, SPLIT_BRAIN_CHECKS } from '#view-model/narration/what-can-go-wrong.ts'
 import { hasOtherOwnFault, type Comparison } from './comparison.ts'
-import type { Finder, Finding } from './finding.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
 /** The results that only a checker may report. Those that the baseline has too are marked, and not left out. */
@@ -21,13 +21,33 @@ export const getLostWrites = ({ source, momentAt }: Observation, at: Micros) =>
 export const getUnavailableWrites = ({ source, momentAt }: Observation, at: Micros) =>
   getWritesWithDurability('outOfReach', source, momentAt(at))
 
+/** Returns the event that has removed a lost write from the last running server, if any server stored it. */
+export const findLoss = ({ op }: OperationRecord, { source, momentAt }: Observation, at: Micros) =>
+  source.writeStatusesAt(momentAt(at)).get(op.id)?.lostBy
+
 const getIds = (writes: readonly OperationRecord[]): ReadonlySet<string> => new Set(writes.map(({ op }) => op.id))
 
 const getClients = (writes: readonly OperationRecord[]): readonly NodeId[] => [
   ...new Set(writes.map(({ client }) => client)),
 ]
 
-export const findLostWrites: Finder = ({ run, baseline, since, from }) => {
+const aboutWrite = (request: OperationRecord) => ({
+  subject: { type: 'write', id: request.op.id },
+  request,
+  undelivered: [],
+})
+
+/** Returns the trace ids of the responses, deliveries and the step that a verdict names as its evidence. */
+function getEvidenceEvents(verdict: Verdict | undefined, { worldAt, to }: Observation): readonly number[] {
+  // The evidence is that of the first violation.
+  if (!verdict || verdict.again) return []
+
+  const { operations = [], messages = [], trace = [] } = verdict.evidence
+  const requests = worldAt(to).operations.filter(({ op }) => operations.includes(op.id))
+  return [requests.map(({ returnId, callId }) => returnId ?? callId), messages, trace].flat()
+}
+
+export function findLostWrites({ run, baseline, since, from }: Comparison): readonly Finding[] {
   const all = getLostWrites(run, run.to)
   if (all.length === 0) return []
 
@@ -46,17 +66,26 @@ export const findLostWrites: Finder = ({ run, baseline, since, from }) => {
     const request = writes.find(({ op }) => !usual.has(op.id)) ?? writes[0]
     if (!request) return []
 
-    const fact = { is: 'lostWrites', writes, isFirstLoss: known.size === 0 } as const
-    const verdict = getVerdict(run, DURABILITY_CHECK, at)
+    const what = { is: 'lostWrites', writes, check: DURABILITY_CHECK, checkedAt: at } as const
+    const events = writes.flatMap((write) => findLoss(write, run, at)?.traceId ?? [])
     const nodes = getClients(writes)
     // What the action destroys at once is its own doing, even if it would be lost later.
     const isUsual = at > from && writes.every(({ op }) => usual.has(op.id))
-    return { kind: 'lost-write', at, nodes, request, fact, check: DURABILITY_CHECK, verdict, isAnyway: isUsual }
+    return {
+      kind: 'lost-write',
+      at,
+      nodes,
+      ...aboutWrite(request),
+      what,
+      events,
+      check: DURABILITY_CHECK,
+      isAnyway: isUsual,
+    }
   })
 }
 
 /** Finds acknowledged writes that no running server has at the end, but that a restart could bring back. */
-export const findUnavailableWrites: Finder = ({ run, baseline }) => {
+export function findUnavailableWrites({ run, baseline }: Comparison): readonly Finding[] {
   const all = getUnavailableWrites(run, run.to)
   if (all.length === 0) return []
 
@@ -78,8 +107,17 @@ export const findUnavailableWrites: Finder = ({ run, baseline }) => {
   const usual = getIds(getUnavailableWrites(baseline, baseline.to))
   const isAnyway = writes.every(({ op }) => usual.has(op.id))
   const holders = [...new Set(writes.flatMap(getHolders))]
-  const fact = { is: 'unavailableWrites', writes, holders, leader } as const
-  return [{ kind: 'unavailable-write', at, nodes: leader === undefined ? holders : [leader], request, fact, isAnyway }]
+  const what = { is: 'unavailableWrites', writes, holders, leader } as const
+  return [
+    {
+      kind: 'unavailable-write',
+      at,
+      nodes: leader === undefined ? holders : [leader],
+      ...aboutWrite(request),
+      what,
+      isAnyway,
+    },
+  ]
 }
 
 function getOnlyLeader({ source, momentAt }: Observation, at: Micros): NodeId | undefined {
@@ -94,64 +132,97 @@ export const getViolators = (verdict: Verdict | undefined): readonly NodeId[] =>
   verdict?.again?.nodes ?? verdict?.evidence.nodes ?? []
 
 /** Returns true for a violation that begins after the action, or that lasts beyond it. */
-export function isViolatedAfter(verdict: Verdict | undefined, { from, isRepair }: Comparison): boolean {
+export function isViolatedAfter(verdict: Verdict | undefined, comparison: Comparison): boolean {
   if (verdict?.holds !== false) return false
 
+  const { from, isRepair } = comparison
   const { check, until } = verdict
-  const isOngoing = SPLIT_BRAIN_CHECKS.includes(check) && until === undefined
-  return getStart(verdict) >= from || isOngoing || (!isRepair && (until ?? 0) > from)
+  if (getStart(verdict) >= from) return true
+  if (until === undefined) return SPLIT_BRAIN_CHECKS.includes(check)
+
+  // A violation that a repair ends is not its result. A verdict keeps only the end of a repeated one.
+  return until > from && !(isRepair && wasUnderWay(verdict, comparison))
 }
 
-export const findViolations: Finder = (comparison) => {
-  const { run, baseline, from, plan, second } = comparison
+/** Returns true if a violation begins again in one run, while it has simply gone on in the `other`. */
+export function isUninterrupted(other: Verdict | undefined, verdict: Verdict | undefined): boolean {
+  if (other?.holds !== false || other.until !== undefined || !verdict?.again) return false
+  return verdict.again.nodes.every((id) => getViolators(other).includes(id))
+}
 
-  return verdictsAt(run.source, run.momentAt(run.to)).flatMap((last): readonly Finding[] => {
-    const { check, until } = last
-    if (check === DURABILITY_CHECK || !isViolatedAfter(last, comparison)) return []
+export function findViolations(comparison: Comparison): readonly Finding[] {
+  const { source, momentAt, to } = comparison.run
+  return verdictsAt(source, momentAt(to))
+    .filter((last) => last.check !== DURABILITY_CHECK && isViolatedAfter(last, comparison))
+    .flatMap((last) => findViolation(last, comparison))
+}
 
-    // If the action makes a check fail sooner, that is its own doing.
-    const usualUntil = Math.max(getStart(last), from) + second
-    const usual = getVerdict(baseline, check, baseline.to)
-    const isAnyway = usual !== undefined && isViolatedAfter(usual, comparison) && getStart(usual) <= usualUntil
-    const isOver = getStart(last) < from && until !== undefined
-    // What the algorithm never guaranteed is news only if one of the user's faults may have caused it.
-    const isUsual = isForComparison(last, plan) && !hasOtherOwnFault(comparison)
-    if (isAnyway && (isOver || isUsual)) return []
+/** `last` is the check's verdict at the end. */
+function findViolation(last: Verdict, comparison: Comparison): readonly Finding[] {
+  const { run, baseline, plan } = comparison
+  const { check } = last
+  const isAnyway = isViolatedAnyway(last, comparison)
+  const at = findFirstTime(run, (time) => isViolatedAfter(getVerdict(run, check, time), comparison))
+  const verdict = getVerdict(run, check, at) ?? last
+  if (isAnyway && !isNews(verdict, last, comparison)) return []
 
-    const at = findFirstTime(run, (time) => isViolatedAfter(getVerdict(run, check, time), comparison))
-    const verdict = getVerdict(run, check, at) ?? last
-    const shared = { at, check, verdict, isAnyway }
-    if (SPLIT_BRAIN_CHECKS.includes(check))
-      return findRivals({ ...shared, at: getOnset(shared, comparison) }, until, run)
+  const violation: Finding = {
+    kind: getResultKind(verdict, plan.protocol) === 'blocked' ? 'blocked' : 'violation',
+    at,
+    what: { is: 'violation', check, checkedAt: at },
+    subject: { type: 'guarantee', id: check },
+    nodes: getViolators(verdict),
+    events: getEvidenceEvents(verdict, run),
+    undelivered: [],
+    check,
+    isAnyway: isAnyway || isUninterrupted(getVerdict(baseline, check, at), verdict),
+  }
 
-    // The end of a violation that was under way is no new violation.
-    const before = getStart(verdict) < from ? getVerdict(run, check, from - 1) : undefined
-    if (before?.holds === false && before.until === undefined) return []
+  if (SPLIT_BRAIN_CHECKS.includes(check)) return findRivals(violation, verdict, last.until, comparison)
+  return wasUnderWay(verdict, comparison) ? [] : [violation]
+}
 
-    const kind = getResultKind(verdict, plan.protocol) === 'blocked' ? 'blocked' : 'violation'
-    return [{ ...shared, kind, nodes: getViolators(verdict), fact: { is: 'violation' } }]
-  })
+/** If the action makes a check fail sooner, that is its own doing. */
+function isViolatedAnyway(last: Verdict, comparison: Comparison): boolean {
+  const { baseline, from, second } = comparison
+  const usual = getVerdict(baseline, last.check, baseline.to)
+  if (!usual || !isViolatedAfter(usual, comparison)) return false
+  return getStart(usual) <= Math.max(getStart(last), from) + second
+}
+
+/** A property that was never guaranteed is news only if the scenario is about it, or a user's fault may be its cause. */
+function isNews(first: Verdict, last: Verdict, comparison: Comparison): boolean {
+  // Once a repeated violation has ended, the last verdict no longer has its start.
+  const isOver = Math.max(getStart(first), getStart(last)) < comparison.from && last.until !== undefined
+  const isTopic = comparison.plan.scenario.expect.some((entry) => 'check' in entry && entry.check === last.check)
+  return !isOver && (isTopic || !isForComparison(last, comparison.plan) || hasOtherOwnFault(comparison))
+}
+
+/** The end of a violation that was under way is no new violation. */
+function wasUnderWay(verdict: Verdict, { run, from }: Comparison): boolean {
+  const before = getStart(verdict) < from ? getVerdict(run, verdict.check, from - 1) : undefined
+  return before?.holds === false && before.until === undefined
 }
 
 /** A split brain can begin between two steps, when an exception of its invariant becomes overdue. */
-function getOnset({ at, verdict }: { readonly at: Micros; readonly verdict: Verdict }, comparison: Comparison): Micros {
+function getOnset(verdict: Verdict, at: Micros, comparison: Comparison): Micros {
   const start = Math.max(comparison.from, getStart(verdict))
   return start < at && isViolatedAfter(getVerdict(comparison.run, verdict.check, start), comparison) ? start : at
 }
 
 /** Returns the start of a split brain, and its end if it has one. */
-function findRivals(
-  shared: Pick<Finding, 'at' | 'isAnyway'> & { readonly verdict: Verdict },
-  until: Micros | undefined,
-  run: Observation,
-): readonly Finding[] {
-  const { at, verdict } = shared
-  const nodes = getViolators(verdict)
+function findRivals(violation: Finding, verdict: Verdict, until: Micros | undefined, comparison: Comparison) {
+  const { run } = comparison
+  const { nodes } = violation
+  const { check } = verdict
+
+  const at = getOnset(verdict, violation.at, comparison)
+  const what = { is: 'rivals', check, checkedAt: violation.at } as const
   const undelivered = run.undelivered.filter(({ from }) => nodes.includes(from))
-  const start: Finding = { ...shared, kind: 'split-brain', nodes, undelivered, fact: { is: 'rivals' } }
+  const start: Finding = { ...violation, kind: 'split-brain', at, what, subject: { type: 'leader' }, undelivered }
   if (until === undefined) return [start]
   if (until <= at) return [{ ...start, duration: 0 }]
 
-  const end = findFirstTime(run, (time) => time > at && (getVerdict(run, verdict.check, time)?.until ?? 0) > at)
+  const end = findFirstTime(run, (time) => time > at && (getVerdict(run, check, time)?.until ?? 0) > at)
   return [start, { ...start, at: end, duration: end - Math.min(getStart(verdict), at) }]
 }

@@ -1,52 +1,81 @@
 import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
 import { areConnected } from '#core/engine/network/reachability.ts'
-import type { ObservedRun } from '#core/engine/protocol/results.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { ActionFact, Finding } from '#core/engine/protocol/results.ts'
 import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { omit } from '#lib/omit.ts'
 import type { Run } from '#runtime/run.ts'
+import type { Context } from '../context.ts'
 import { getOwnedActions, type Comparison } from './comparison.ts'
-import type { Fact, Finding } from './finding.ts'
-import { getStoppedMessages } from './harmless.ts'
+import { getStoppedMessages } from './finding.ts'
 
 /** The results of an action that changes no request and no output of the algorithm. */
 
+/** Returns the fields of a finding that is only about the action. */
+export const aboutAction = (what: ActionFact, at: Micros) => ({
+  what,
+  at,
+  subject: { type: 'action' },
+  nodes: [],
+  undelivered: [],
+})
+
 /** Finds that an edit was not applied, or was already in effect. */
-export function findNoOp(edit: UserScriptEdit, { run, baseline, from, plan }: Comparison): Finding | undefined {
+export function findNoOp(edit: UserScriptEdit, comparison: Comparison): Finding | undefined {
+  const { from, plan, simultaneous } = comparison
+  const entries = getEditInterventions(edit)
   // Even a replacement that does nothing changes the run, which lacks the original.
   if (edit.isRemoved || edit.replaced) return undefined
+  if (simultaneous.some((entry) => !entries.includes(entry))) return undefined
   // After a rerun, an earlier drop may have lost its message. The other faults still have a result.
   if ('sentAtMs' in edit.intervention && getOwnedActions(plan).length > 1) return undefined
 
-  const create = (fact: Fact): Finding => ({ kind: 'unchanged', at: from, nodes: [], fact })
-  const entries = getEditInterventions(edit)
+  const what = findUnapplied(entries, comparison) ?? findRedundancy(entries, comparison)
+  return what && { ...aboutAction(what, from), kind: 'unchanged' }
+}
+
+function findUnapplied(entries: readonly Intervention[], { run, plan }: Comparison): ActionFact | undefined {
   const states = entries.map((entry) => run.worldAt(run.to).script[plan.script.indexOf(entry)])
   const [first] = states
-  if (first?.state === 'armed') return create({ is: 'unmatched' })
-  if (first?.state === 'skipped' && states.every((other) => other?.state === 'skipped'))
-    return create({ is: 'skipped', reason: first.reason })
+  if (first?.state === 'armed') return { is: 'unmatched' }
 
-  const isSeparated = (entry: Intervention) =>
-    entry.do === 'cut' &&
-    [from - 1, run.to].every(
-      (at) => !areConnected({ sides: baseline.worldAt(at).sides, links: [] }, entry.from, entry.to),
-    )
-  const isHealedLater = plan.script.some((entry) => entry.do === 'heal' && entry.atMs > edit.intervention.atMs)
-  if (!isHealedLater && entries.every(isSeparated)) return create({ is: 'separated' })
+  const areAllSkipped = first?.state === 'skipped' && states.every((other) => other?.state === 'skipped')
+  return areAllSkipped ? { is: 'skipped', reason: first.reason } : undefined
+}
 
-  const { setsState } = getInterventionTraits(edit.intervention.do)
-  return setsState && entries.every((entry) => wasInEffect(run.source, entry)) ? create({ is: 'redundant' }) : undefined
+function findRedundancy(entries: readonly Intervention[], comparison: Comparison): ActionFact | undefined {
+  if (entries.every((entry) => isCutInPartition(entry, comparison))) return { is: 'separated' }
+
+  const isRedundant = (entry: Intervention) =>
+    getInterventionTraits(entry.do).setsState && wasInEffect(comparison.run.source, entry)
+  return entries.every(isRedundant) ? { is: 'redundant' } : undefined
+}
+
+function isCutInPartition(cut: Intervention, { baseline, plan, from }: Comparison): boolean {
+  if (cut.do !== 'cut') return false
+
+  const isSeparated = (at: Micros) => !areConnected({ sides: baseline.worldAt(at).sides, links: [] }, cut.from, cut.to)
+  const isHealedLater = plan.script.some((entry) => entry.do === 'heal' && entry.atMs > cut.atMs)
+  return !isHealedLater && isSeparated(from - 1) && isSeparated(baseline.to)
 }
 
 /** Finds that a dropped message was going to a crashed node, or across a partition. */
-export function findFutileDrop({ action, isOtherEdit, run, previous, from }: Comparison): Finding | undefined {
-  if (isOtherEdit || action.do !== 'drop') return undefined
+export function findFutileDrop({
+  action,
+  simultaneous,
+  isOtherEdit,
+  run,
+  previous,
+  from,
+}: Comparison): Finding | undefined {
+  if (isOtherEdit || action.do !== 'drop' || simultaneous.length > 1) return undefined
 
   const [dropped, ...others] = run.undelivered.filter(({ why, at }) => why === 'dropped' && at === from)
+  // The message was sent before the drop, when the two runs were still one.
   const usual = previous.undelivered.find(({ send }) => send === dropped?.send)
   if (others.length > 0 || (usual?.why !== 'refused' && usual?.why !== 'blocked')) return undefined
-  return { kind: 'unchanged', at: usual.at, nodes: [usual.to], fact: { is: 'futile', usual } }
+  return { ...aboutAction({ is: 'futile', usual }, usual.at), kind: 'unchanged', nodes: [usual.to] }
 }
 
 /** Returns true if an intervention changed nothing, such as a partition that was already there. */
@@ -74,29 +103,12 @@ const serializeSettings = ({ nodes, links, sides, config }: WorldSnapshot): stri
 /** A sandbox adds its requests a moment after a fault, so the run is not called idle at once. */
 const IDLE_SECONDS = 2
 
-/** Describes an action for which nothing else was found, by a node's reaction or by the messages that it stops. */
-export function findUnchanged(comparison: Comparison): Finding {
-  const { from, dueAt, second } = comparison
-  const undelivered = getStoppedMessages(comparison).filter(({ at }) => at <= dueAt)
-  const idleAt = from + IDLE_SECONDS * second
+/** Returns the finding that every difference between the runs outranks, with the messages that the action stops. */
+export function findNoDifference(context: Context): Finding {
+  const { run, from, dueAt, second } = context
+  const undelivered = getStoppedMessages(run.undelivered, context).filter(({ at }) => at <= dueAt)
 
-  const note = findReaction(comparison)
-  if (note) {
-    const at = Math.max(idleAt, note.at)
-    return { kind: 'same-outcome', at, nodes: [note.node], note, undelivered, fact: { is: 'reaction' } }
-  }
-
-  const at = Math.max(idleAt, undelivered[0]?.at ?? 0)
+  const at = Math.max(from + IDLE_SECONDS * second, undelivered[0]?.at ?? 0)
   const nodes = [...new Set(undelivered.map(({ to }) => to))]
-  return { kind: 'unchanged', at, nodes, undelivered, fact: { is: 'unneeded' } }
-}
-
-/** Returns the first decision of a kind that its node does not take without the action. */
-function findReaction({ run, previous, dueAt }: Comparison): TraceEventOf<'note'> | undefined {
-  const getDecisions = ({ events }: ObservedRun) =>
-    events.flatMap((event) => (event.kind === 'note' && event.significance !== 'routine' ? event : []))
-  const toKey = ({ node, note }: TraceEventOf<'note'>) => `${node} ${note}`
-
-  const usual = new Set(getDecisions(previous).map(toKey))
-  return getDecisions(run).find((note) => note.at <= dueAt && !usual.has(toKey(note)))
+  return { ...aboutAction({ is: 'noDifference' }, at), kind: 'unchanged', nodes, undelivered }
 }

@@ -1,6 +1,6 @@
 // @module-tag slow
-import { expect, test } from 'vitest'
-import type { ShownResult } from '../result.ts'
+import { describe, expect, test } from 'vitest'
+import type { Result } from '../result.ts'
 import { checkAnswer, findFalseClaims } from './claim-checks.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
@@ -8,24 +8,66 @@ const user = (await SandboxUser.open('raft')).wait(40)
 const follower = user.servers.at(-1) ?? ''
 user.act({ do: 'crash', node: follower })
 const { answer } = user
-const last = answer.results.at(-1) as ShownResult
+const last = answer.results.at(-1) as Result
 
 test('accepts the answer to the crash of a follower', () => {
-  expect(last).toMatchObject({ kind: 'tolerated', request: expect.any(String) as string })
+  expect(last).toMatchObject({ kind: 'tolerated', subject: { type: 'request' } })
   expect(findFalseClaims(user)).toEqual([])
 })
 
-test.each<[string, Partial<ShownResult>]>([
-  ['A node does not exist', { nodes: ['n99'] }],
-  ['The successor is no leader', { kind: 'failover', nodes: [follower] }],
+test.each<[string, Partial<Result>]>([
+  ['A node does not exist', { subject: { ...last.subject, nodes: ['n99'] } }],
+  ['The successor is no leader', { kind: 'failover', subject: { ...last.subject, type: 'leader', nodes: [follower] } }],
   ['The request’s outcome is ok', { kind: 'blocked' }],
   ['The request has not been sent', { since: 0 }],
   ['A running server has the write', { kind: 'lost-write' }],
   ['one-leader-per-term is not violated', { kind: 'violation', check: 'one-leader-per-term' }],
-  ['Nothing is prevented', { kind: 'prevented', until: Infinity }],
+  ['Nothing is prevented', { kind: 'prevented', isEnding: true }],
   ['The partition has healed', { text: 'A partition separates the servers.' }],
+  ['The partition stopped no message', { text: 'Blocked: a partition separated S2 from S5.' }],
+  ['The message arrived', { text: 'Blocked: S2’s AppendEntries to S1 was lost.' }],
+  ['A server did not reply', { text: 'Tolerated: S1 and S5 replied to S2.' }],
+  ['No fast clock matters', { text: 'Delayed: it is late, because S1’s clock is fast.' }],
+  ['More than one sentence', { sentence: 'It succeeds. S5 has crashed.' }],
   ['The results are not in order', { at: 0 }],
 ])('rejects a changed result: %s', (problem, change) => {
   const results = [...answer.results.slice(0, -1), { ...last, ...change }]
   expect(checkAnswer({ ...answer, results }, user.player.run(), user.edit).join('\n')).toContain(problem)
+})
+
+/** Checks the user's last answer, with other fields in its last result. */
+function checkChanged({ answer: original, player, edit }: SandboxUser, change: Partial<Result>): string {
+  const results = original.results.map((result) =>
+    result === original.results.at(-1) ? { ...result, ...change } : result,
+  )
+  return checkAnswer({ ...original, results }, player.run(), edit).join('\n')
+}
+
+describe('rejects a false reason of version 1.2', () => {
+  const open = async (...args: Parameters<typeof SandboxUser.open>) => (await SandboxUser.open(...args)).wait(15)
+
+  test('a leader whose messages arrive “reaches no other”', async () => {
+    const raft = await open('raft-3')
+    for (const from of ['n1', 'n3']) raft.act({ do: 'cut', from, to: 'n2', oneWay: true })
+    const text = 'Blocked: S2 needs 2 of 3 servers to commit x = 3, and reaches no other.'
+    expect(checkChanged(raft, { text })).toContain('The server reaches others')
+  })
+
+  test('a restart is blamed for the failover after the crash', async () => {
+    const pbft = (await open('pbft')).act({ do: 'crash', node: 'n1' }).wait(3).act({ do: 'restart', node: 'n1' })
+    const text = 'Failover: S2 took over as primary, because S1 restarted.'
+    expect(checkChanged(pbft, { text })).toContain('The failover does not need the repair')
+  })
+
+  test('a majority “is enough” for a leader that got no reply', async () => {
+    const raft = await open('raft-3', {}, ['majority-to-commit'])
+    raft.act({ do: 'crash', node: 'n1' }).act({ do: 'crash', node: 'n3' })
+    const text = 'Tolerated: Ana’s x = 3 succeeds, because the leader, S2, needs responses from only 2 of 3 servers.'
+    expect(checkChanged(raft, { text })).toContain('Too few servers replied')
+  })
+
+  test('a fault that makes the client retry is “tolerated”', async () => {
+    const raft = (await open('raft-3')).act({ do: 'crash', node: 'n2' })
+    expect(checkChanged(raft, { kind: 'tolerated' })).toMatch(/ends differently[^]*The leader changes/)
+  })
 })

@@ -1,13 +1,14 @@
 import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import { getAddedInterventions, getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import { lazy } from '#lib/memoize.ts'
 import type { Run } from '#runtime/run.ts'
 import { RunOracle } from '#view-model/narration/testing/run-oracle.ts'
 import type { FaultAnswer } from '../result.ts'
 import { dataChecks, type Evidence } from './data-checks.ts'
-import type { SandboxUser } from './sandbox-faults.ts'
+import { checkReasons } from './reason-checks.ts'
+import { formatResult, type SandboxUser } from './sandbox-faults.ts'
 import { textChecks } from './text-checks.ts'
 
 export const findFalseClaims = (user: SandboxUser): readonly string[] =>
@@ -18,9 +19,9 @@ export function checkAnswer(answer: FaultAnswer, run: Run, edit: UserScriptEdit)
   const { results } = answer
   const evidence = collectEvidence(answer, run, edit)
   const problems = results.flatMap((result) =>
-    [...dataChecks, ...textChecks].flatMap((check) => {
+    [...dataChecks, ...textChecks, checkReasons].flatMap((check) => {
       const problem = check(result, evidence)
-      return problem === undefined ? [] : `${problem}: ${result.text} ${result.detail}`.trim()
+      return problem === undefined ? [] : `${problem}: ${formatResult(result)}`
     }),
   )
 
@@ -50,7 +51,11 @@ function collectEvidence({ results, until }: FaultAnswer, run: Run, edit: UserSc
     runWithout: lazy(() => observe(run.edit(scriptWithout))),
   })
 
-  const entries = getEditInterventions(edit)
+  // The faults of one instant are judged together.
+  const isSimultaneous = (entry: Intervention) => isFaultOrRepair(entry) && entry.atMs === edit.intervention.atMs
+  const entries = isFaultEdit(edit)
+    ? getAddedInterventions(run.plan).filter(isSimultaneous)
+    : getEditInterventions(edit)
   const others = script.filter((entry) => !entries.includes(entry))
   const undone = [...others, ...(edit.isRemoved ? entries : (edit.replaced ?? []))]
 

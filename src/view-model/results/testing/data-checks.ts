@@ -1,12 +1,15 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
+import { getRoleChanges } from '#core/engine/run/role-history.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import type { RunOracle, TestOracleClientCall } from '#view-model/narration/testing/run-oracle.ts'
 import { getHarmBeyondThreshold, getImpactMetricAt } from '#view-model/narration/visible-state.ts'
-import type { ShownResult } from '../result.ts'
+import { getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
+import type { Result } from '../result.ts'
 
 /** Checks the fields of a result, and not its sentences. */
 
@@ -22,7 +25,7 @@ export interface Evidence extends Replays {
   readonly runWithout: () => Run
   /** The runs that a scenario's ending compares. In the one without the edit, a moved fault is at its original place. */
   readonly atEnd: Replays & { readonly runWithout: () => Run }
-  readonly results: readonly ShownResult[]
+  readonly results: readonly Result[]
   readonly from: Micros
   readonly until: Micros
   readonly shownUntil: Micros
@@ -31,7 +34,7 @@ export interface Evidence extends Replays {
 }
 
 /** Returns what is false about a result, if anything. */
-export type ResultCheck = (result: ShownResult, evidence: Evidence) => string | undefined
+export type ResultCheck = (result: Result, evidence: Evidence) => string | undefined
 
 export const dataChecks: readonly ResultCheck[] = [
   checkNodes,
@@ -41,22 +44,27 @@ export const dataChecks: readonly ResultCheck[] = [
   checkViolation,
   checkEnding,
   checkHarmless,
+  checkSameResponses,
+  checkLeaders,
+  checkEvents,
 ]
-
-/** Only the result about a scenario's end stays true forever. */
-const isEnding = ({ until }: ShownResult): boolean => until === Infinity
 
 const hasResponse = (call: TestOracleClientCall | undefined): boolean =>
   call?.outcome === 'ok' || call?.outcome === 'failed'
 
-function checkNodes({ kind, nodes, since }: ShownResult, { withEdit, from }: Evidence): string | undefined {
+function checkNodes(
+  { kind, subject: { type, nodes }, since }: Result,
+  { withEdit, from }: Evidence,
+): string | undefined {
   const [node] = nodes
   if (node === undefined) return undefined
 
   const oracle = withEdit()
   const exists = (id: string) => [0, from, since].some((at) => oracle.nodesAt(at).has(id))
   if (!nodes.every(exists)) return 'A node does not exist'
-  return kind !== 'failover' || oracle.leadsBetween(node, from, since) ? undefined : 'The successor is no leader'
+  return kind !== 'failover' || type !== 'leader' || oracle.leadsBetween(node, from, since)
+    ? undefined
+    : 'The successor is no leader'
 }
 
 const OUTCOMES: Partial<Record<ResultKind, readonly TestOracleClientCall['outcome'][]>> = {
@@ -71,7 +79,10 @@ const OUTCOMES: Partial<Record<ResultKind, readonly TestOracleClientCall['outcom
   tolerated: ['ok'],
 }
 
-function checkRequest({ kind, request, since }: ShownResult, { withEdit, until }: Evidence): string | undefined {
+function checkRequest(
+  { kind, subject: { request }, since }: Result,
+  { withEdit, until }: Evidence,
+): string | undefined {
   if (request === undefined) return undefined
 
   const calls = [since, until].map((at) => withEdit().callAt(request, at))
@@ -82,7 +93,10 @@ function checkRequest({ kind, request, since }: ShownResult, { withEdit, until }
   return wrong && `The request’s outcome is ${wrong.outcome}`
 }
 
-function checkRequestWithoutEdit({ kind, request, isAnyway }: ShownResult, evidence: Evidence): string | undefined {
+function checkRequestWithoutEdit(
+  { kind, subject: { request }, isAnyway }: Result,
+  evidence: Evidence,
+): string | undefined {
   const { withEdit, withoutEdit, until, isRepair } = evidence
   if (request === undefined || isRepair || isAnyway) return undefined
 
@@ -112,7 +126,7 @@ function isMissing(oracle: RunOracle, request: string, at: Micros): boolean {
   return call?.outcome === 'ok' && !['kept', 'replaced'].includes(oracle.copyStatusOf(call, at))
 }
 
-function checkWrite({ kind, request, since, isAnyway }: ShownResult, evidence: Evidence): string | undefined {
+function checkWrite({ kind, subject: { request }, since, isAnyway }: Result, evidence: Evidence): string | undefined {
   const { withEdit, withoutEdit, until, isRepair } = evidence
   if (request === undefined || (kind !== 'lost-write' && kind !== 'unavailable-write')) return undefined
   if (!isMissing(withEdit(), request, until)) return 'A running server has the write'
@@ -120,7 +134,10 @@ function checkWrite({ kind, request, since, isAnyway }: ShownResult, evidence: E
 
   if (!isMissing(withEdit(), request, since)) return 'The write is not lost yet'
   if (isAnyway) return isMissing(withoutEdit(), request, until) ? undefined : 'The write survives without the edit'
-  return !isRepair && isGone(withoutEdit(), request, until) ? 'The write is lost without the edit too' : undefined
+
+  // What the edit destroys at once is its own doing, even if it would be lost later.
+  const deadline = since === evidence.from ? since : until
+  return !isRepair && isGone(withoutEdit(), request, deadline) ? 'The write is lost without the edit too' : undefined
 }
 
 function isGone(oracle: RunOracle, request: string, at: Micros): boolean {
@@ -134,10 +151,10 @@ const getViolations = (run: Run, at: Micros) =>
 const violates = (run: Run, check: string, at: Micros): boolean =>
   getViolations(run, at).some((verdict) => verdict.check === check)
 
-function checkViolation(result: ShownResult, evidence: Evidence): string | undefined {
+function checkViolation(result: Result, evidence: Evidence): string | undefined {
   const { kind, check, since, isAnyway } = result
   const { run, runWithout, withEdit, withoutEdit, from, until, shownUntil, isRepair } = evidence
-  if (isEnding(result) || check === DURABILITY_CHECK) return undefined
+  if (result.isEnding || check === DURABILITY_CHECK) return undefined
   if (check === undefined) {
     const needsCheck = kind === 'violation' || kind === 'split-brain'
     return needsCheck && getViolations(run, since).length === 0 ? 'No check is violated' : undefined
@@ -151,15 +168,24 @@ function checkViolation(result: ShownResult, evidence: Evidence): string | undef
 
   if (!withEdit().isViolatedAt(check, since)) return `${check} is not violated`
   if (isAnyway) return withoutEdit().isViolatedAt(check, until) ? undefined : `${check} holds without the edit`
-  const isUsual = !isRepair && since > from && withoutEdit().isViolatedAt(check, since)
+  const isUsual =
+    !isRepair && since > from && withoutEdit().isViolatedAt(check, since) && hasSameViolators(result, evidence)
   return isUsual ? `${check} is violated without the edit too` : undefined
 }
 
+function hasSameViolators({ check, since }: Result, { run, runWithout }: Evidence): boolean {
+  const [nodes, usual] = [run, runWithout()].map((side) => {
+    const verdict = getViolations(side, since).find((other) => other.check === check)
+    return verdict?.again?.nodes ?? verdict?.evidence.nodes
+  })
+  return hasSameJsonText(nodes, usual)
+}
+
 /** At a scenario's end, exactly one of the two runs has the harm that the edit prevents or causes. */
-function checkEnding(result: ShownResult, { run, atEnd }: Evidence): string | undefined {
+function checkEnding(result: Result, { run, atEnd }: Evidence): string | undefined {
   const { kind, check, at } = result
   const { runWithout } = atEnd
-  if (!isEnding(result)) return undefined
+  if (!result.isEnding) return undefined
 
   const { stakes } = run.plan.scenario
   const getStakes = (side: Run) => getImpactMetricAt(side, side.timeline.momentAt(at)) ?? 0
@@ -180,21 +206,27 @@ function checkEnding(result: ShownResult, { run, atEnd }: Evidence): string | un
   return countLost(atEnd.withEdit) === 0 && countLost(atEnd.withoutEdit) > 0 ? undefined : 'Nothing is prevented'
 }
 
-const HARMLESS_KINDS: ReadonlySet<ResultKind> = new Set(['tolerated', 'recovered', 'same-outcome', 'unchanged'])
+const HARMLESS_KINDS: ReadonlySet<ResultKind> = new Set(['tolerated', 'recovered', 'side-effect', 'unchanged'])
 
 /** The oracle is slow to find out what happened to a write, so it looks only at this many on each side of the edit. */
 const MAX_CHECKED_WRITES = 3
 
 /** If the last result says that no harm follows, the edit must violate no guarantee and lose no write. */
-function checkHarmless(result: ShownResult, evidence: Evidence): string | undefined {
+function checkHarmless(result: Result, evidence: Evidence): string | undefined {
   const { run, runWithout, withEdit, withoutEdit, results, from, shownUntil: until, isRepair } = evidence
   if (!HARMLESS_KINDS.has(result.kind) || result !== results.at(-1)) return undefined
 
-  const isUsual = (check: string) => violates(runWithout(), check, until)
-  const general = getViolations(run, until).find(
-    ({ check, at = 0, isNotGuaranteed }) =>
-      at >= from && (!isNotGuaranteed || check === DURABILITY_CHECK) && (isRepair || !isUsual(check)),
-  )
+  // After a repair, the run without it may have the violation because of the repaired fault.
+  const namesOtherHarm = result.remarks.some(({ kind }) => kind === 'lasting')
+  const namesEnding = result.remarks.some(({ kind }) => kind === 'contrast')
+  const isUsual = ({ check }: Verdict) =>
+    (namesOtherHarm || namesEnding || !isRepair) && violates(runWithout(), check, until)
+  // Liveness is decided only when no message is left, so a heal can confirm the wait that a remark names.
+  const isNamedWait = (verdict: Verdict) => namesOtherHarm && getResultKind(verdict, run.plan.protocol) === 'blocked'
+
+  const general = getViolations(run, until)
+    .filter(({ check, at = 0, isNotGuaranteed }) => at >= from && (!isNotGuaranteed || check === DURABILITY_CHECK))
+    .find((verdict) => !isUsual(verdict) && !isNamedWait(verdict))
   if (general) return `The run violates ${general.check}`
 
   const oracle = withEdit()
@@ -206,4 +238,62 @@ function checkHarmless(result: ShownResult, evidence: Evidence): string | undefi
       isGone(oracle, id, until) && !isMissing(oracle, id, from - 1) && !isMissing(withoutEdit(), id, until),
   )
   return lost && `The write ${lost.op.id} is lost`
+}
+
+const claimsNoChange = ({ kind }: Result, { isRepair }: Evidence): boolean =>
+  !isRepair && (kind === 'tolerated' || kind === 'unchanged')
+
+/** “Tolerated” and “Nothing changes” claim that the requests end as usual. The last ones may still be open. */
+function checkSameResponses(result: Result, evidence: Evidence): string | undefined {
+  const { run, withEdit, withoutEdit, from, until } = evidence
+  if (!claimsNoChange(result, evidence)) return undefined
+
+  const second = msToMicros(run.plan.pace)
+  const differs = (call: TestOracleClientCall) => {
+    const usual = withoutEdit().callAt(call.op.id, until)
+    if (!usual || (!hasResponse(call) && !hasResponse(usual))) return false
+    return call.outcome !== usual.outcome || Math.abs((call.returnedAt ?? 0) - (usual.returnedAt ?? 0)) >= second
+  }
+
+  const due = withEdit()
+    .callsAt(until)
+    .filter(({ calledAt }) => calledAt <= from + (until - from) / 4)
+  const changed = due.find(differs)
+  return changed && `The request ${changed.op.id} ends differently without the edit`
+}
+
+/** Returns the servers that become the leader in a period, in order. */
+function listNewLeaders({ timeline, plan }: Run, since: Micros, until: Micros): readonly string[] {
+  const changes = plan.protocol.leaderTitle === null ? [] : getRoleChanges(timeline, timeline.momentAt(until))
+  return changes.flatMap(({ node, kind, up, at }, index) => {
+    if (at <= since || kind !== 'leader' || up !== 'up') return []
+    const before = changes.slice(0, index).findLast((change) => change.node === node)
+    return before?.up === 'up' && before.kind !== 'leader' ? node : []
+  })
+}
+
+/** No result may hide a change of the leader while it is shown. */
+function checkLeaders(result: Result, evidence: Evidence): string | undefined {
+  const { run, runWithout, results, from, shownUntil } = evidence
+  const until = Math.min(shownUntil, result.until - 1)
+  if (result !== results.at(-1)) return undefined
+
+  if (result.kind === 'failover' && result.subject.type === 'leader' && result.text.includes('took over'))
+    return listNewLeaders(run, result.since, until).some(isRivalOf(result, run))
+      ? 'Another server takes over'
+      : undefined
+
+  if (!claimsNoChange(result, evidence) || listNewLeaders(run, from, until).length === 0) return undefined
+  return listNewLeaders(runWithout(), from, shownUntil).length === 0 ? 'The leader changes' : undefined
+}
+
+function isRivalOf({ subject, since }: Result, { timeline }: Run) {
+  const changes = getRoleChanges(timeline, timeline.momentAt(since))
+  const getGroup = (id: string | undefined) => changes.findLast(({ node }) => node === id)?.group
+  return (id: string) => !subject.nodes.includes(id) && getGroup(id) === getGroup(subject.nodes[0])
+}
+
+function checkEvents({ subject, since }: Result, { run }: Evidence): string | undefined {
+  const hasHappened = (id: number) => (run.timeline.trace[id]?.at ?? Infinity) <= since
+  return subject.events.every(hasHappened) ? undefined : 'An event has not happened'
 }

@@ -1,11 +1,19 @@
 import { loadAlgorithmSandbox, getSandboxScenarioId } from '#content/sandbox-registry.ts'
 import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
 /** A larger cluster takes long to simulate. */
 const MAX_SIZE = 9
+
+async function openAtRandom(slug: string, rng: KeyedRng): Promise<SandboxUser> {
+  const { sizes, defaultSize, topologies } = await loadAlgorithmSandbox(slug)
+  const size = rng.pick('size', [defaultSize, ...sizes.filter((other) => other <= MAX_SIZE)])
+  const user = await SandboxUser.open(getSandboxScenarioId(slug, size, topologies?.[0]))
+  return user.wait(rng.integer('start', 10, 400) / 10)
+}
 
 /**
  * Opens a sandbox of a random size, and injects faults with random targets at random times. It may repair one. Yields
@@ -13,10 +21,7 @@ const MAX_SIZE = 9
  */
 export async function* injectRandomFaults(slug: string, seed: number): AsyncGenerator<SandboxUser> {
   const rng = createKeyedRng(seed)
-  const { sizes, defaultSize, topologies } = await loadAlgorithmSandbox(slug)
-  const size = rng.pick('size', [defaultSize, ...sizes.filter((other) => other <= MAX_SIZE)])
-  const user = await SandboxUser.open(getSandboxScenarioId(slug, size, topologies?.[0]))
-  user.wait(rng.integer('start', 10, 400) / 10)
+  const user = await openAtRandom(slug, rng)
 
   const count = rng.pick('count', [1, 1, 2, 3])
   for (let i = 0; i < count && user.servers.length > 0 && !user.player.world().isManual; i++) {
@@ -24,6 +29,52 @@ export async function* injectRandomFaults(slug: string, seed: number): AsyncGene
     yield user
     user.wait(rng.integer(`pause/${i}`, 10, 300) / 10)
   }
+}
+
+/** Injects four to six faults and repairs in quick succession, with one-way cuts and slow servers. Yields after each. */
+export async function* injectSequence(slug: string, seed: number): AsyncGenerator<SandboxUser> {
+  const rng = createKeyedRng(seed)
+  const user = await openAtRandom(slug, rng)
+
+  const count = rng.integer('count', 4, 6)
+  for (let i = 0; i < count && !user.player.world().isManual; i++) {
+    const special = pickRepair(user, rng.scope(i)) ?? pickGrayFailure(user, rng.scope(i))
+    if (!special && user.servers.length === 0) return
+
+    yield special ? user.act(special) : act(user, rng.scope(i))
+    user.wait(rng.integer(`pause/${i}`, 10, 150) / 10)
+  }
+}
+
+function pickRepair({ player, servers }: SandboxUser, rng: KeyedRng): UntimedIntervention | undefined {
+  const { nodes, links } = player.world()
+  const repairs = nodes.flatMap(({ state: { id: node, up }, slowUs }): UntimedIntervention | [] => {
+    if (up === 'down') return { do: 'restart', node }
+    if (up === 'paused') return { do: 'resume', node }
+    return slowUs > 0 ? { do: 'slow', node, delayMs: 0 } : []
+  })
+  if (links.length > 0) repairs.push({ do: 'heal' })
+
+  const isDue = servers.length === 0 || rng.chance('repairs', 0.2)
+  return isDue && repairs.length > 0 ? rng.pick('repair', repairs) : undefined
+}
+
+/** Returns a fault after which a server still works in part. */
+function pickGrayFailure({ player, servers, clients }: SandboxUser, rng: KeyedRng): UntimedIntervention | undefined {
+  const { plan } = player.run()
+  const hasNetwork = getOfferedFaultTools(plan, player.world()).includes('cut') && servers.length + clients.length > 1
+  if (!hasNetwork || servers.length === 0 || !rng.chance('gray', 0.35)) return undefined
+
+  const node = rng.pick('node', servers)
+  const peer = rng.pick(
+    'peer',
+    [...servers, ...clients].filter((id) => id !== node),
+  )
+  return rng.pick<UntimedIntervention>('failure', [
+    { do: 'cut', from: node, to: peer, oneWay: true },
+    { do: 'cut', from: peer, to: node, oneWay: true },
+    { do: 'slow', node, delayMs: plan.pace * rng.pick('slowness', [0.5, 2]) },
+  ])
 }
 
 /** Opens a scenario, and injects `count` faults with random targets in its first two thirds. Yields after each. */

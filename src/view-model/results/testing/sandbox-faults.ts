@@ -16,15 +16,19 @@ import type { TrafficSource } from '#runtime/traffic/requests.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { findAnswer } from '../answer.ts'
-import type { FaultAnswer, ShownResult } from '../result.ts'
+import { joinRemarks, type FaultAnswer, type RemarkKind, type Result } from '../result.ts'
 
 const NO_TRAFFIC: TrafficSource = { requests: [] }
 
 /** Returns all that the caption says about a result, on one line. */
-export function formatShownResult({ text, detail, contrast }: ShownResult): string {
-  const secondLine = `${detail} ${contrast}`.trim()
+export function formatResult({ text, remarks }: Result): string {
+  const secondLine = joinRemarks(remarks)
   return secondLine ? `${text} (${secondLine})` : text
 }
+
+/** Returns the first remark of a kind beside the last result. */
+export const findRemark = ({ results }: FaultAnswer, kind: RemarkKind): string | undefined =>
+  results.at(-1)?.remarks.find((remark) => remark.kind === kind)?.text
 
 /** A user of a sandbox or a scenario, who acts through the functions that the page calls. */
 export class SandboxUser {
@@ -169,7 +173,7 @@ export class SandboxUser {
     const isScenario = plan.scenario.sandbox === undefined
     const lines = [
       ...requests.map((entry) => ({ at: msToMicros(entry.atMs), text: `> ${describeIntervention(entry, plan)}` })),
-      ...results.map((result) => ({ at: result.at, text: formatShownResult(result) })),
+      ...results.map((result) => ({ at: result.at, text: formatResult(result) })),
       ...(isCutShort ? [{ at: plan.endsAt, text: '[The run ends too soon to show the whole effect.]' }] : []),
       ...(isScenario && until < plan.endsAt ? [{ at: until, text: '[The rest is not known.]' }] : []),
     ]

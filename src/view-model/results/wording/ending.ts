@@ -3,14 +3,21 @@ import { getTimeBeforeMove, type UserScriptEdit } from '#core/engine/scenario/us
 import { plural } from '#lib/format-text.ts'
 import { describeImpactMetric, spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import type { Ending } from '../finding/ending.ts'
 
 /** Describes the end of a scenario in two clauses: one about the run, and one about the run without the edit. */
-export function describeEnding({ subject, count, usual }: Ending, edit: UserScriptEdit, plan: RunPlan) {
+export function describeEnding({ subject, count, usual, edit }: Ending, plan: RunPlan) {
   const now = describeCount(subject, count, plan)
   const other = describeCount(subject, usual, plan)
-  return { now, contrast: now === other ? undefined : `${nameOtherRun(edit, plan)}, ${other}` }
+  return { now, contrast: `${nameOtherRun(edit, plan)}, ${other}` }
+}
+
+/** Returns what the checker has found, if the ending is a violation. */
+export function describeFinalViolation({ subject }: Ending, plan: RunPlan): string | undefined {
+  if (typeof subject === 'string' || subject.holds !== false) return undefined
+  return humanizeIdsAndTimes(subject.whyParts?.finding ?? subject.why, plan)
 }
 
 function describeCount(subject: Ending['subject'], count: number, { scenario }: RunPlan): string {

@@ -1,84 +1,153 @@
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { camelCaseToWords } from '#core/engine/protocol/labels.ts'
+import type { CheckFact, Fact, Finding, UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
+import { describeLoss, describeLossCause } from '#core/protocol-kit/results/causes.ts'
+import { getCopy, getDropped } from '#core/protocol-kit/results/messages.ts'
 import { plural } from '#lib/format-text.ts'
 import { describeClientRequest, describeClientWrite, spellOutSmallCount } from '#view-model/narration/phrases.ts'
-import { humanizeIdsAndTimes, narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { formatStateName, humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { formatResponseValue, isReadOnlyOp } from '#view-model/scene/text/requests.ts'
-import type { Fact, Finding } from '../finding/finding.ts'
-import type { Context } from './context.ts'
+import type { Context } from '../context.ts'
+import { hasWaitedForRepair } from '../finding/requests.ts'
+import { getVerdict } from '../finding/safety.ts'
+import { describeNoDifference } from './no-difference.ts'
 
 /** Says what has happened, without the reason. Each clause has no capital and no final period. */
 
 type FactOf<Kind extends Fact['is']> = Extract<Fact, { readonly is: Kind }>
 
-/** Makes a clause of a sentence by a checker or a protocol, so that a reason can follow it. */
-export const toClause = (sentence: string): string => sentence.trim().replace(/\.$/, '')
+export const getVerdictOf = ({ check, checkedAt }: CheckFact, { run }: Context): Verdict | undefined =>
+  getVerdict(run, check, checkedAt)
+
+export function nameAction({ isOtherEdit, isRepair }: Context): string {
+  if (isOtherEdit) return 'this change'
+  return isRepair ? 'this repair' : 'this fault'
+}
 
 export function describeFact(finding: Finding, context: Context): string {
-  const { fact, at, nodes, verdict, note } = finding
-  const { plan, from, run, names, formatDuration } = context
+  const { what, nodes } = finding
+  const { plan, names } = context
+  const subject = names(...nodes)
+  const agree = (one: string, several: string) => `${subject} ${plural(nodes.length, one, several)}`
 
-  switch (fact.is) {
+  switch (what.is) {
     case 'lostWrites':
-      return `${nameWrites(fact.writes, context)} got an OK, but ${plural(fact.writes.length, 'is', 'are')} lost`
+      return `${nameWrites(what.writes, context)} got an OK but ${plural(what.writes.length, 'is', 'are')} lost`
     case 'unavailableWrites':
-      return describeUnavailable(fact, context)
+      return describeUnavailable(what, context)
     case 'violation':
-      return toClause(
-        humanizeIdsAndTimes(verdict?.again?.why ?? verdict?.whyParts?.finding ?? verdict?.why ?? '', plan),
-      )
+      return describeViolation(what, context).clause
     case 'rivals':
       return describeRivals(finding, context)
+
     case 'takeover':
-      return `${names(...nodes)} took over as ${plan.protocol.leaderTitle ?? 'leader'} after ${formatDuration(at - from)}`
+      return describeTakeover(what, finding, context)
+    case 'repeatedTakeovers':
+      return `one ${getTitle(context)} after another is deposed`
+    case 'stepDown':
+      return `${subject} steps down as ${getTitle(context)}`
 
     case 'divergence': {
-      const [left, right] = fact.sides
+      const [left, right] = what.sides
       return `${names(...left)} ${plural(left.length, 'stores', 'store')} other data than ${names(...right)}`
     }
     case 'convergence':
-      if (nodes.length === 0) return 'the replicas have converged'
-      return `${names(...nodes)} ${plural(nodes.length, 'has', 'have')} caught up`
+      return nodes.length === 0 ? 'the replicas have converged' : `${agree('has', 'have')} caught up`
 
     case 'success':
     case 'failure':
     case 'timeout':
     case 'noResponse':
     case 'otherValue':
-      return `${describeClientRequest(fact.request.client, fact.request.op, plan)} ${describeResponse(fact, finding, context)}`
+    case 'otherOutcome':
+      return `${describeClientRequest(what.request.client, what.request.op, plan)} ${describeResponse(what, finding, context)}`
 
     case 'output': {
-      const phrase = `${fact.phrase} ${fact.value}`.trim()
-      const output = `${names(...nodes)} ${nodes.length > 1 ? phrase : toSingular(phrase)}`
-      return fact.usual === undefined ? output : `${output} instead of ${fact.usual}`
+      const phrase = `${what.phrase} ${what.value}`.trim()
+      const output = agree(toSingular(phrase), phrase)
+      return what.usual === undefined ? output : `${output} instead of ${what.usual}`
     }
     case 'noOutput':
-      return `${names(...nodes)} ${plural(nodes.length, 'does', 'do')} not ${fact.phrase}${fact.isRepeat ? ' again' : ''}`
-    case 'late': {
-      const work = describeFact({ ...finding, fact: fact.work }, context)
-      return `${work} ${formatDuration(fact.by)} later than without this ${context.isOtherEdit ? 'change' : 'fault'}`
-    }
+      return `${agree('does', 'do')} not ${what.phrase}${what.isRepeat ? ' again' : ''}`
+    case 'shifted':
+      return describeShift(what, finding, context)
+
+    case 'stateEntered':
+      return `${agree('enters', 'enter')} the state “${formatStateName(what.state, plan)}”`
+    case 'stateMissed':
+      return `${agree('does', 'do')} not enter the state “${formatStateName(what.state, plan)}” any more`
+    case 'standstill':
+      return `no server enters the state “${formatStateName(what.state, plan)}” any more`
+    case 'otherData':
+      return `${subject} ends up with another value of “${camelCaseToWords(what.field)}” than without ${nameAction(context)}`
 
     case 'skipped':
-      return `at that time ${humanizeIdsAndTimes(fact.reason, plan)}`
-    case 'futile': {
-      const { usual } = fact
-      const cause =
-        usual.why === 'refused'
-          ? `${names(usual.to)} was down`
-          : `${names(usual.from)} was cut off from ${names(usual.to)}`
-      return `the dropped ${context.formatMessage(usual.message)} would not have arrived anyway: ${cause}`
-    }
+      return `at that time ${humanizeIdsAndTimes(what.reason, plan)}`
+    case 'futile':
+      return describeFutileDrop(what.usual, context)
     case 'redundant':
       return 'that was already the case'
     case 'separated':
       return 'a partition already blocks that link'
     case 'unmatched':
       return 'this fault waits for a matching message, and the algorithm sends none'
-    case 'unneeded':
-      return 'no request depends on it'
-    case 'reaction':
-      return note ? toClause(narrateEvent(note, { plan, trace: run.source.timeline.trace })) : ''
+    case 'unusedPartition':
+      return 'the partition healed before any message had to cross it'
+    case 'absorbed':
+      return describeAbsorption(context)
+    case 'noDifference':
+      return describeNoDifference(finding, context)
+    case 'pending':
+      return askQuestion(context)
+    case 'own':
+      return ''
   }
+}
+
+/** Returns the one line that the caption shows until there is a result. */
+const askQuestion = (context: Context): string =>
+  context.rules?.question?.(context) ??
+  (context.isRepair ? 'Does the system recover?' : 'Does the system keep working?')
+
+const getTitle = ({ plan }: Context): string => plan.protocol.leaderTitle ?? 'leader'
+
+/** Returns the checker's first sentence as a `clause` that a reason can follow, and the `rest` of its text. */
+export function describeViolation(what: CheckFact, context: Context) {
+  const verdict = getVerdictOf(what, context)
+  const text = verdict?.again?.why ?? verdict?.whyParts?.finding ?? verdict?.why ?? ''
+
+  const [first = '', ...others] = humanizeIdsAndTimes(text, context.plan)
+    .trim()
+    .split(/(?<=\.) /)
+  return { clause: first.replace(/\.$/, ''), rest: others.join(' ') }
+}
+
+function describeTakeover({ former, since }: FactOf<'takeover'>, { nodes, at }: Finding, context: Context): string {
+  const { names, formatDuration } = context
+  if (nodes.includes(former)) return `${names(former)} lost and regained its role as ${getTitle(context)}`
+
+  const delay = since === undefined ? '' : ` after ${formatDuration(at - since)}`
+  return `${names(...nodes)} took over as ${getTitle(context)}${delay}`
+}
+
+function describeShift({ work, by }: FactOf<'shifted'>, finding: Finding, context: Context): string {
+  const event = describeFact({ ...finding, what: work }, context)
+  return `${event} ${context.formatDuration(Math.abs(by))} ${by > 0 ? 'later' : 'earlier'} than without ${nameAction(context)}`
+}
+
+const describeFutileDrop = (usual: UndeliveredMessage, context: Context): string =>
+  `the dropped ${context.formatMessage(usual.message)} would not have arrived anyway, because ${describeLossCause(usual, context)}`
+
+function describeAbsorption(context: Context): string {
+  const { delayed, names, formatMessage, formatDuration } = context
+  if (delayed) return `${delayed.name} arrives ${formatDuration(delayed.at - delayed.dueAt)} late`
+
+  const dropped = getDropped(context)
+  if (dropped) return `${describeLoss(dropped, context)}, but the next one arrives`
+
+  const copy = getCopy(context)
+  return copy ? `${names(copy.node)} receives ${names(copy.messageId.from)}’s ${formatMessage(copy.message)} twice` : ''
 }
 
 /** Returns `Ana’s x = 2`, or `three writes by Ana and Ben`. */
@@ -89,14 +158,11 @@ function nameWrites(writes: readonly OperationRecord[], { plan, names }: Context
 }
 
 function describeUnavailable({ writes, holders, leader }: FactOf<'unavailableWrites'>, context: Context): string {
-  const { plan, names } = context
-  const subject = nameWrites(writes, context)
+  const { names } = context
   const pronoun = plural(writes.length, 'it', 'them')
-  const copies = `only ${names(...holders)}, which ${plural(holders.length, 'has', 'have')} crashed, ${plural(holders.length, 'stores', 'store')} ${pronoun}`
-  if (leader === undefined) return `${subject} got an OK, but ${copies}`
-
-  const title = plan.protocol.leaderTitle ?? 'leader'
-  return `${subject} got an OK, but ${names(leader)} is ${title} without ${pronoun}: ${copies}`
+  const copies = `only ${names(...holders)}, which ${plural(holders.length, 'has crashed, stores', 'have crashed, store')} ${pronoun}`
+  const fact = `${nameWrites(writes, context)} got an OK, but ${copies}`
+  return leader === undefined ? fact : `${fact}, and ${names(leader)} is ${getTitle(context)} without ${pronoun}`
 }
 
 function describeRivals({ nodes, duration }: Finding, { plan, names, formatDuration }: Context): string {
@@ -105,19 +171,22 @@ function describeRivals({ nodes, duration }: Finding, { plan, names, formatDurat
   return `${names(...nodes)} were ${role} for ${duration === 0 ? 'an instant' : formatDuration(duration)}`
 }
 
+const OUTCOMES = { ok: 'succeeds', failed: 'fails', unknown: 'times out', open: 'gets no response' }
+
 function describeResponse(
   fact: Extract<Fact, { readonly request: OperationRecord }>,
   { kind, at }: Finding,
-  { plan, run, from, names, formatDuration }: Context,
+  context: Context,
 ): string {
-  const { client, op, value, calledAt } = fact.request
+  const { plan, run, names, formatDuration } = context
+  const { client, op, value, calledAt, returnedAt = at } = fact.request
   const isInDoubt = kind === 'outcome-unknown' && !isReadOnlyOp(op, plan.protocol)
   const doubt = isInDoubt ? `, and ${names(client)} cannot tell whether it took effect` : ''
 
   switch (fact.is) {
     case 'success':
-      return kind === 'recovered' && calledAt < from
-        ? `succeeds after waiting ${formatDuration(at - calledAt)}`
+      return kind === 'recovered' && hasWaitedForRepair(fact.request, context)
+        ? `succeeds after waiting ${formatDuration(returnedAt - calledAt)}`
         : 'succeeds'
     case 'failure':
       return 'fails'
@@ -125,6 +194,8 @@ function describeResponse(
       return `times out${doubt}`
     case 'noResponse':
       return `gets no response${doubt}`
+    case 'otherOutcome':
+      return `${OUTCOMES[fact.request.outcome]}, whereas it ${OUTCOMES[fact.usual.outcome]} without ${nameAction(context)}`
     case 'otherValue': {
       // A lookup returns the id of a server.
       const format = (response: typeof value) => {

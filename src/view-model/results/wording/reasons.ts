@@ -1,136 +1,102 @@
-import { formatDisclaimer } from '#core/checkers/verdict.ts'
-import type { ComparedResult, ResultKind, UndeliveredMessage } from '#core/engine/protocol/results.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { omit } from '#lib/omit.ts'
-import { describeLossCause } from '#view-model/narration/caption.ts'
-import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import type { Finding } from '../finding/finding.ts'
-import { getLostWrites, getUnavailableWrites, getVerdict } from '../finding/safety.ts'
-import type { Context } from './context.ts'
+import type { Fact, Statement, Wording } from '#core/engine/protocol/results.ts'
+import { because } from '#core/protocol-kit/results/causes.ts'
+import { isClockFault } from '#core/protocol-kit/results/context.ts'
+import { explainDelay, explainLostRequest } from '#core/protocol-kit/results/requests.ts'
+import type { Candidate } from '../candidate.ts'
+import type { Context } from '../context.ts'
+import { interrupts } from '../finding/finding.ts'
+import { describeCause, describeLastCopy, describeStoppedMessages } from './causes.ts'
 import { describeWaitForDelayed } from './delay.ts'
-import { describeFact, toClause } from './facts.ts'
+import { describeEnding } from './ending.ts'
+import { describeFact } from './facts.ts'
 
-/** The general sentence for each finding. A protocol may replace it with its own. */
+/** Returns the sentence of a chosen result: the protocol's, or else the general one. */
+export function describeCandidate(candidate: Candidate): Exclude<Wording, string> {
+  const { context, ending, isGeneral } = candidate
+  if (ending) return { text: `with this change, ${describeEnding(ending, context.plan).now}` }
 
-export function describeFinding(found: Finding, context: Context): ComparedResult {
-  const undelivered = (found.undelivered ?? []).filter(({ at }) => at <= found.at)
-  const finding = { ...found, undelivered }
-  const fact = describeFact(finding, context)
-  const detail = finding.kind === 'recovered' ? describeAftermath(finding, context) : describeCaveat(finding, context)
-
-  return { ...omit(finding, 'verdict', 'isAnyway'), fact, text: withReason(fact, finding, context), detail }
+  const statement = { ...candidate, fact: describeFact(candidate, context) }
+  const wording = (isGeneral ? undefined : askProtocol(statement, context)) ?? explainInGeneral(statement, context)
+  return typeof wording === 'string' ? { text: wording } : wording
 }
 
-/** Returns `S2’s AppendEntries did not reach S1 and S3`, for the first message and those like it. */
-export function describeUndelivered(messages: readonly UndeliveredMessage[], { names, formatMessage }: Context) {
-  const [first] = messages
-  if (!first) return undefined
+function askProtocol(statement: Statement, context: Context): Wording | undefined {
+  const { kind, fact, describe } = statement
+  const { rules, simultaneous } = context
+  if (describe) return describe(fact)
 
-  const alike = messages.filter(({ from, message }) => from === first.from && message.type === first.message.type)
-  const receivers = names(...alike.map(({ to }) => to))
-  const haveCrashed = alike.every(({ why }) => why === 'refused')
-  const remark = haveCrashed ? `, which had crashed` : ''
-  return `${names(first.from)}’s ${formatMessage(first.message)} did not reach ${receivers}${remark}`
+  const isHarmlessClock =
+    (kind === 'tolerated' || kind === 'unchanged') && isClockFault(context) && simultaneous.length === 1
+  return isHarmlessClock ? rules?.clocks?.(context) : rules?.explain?.(statement, context)
 }
 
-/** These compare the run with one that differs only in the latest action, so a delayed message is their cause. */
-const KINDS_OF_ACTION: ReadonlySet<ResultKind> = new Set(['delayed', 'different-result'])
+function explainInGeneral(statement: Statement, context: Context): string {
+  const { kind, fact, what } = statement
+  if (what.is === 'lostWrites') return because(fact, describeLastCopy(statement, context))
+  if (what.is === 'stepDown' && what.leader !== undefined) return `${fact}, and ${context.names(what.leader)} remains`
 
-function withReason(fact: string, finding: Finding, context: Context): string {
-  const { kind, at, request, undelivered = [] } = finding
-  const { run, delayed, baseline, previous } = context
-  if (kind === 'tolerated') return describeTolerated(fact, finding, context)
-  // Of the many messages that two rivals miss, the first need not be the cause.
-  if (kind === 'same-outcome' || finding.duration !== undefined) return fact
-  if (finding.fact.is === 'unneeded') return describeUnneeded(finding, context)
+  if (needsNoReason(statement)) return fact
+  if (kind === 'tolerated') return explainTolerance(statement, context)
+  return isExplainedByFault(statement, context) ? explainHarm(statement, context) : fact
+}
 
-  if (finding.fact.is === 'lostWrites' && finding.fact.isFirstLoss) {
-    const cause = toClause(describeLossCause(run.source, run.momentAt(at)))
-    return cause === '' ? fact : `${fact}. ${cause}`
-  }
+const SELF_EXPLAINING_FACTS: ReadonlySet<Fact['is']> = new Set(['absorbed', 'violation', 'unavailableWrites'])
 
+const needsNoReason = ({ kind, what, subject, duration }: Statement): boolean =>
+  subject.type === 'action' || SELF_EXPLAINING_FACTS.has(what.is) || kind === 'recovered' || duration !== undefined
+
+function isExplainedByFault({ kind, what }: Statement, context: Context): boolean {
   // The cause may be the changed code, and not a message.
-  if (context.plan.protocol.isChanged) return fact
+  if (context.plan.protocol.isChanged) return false
+  if (kind !== 'side-effect') return true
+  if (context.isRepair) return false
 
-  const isCausedByAction = KINDS_OF_ACTION.has(kind) || (baseline === previous && request)
-  const isDelayed = isCausedByAction && delayed && delayed.dueAt <= at
-  const reason = isDelayed ? `${delayed.name} is delayed` : describeUndelivered(undelivered, context)
-  return reason ? `${fact}, because ${reason}` : fact
+  // A lost message or a slow server does not explain why something goes better.
+  const isEarlier = what.is === 'shifted' && what.by < 0
+  return isEarlier ? isClockFault(context) : what.is !== 'otherOutcome'
 }
 
-const describeClocks = (context: Context): string | undefined => {
-  const { action, isRepair, rules } = context
-  return !isRepair && (action.do === 'skew' || action.do === 'drift') ? rules?.clocks(context) : undefined
+function explainHarm(statement: Statement, context: Context): string {
+  const { kind, fact, what } = statement
+  const lostRequest = what.is === 'noResponse' ? explainLostRequest(statement, context) : undefined
+  if (lostRequest !== undefined) return lostRequest
+
+  const cause = describeCause(statement, context)
+  if (cause !== undefined) return because(fact, cause)
+  return (kind === 'delayed' ? explainDelay(statement, context) : undefined) ?? fact
 }
 
-/** Returns the node that the action stops. */
-const getStoppedNode = ({ action }: Context) =>
-  action.do === 'crash' || action.do === 'pause' || action.do === 'wipe' ? action.node : undefined
+function explainTolerance(statement: Statement, context: Context): string {
+  const { fact, undelivered } = statement
+  const { delayed } = context
+  if (delayed) return describeWaitForDelayed(statement, delayed, context)
 
-function describeTolerated(fact: string, finding: Finding, context: Context): string {
-  const { delayed, names } = context
-  if (delayed) return describeWaitForDelayed({ ...finding, fact }, delayed, context)
-
-  const clocks = describeClocks(context)
-  if (clocks !== undefined) return clocks
-
-  const loss = describeUndelivered(finding.undelivered ?? [], context)
+  const loss = describeStoppedMessages(undelivered, context)
   if (loss !== undefined) return `${fact}, although ${loss}`
-
-  const node = getStoppedNode(context)
-  return node === undefined ? fact : `${fact}, because that needs no further message to or from ${names(node)}`
+  return because(fact, describeUnneededNode(statement, context) ?? describeUnneededLink(statement, context))
 }
 
-function describeUnneeded({ undelivered = [] }: Finding, context: Context): string {
-  const { action, isRepair, isOtherEdit, previous, names } = context
-  if (isOtherEdit) return 'every request ends as it does without this change'
+const getSentUntil = ({ at }: Statement, { run }: Context) =>
+  run.events.flatMap((event) => (event.kind === 'send' && event.at <= at ? event.messageId : []))
 
-  const clocks = describeClocks(context)
-  if (clocks !== undefined) return clocks
+function describeUnneededNode(statement: Statement, context: Context): string | undefined {
+  const action = context.run.actions.find(({ entry }) => entry === context.action)
+  const node = action?.nodes.find((id) => interrupts(action, id))
+  if (node === undefined) return undefined
 
-  const loss = describeUndelivered(undelivered, context)
-  if (loss !== undefined) return `the outcome does not depend on the lost messages: ${loss}`
-  if (isRepair) return 'no request gets further after this repair'
-
-  const messages = previous.events.filter((event) => event.kind === 'send' || event.kind === 'deliver')
-  if (messages.length === 0) return 'the nodes were already idle, and send no more messages'
-
-  const node = getStoppedNode(context)
-  const ofNode = messages.filter(({ messageId }) => messageId.from === node || messageId.to === node)
-  if (node !== undefined && ofNode.length === 0) return `${names(node)} had no more messages to send or receive`
-  if (node !== undefined && ofNode.every(({ kind }) => kind === 'send')) return `${names(node)} was already cut off`
-
-  const isCut = action.do === 'partition' || action.do === 'cut'
-  return isCut ? 'it stops no message that would have arrived' : 'the outcome does not depend on this fault'
+  const isUsed = getSentUntil(statement, context).some(({ from, to }) => from === node || to === node)
+  return isUsed ? undefined : `that needs no further message to or from ${context.names(node)}`
 }
 
-/** Names the violated property, says if the algorithm does not guarantee it, and how the run has left its system model. */
-function describeCaveat({ verdict, fact }: Finding, { plan }: Context): string {
-  if (!verdict) return ''
+function describeUnneededLink(statement: Statement, context: Context): string | undefined {
+  const { action, names } = context
+  if (action.do !== 'cut' && action.do !== 'slowLink') return undefined
 
-  const { disclaimer, assumption } = verdict.whyParts ?? {}
-  const name = `“${getPropertyName(verdict)}”`
-  const sentences = [
-    disclaimer === undefined ? fact.is === 'violation' && `This violates ${name}.` : formatDisclaimer(disclaimer, name),
-    assumption?.scope === 'model' && humanizeIdsAndTimes(assumption.text, plan),
-  ]
-  return sentences.filter(Boolean).join(' ')
-}
-
-/** Gives the outcome of the requests that were made during the fault. */
-function describeAftermath({ at }: Finding, { run, from, since, names }: Context): string {
-  const abandoned = run
-    .worldAt(at)
-    .operations.findLast(
-      ({ calledAt, outcome, late }) => calledAt < from && calledAt >= since && outcome === 'unknown' && !late,
-    )
-  const storesWrites = getVerdict(run, DURABILITY_CHECK, at)?.holds === true
-  const hasAllWrites = getLostWrites(run, run.to).length + getUnavailableWrites(run, at).length === 0
-
-  const sentences = [
-    abandoned && `${names(abandoned.client)}’s earlier request timed out, and its outcome is unknown.`,
-    storesWrites && hasAllWrites && 'No acknowledged write is lost.',
-  ]
-  return sentences.filter(Boolean).join(' ')
+  const sent = getSentUntil(statement, context)
+  const isUsed = (from: string, to: string) => sent.some((id) => id.from === from && id.to === to)
+  if (isUsed(action.from, action.to)) return undefined
+  if (action.oneWay) return `that needs no further message from ${names(action.from)} to ${names(action.to)}`
+  return isUsed(action.to, action.from)
+    ? undefined
+    : `that needs no further message between ${names(action.from, action.to)}`
 }

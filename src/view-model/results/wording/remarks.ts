@@ -1,72 +1,154 @@
+import { formatDisclaimer } from '#core/checkers/verdict.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
-import { resultLabels, type Result, type ResultKind } from '#core/engine/protocol/results.ts'
+import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
-import { toSentence } from '#view-model/scene/text/event-sentences.ts'
+import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
 import { formatList, formatTime } from '#view-model/scene/text/format.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { UNSAFE_KINDS } from '../result.ts'
-import type { Context } from './context.ts'
+import { isBlamable } from '../blame.ts'
+import type { Aside, Candidate } from '../candidate.ts'
+import type { Context } from '../context.ts'
+import type { Ending } from '../finding/ending.ts'
+import { getLostWrites, getUnavailableWrites, getVerdict } from '../finding/safety.ts'
+import { UNSAFE_KINDS, type Remark, type RemarkKind } from '../result.ts'
+import { describeLaterMessages } from './delay.ts'
+import { describeEnding, describeFinalViolation } from './ending.ts'
+import { describeViolation, getVerdictOf, nameAction } from './facts.ts'
+import { describeCandidate } from './reasons.ts'
 
-/** Turns results into whole sentences, for the headline and for the second line. */
-
-export function formatResult({ kind, text }: Pick<Result, 'kind' | 'text'>): string {
-  if (kind === 'pending') return text
-  return toSentence(`${resultLabels[kind]}${kind === 'unchanged' ? ', because' : ':'} ${text}`)
+/** Returns all that there is to say beside a result's sentence, as clauses. `detail` is the protocol's own remark. */
+export function listRemarks(result: Candidate, detail: string | undefined, context: Context): readonly Remark[] {
+  const { kind, what, since, ending, asides, isAnyway } = result
+  const { delayed, plan } = context
+  return [
+    ...remark('detail', detail),
+    ...remark('detail', ending && describeFinalViolation(ending, plan)),
+    ...remark('detail', what.is === 'violation' && describeViolation(what, result.context).rest),
+    ...remark('detail', delayed && !isAnyway && !ending && describeLaterMessages(delayed, since, context)),
+    ...(kind === 'recovered' ? describeAftermath(result, context) : []),
+    ...describeGuarantee(result),
+    ...asides.flatMap((aside) => describeAside(aside, context)),
+    ...remark('contrast', ending && describeEnding(ending, plan).contrast),
+    ...remark('contrast', isAnyway && describeAnyway(kind, context)),
+    ...remark('rule-off', mayBreakRule(result) && describeRulesOff(context)),
+  ]
 }
 
-export const joinSentences = (...texts: readonly (string | false | undefined)[]): string =>
-  texts.flatMap((text) => (text ? toSentence(text) : [])).join(' ')
+const remark = (kind: RemarkKind, text: string | false | undefined): readonly Remark[] => (text ? [{ kind, text }] : [])
 
-/** Returns the one line that the caption shows until there is a result. */
-export const askQuestion = (context: Context): string =>
-  context.rules?.question?.(context) ??
-  (context.isRepair ? 'Does the system recover?' : 'Does the system keep working?')
-
-function nameAction({ isOtherEdit, isRepair }: Context): string {
-  if (isOtherEdit) return 'this change'
-  return isRepair ? 'this repair' : 'this fault'
+function describeAside(aside: Aside, context: Context): readonly Remark[] {
+  switch (aside.is) {
+    case 'also':
+      return remark(
+        'also',
+        aside.other.kind === 'recovered' ? describeCandidate(aside.other).text : withName(aside.other),
+      )
+    case 'hidden':
+      return remark('also', `after ${nameAction(context)}: ${describeCandidate(aside.other).text}`)
+    case 'earlier':
+      return remark('earlier', `earlier, at ${formatTime(aside.other.since, context.plan)}. ${withName(aside.other)}`)
+    case 'lasting':
+      return remark('lasting', describeLasting(aside.other, context))
+    case 'blame':
+      return remark('blame', describeBlame(aside.faults, context))
+    case 'beforeRepair':
+      return remark('earlier', `that was at ${formatTime(aside.at, context.plan)}, before the repair`)
+    case 'ending':
+      return describeStakes(aside.ending, aside.isCutShort, context)
+  }
 }
+
+const withName = (other: Candidate): string => `${resultLabels[other.kind]}: ${describeCandidate(other).text}`
 
 /** The results that last until a repair, as they read after “Still”. */
-export const LASTING_STATES: Partial<Record<ResultKind, string>> = {
+const LASTING_STATES: Partial<Record<ResultKind, string>> = {
   'split-brain': 'a split brain',
   'unavailable-write': 'unavailable',
+  failover: 'unstable',
   blocked: 'blocked',
   diverged: 'diverged',
 }
 
 /** Describes the harm of another fault, which may be a later one of the scenario. The action may change its reason. */
-export const describeLasting = ({ kind, text }: Result, isOfUser: boolean, context: Context): string =>
-  isOfUser
-    ? `Still ${LASTING_STATES[kind]}: ${text}`
-    : `${resultLabels[kind]} without ${nameAction(context)} too. In this run: ${text}`
+function describeLasting(harm: Candidate, context: Context): string {
+  const { text } = describeCandidate(harm)
+  if (!harm.isAnyway) return `still ${LASTING_STATES[harm.kind]}: ${text}`
+  return `${resultLabels[harm.kind]} without ${nameAction(context)} too. In this run: ${text}`
+}
+
+function describeStakes(ending: Ending, isCutShort: boolean, { plan }: Context): readonly Remark[] {
+  const { now, contrast } = describeEnding(ending, plan)
+  if (ending.count === ending.usual) return remark('contrast', `with or without this change, ${now}`)
+  return [...remark('stakes', `${isCutShort ? 'so far' : 'by the end'}, ${now}`), ...remark('contrast', contrast)]
+}
 
 /** A failure of safety is named again, because the result of the action may precede this sentence. */
-export function describeAnyway(kind: ResultKind, context: Context): string {
-  const subject = UNSAFE_KINDS.has(kind) ? `The ${resultLabels[kind].toLowerCase()}` : 'It'
-  return `${subject} happens anyway, without ${nameAction(context)} too.`
+function describeAnyway(kind: ResultKind, context: Context): string {
+  const subject = UNSAFE_KINDS.has(kind) ? `the ${resultLabels[kind].toLowerCase()}` : 'it'
+  return `${subject} happens anyway, without ${nameAction(context)} too`
 }
 
-/** Describes the result of the action, if a failure that it has not caused takes the headline. */
-export function describeOwnResult({ kind, text }: Result, context: Context): string {
-  const subject = nameAction(context)
-  if (kind === 'unchanged') return `${subject} changes nothing, because ${text}`
-  return `after ${subject}: ${text}`
+/** Names the violated property, says if the algorithm does not guarantee it, and if the run has left its system model. */
+function describeGuarantee(result: Candidate): readonly Remark[] {
+  const { what, context } = result
+  const verdict = 'checkedAt' in what ? getVerdictOf(what, context) : undefined
+  if (!verdict) return []
+
+  const { disclaimer, assumption } = verdict.whyParts ?? {}
+  const name = `“${getPropertyName(verdict)}”`
+  const guarantee =
+    disclaimer === undefined
+      ? remark('violated', what.is === 'violation' && `this violates ${name}`)
+      : remark('not-guaranteed', formatDisclaimer(disclaimer, name))
+  if (assumption?.scope !== 'model') return guarantee
+
+  // The full text names the first fault outside the model, which would read as the cause.
+  const text = needsEveryFault(result) ? humanizeIdsAndTimes(assumption.text, context.plan) : assumption.summary
+  return [...guarantee, ...remark('outside-model', text)]
 }
+
+const needsEveryFault = ({ faults, at, context }: Candidate): boolean =>
+  context.run.actions.every((action) => {
+    const isUsers = !context.plan.authored.script.includes(action.entry)
+    return action.at > at || !isUsers || !isBlamable(action.entry) || faults.includes(action.entry)
+  })
+
+/** Gives the outcome of the requests that were made during the fault. */
+function describeAftermath({ at }: Candidate, { run, from, since, names }: Context): readonly Remark[] {
+  const during = run.worldAt(at).operations.filter(({ calledAt }) => calledAt >= since && calledAt < from)
+  const abandoned = during.findLast(({ outcome, late }) => outcome === 'unknown' && !late)
+  const storesWrites = getVerdict(run, DURABILITY_CHECK, at)?.holds === true
+  const hasAllWrites = getLostWrites(run, run.to).length + getUnavailableWrites(run, at).length === 0
+
+  return [
+    ...remark(
+      'earlier',
+      abandoned && `${names(abandoned.client)}’s earlier request timed out, and its outcome is unknown`,
+    ),
+    ...remark('detail', storesWrites && hasAllWrites && 'no acknowledged write is lost'),
+  ]
+}
+
+const mayBreakRule = ({ kind, what }: Candidate): boolean =>
+  what.is === 'unavailableWrites' ? what.leader !== undefined : UNSAFE_KINDS.has(kind)
 
 /** Names the safety rules that are off, because the correct algorithm might survive the same faults. */
-export function describeRulesOff({ plan, config }: Context): string | undefined {
+function describeRulesOff({ plan, config }: Context): string | undefined {
   const titles = plan.protocol.rules.flatMap(({ id, title }) => (config.rules[id] === false ? `“${title}”` : []))
   if (titles.length > 1) return `${spellOutSmallCount(titles.length)} safety rules are off`
   return titles[0] && `the safety rule ${titles[0]} is off`
 }
 
+const MAX_NAMED_FAULTS = 3
+
 /** Names the faults and repairs that are enough for some harm. `blamed` is `undefined` if they are not known. */
-export function describeBlame(blamed: readonly Intervention[] | undefined, { plan, action }: Context): string {
-  if (!blamed) return 'The run is too long to find out which of its faults this needs.'
-  if (blamed.length === 0) return 'It needs no injected fault.'
-  if (blamed.length === 1 && blamed[0] === action) return 'It needs none of the other faults.'
+function describeBlame(blamed: readonly Intervention[] | undefined, { plan, action }: Context): string {
+  if (!blamed) return 'the run is too long to find out which of its faults this needs'
+  if (blamed.length === 0) return 'it needs no injected fault'
+  if (blamed.length === 1 && blamed[0] === action) return 'it needs none of the other faults'
 
   const labels = blamed.map((entry) => {
     const label = `“${describeIntervention(entry, plan)}”`
@@ -76,15 +158,5 @@ export function describeBlame(blamed: readonly Intervention[] | undefined, { pla
   const named = isLong
     ? [...labels.slice(0, MAX_NAMED_FAULTS - 1), `${labels.length - MAX_NAMED_FAULTS + 1} later actions`]
     : labels
-  return `It is triggered by ${formatList(named)}.`
-}
-
-const MAX_NAMED_FAULTS = 3
-
-/** Says what a wrong clock speed does to timers. */
-export function describeDrift({ action, isOtherEdit, names }: Context): string | undefined {
-  if (isOtherEdit || action.do !== 'drift' || action.driftPpm === 0) return undefined
-
-  const [speed, timing] = action.driftPpm > 0 ? ['fast', 'early'] : ['slow', 'late']
-  return `${names(action.node)}’s clock is ${speed}, so its timers fire ${timing}.`
+  return `it is triggered by ${formatList(named)}`
 }

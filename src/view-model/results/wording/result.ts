@@ -1,66 +1,48 @@
 import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { ResultKind } from '#core/engine/protocol/results.ts'
-import { humanizeTimes } from '#view-model/scene/text/event-sentences.ts'
-import { UNSAFE_KINDS, type ShownResult } from '../result.ts'
-import type { Context } from './context.ts'
-import {
-  describeAnyway,
-  describeBlame,
-  describeDrift,
-  describeLasting,
-  describeOwnResult,
-  describeRulesOff,
-  formatResult,
-  joinSentences,
-} from './remarks.ts'
-import type { Aside, Headline } from '../choice/headlines.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import { humanizeTimes, toSentence } from '#view-model/scene/text/event-sentences.ts'
+import type { Candidate } from '../candidate.ts'
+import type { Context } from '../context.ts'
+import type { Result } from '../result.ts'
+import { describeCandidate } from './reasons.ts'
+import { listRemarks } from './remarks.ts'
+
+/** Puts a chosen result into words. `context` is that of the user's action. */
+export function toResult(result: Candidate, context: Context): Result {
+  const { kind, shownAt, since, subject, nodes, request, check, faults, isAnyway = false, ending } = result
+  const format = (clause: string) => humanizeTimes(toSentence(clause), context.plan)
+  const { text, remark } = describeCandidate(result)
+
+  return {
+    kind,
+    at: shownAt,
+    since,
+    until: ending ? Infinity : getEndTime(result, context),
+    subject: { ...subject, nodes, events: listEvents(result), request: request?.op.id },
+    check,
+    faults,
+    isAnyway,
+    isEnding: ending !== undefined,
+    sentence: format(text),
+    text: format(kind === 'pending' ? text : `${resultLabels[kind]}: ${text}`),
+    remarks: listRemarks(result, remark, context).map((other) => ({ ...other, text: format(other.text) })),
+  }
+}
 
 /** These stay true whatever happens next. */
 const FINAL_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'violation', 'pending'])
 
-export function toShownResult(result: Headline, context: Context): ShownResult {
-  const { plan, run, action, isOtherEdit } = context
-  const { kind, at, since = at, nodes = [], request, check, isAnyway = false } = result
+function getEndTime({ kind, since }: Candidate, { plan, run }: Context): Micros {
   const next = plan.script.find((entry) => isFaultOrRepair(entry) && msToMicros(entry.atMs) > since)
-  const nextAt = next && !FINAL_KINDS.has(kind) ? msToMicros(next.atMs) : Infinity
-
-  return {
-    kind,
-    at,
-    since,
-    until: Math.min(nextAt, run.to),
-    nodes,
-    request: request?.op.id,
-    check,
-    faults: result.faults ?? (isAnyway || isOtherEdit ? [] : [action]),
-    isAnyway,
-    text: humanizeTimes(formatResult(result), plan),
-    detail: humanizeTimes(describeSecondLine(result, context), plan),
-    contrast: joinSentences(
-      isAnyway && describeAnyway(kind, context),
-      (UNSAFE_KINDS.has(kind) || result.isServedWithout) && describeRulesOff(context),
-    ),
-  }
+  return next && !FINAL_KINDS.has(kind) ? Math.min(msToMicros(next.atMs), run.to) : run.to
 }
 
-/** The causes come first, and other results last. */
-function describeSecondLine({ detail, asides = [] }: Headline, context: Context): string {
-  const describe = (aside: Aside) => describeAside(aside, context)
-  const causes = asides.filter((aside) => !('result' in aside))
-  const others = asides.filter((aside) => 'result' in aside)
-  return joinSentences(...causes.map(describe), detail, ...others.map(describe))
-}
+function listEvents({ what, events = [], request, note, undelivered, since, context }: Candidate): readonly number[] {
+  // The note of a missing output is an event of the other run.
+  const output = what.is === 'noOutput' ? undefined : note
+  const ids = [...events, request?.callId, request?.returnId, output?.id, ...undelivered.map(({ send }) => send)]
 
-function describeAside(aside: Aside, context: Context): string | undefined {
-  switch (aside.is) {
-    case 'blame':
-      return describeBlame(aside.faults, context)
-    case 'drift':
-      return describeDrift(context)
-    case 'own':
-      return describeOwnResult(aside.result, context)
-    case 'lasting':
-      return describeLasting(aside.result, !aside.result.isAnyway, context)
-  }
+  const hasHappened = (id: number) => (context.run.eventAt(id)?.at ?? Infinity) <= since
+  return [...new Set(ids.flatMap((id) => id ?? []))].filter(hasHappened).toSorted((a, b) => a - b)
 }

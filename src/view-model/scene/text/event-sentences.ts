@@ -129,7 +129,7 @@ export const formatMessageText = (message: Message, plan: RunPlan): string =>
   withNodeDisplayNames(plan.protocol.label(message).text || message.type, plan)
 
 /** Formats the last segment of a state path: `candidate.dryRun` → `pre-vote`. */
-const formatStateName = (path: string, { protocol }: RunPlan): string =>
+export const formatStateName = (path: string, { protocol }: RunPlan): string =>
   getIdLabel(protocol, 'states', path.slice(path.lastIndexOf('.') + 1))
 
 /** Returns true if the node's disk was wiped since its previous start. */

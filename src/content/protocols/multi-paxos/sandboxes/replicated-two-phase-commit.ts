@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { ADDED_TRANSFER_AMOUNT } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit over Paxos',
@@ -76,6 +77,7 @@ export const sandbox: AlgorithmSandbox = {
     // The amount exceeds the total of all accounts.
     { label: 'Overdraw', create: (_count, world) => createTransfer(1, world, 9000) },
   ],
+  traffic: [(_count, world) => createTransfer(0, world, ADDED_TRANSFER_AMOUNT)],
   keyEvents: ['coordinates', 'votesYes', 'decidesCommit', 'announces', 'unlocks'],
   tasks: [
     {

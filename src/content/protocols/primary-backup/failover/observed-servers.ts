@@ -1,4 +1,18 @@
-import { chunkedListSlice, getRunningServers, type Micros, type NodeState, type ResultContext } from '#kit'
+import {
+  chunkedListSlice,
+  describeLossCause,
+  findResponse,
+  getNextActionTime,
+  getNotesUntil,
+  getRequestReceivers,
+  getRunningServers,
+  type Finding,
+  type Micros,
+  type NodeState,
+  type OperationRecord,
+  type ResultContext,
+  type Statement,
+} from '#kit'
 import { hasLog, isPrimary, type State } from '../server.ts'
 import type { Config } from '../spec.ts'
 
@@ -16,3 +30,37 @@ export const findWriteIndex = ({ context: { disk } }: NodeState<State>, id: stri
   chunkedListSlice(disk.log).findIndex(({ write }) => write?.id === id) + 1
 
 export const hasWrite = (server: NodeState<State>, id: string): boolean => findWriteIndex(server, id) > 0
+
+/** Returns the notes from the first fault up to `at`. */
+export const getPastNotes = (at: Micros, { history }: Context, ...names: readonly string[]) =>
+  history.notes(...names).filter((note) => note.at <= at)
+
+/** Returns true for a takeover without a `promotion` note. Its server has only resumed or restarted in its old role. */
+export const isOldRole = ({ what, at, nodes }: Finding, promotion: string, context: Context): boolean =>
+  what.is === 'takeover' && !getNotesUntil(at, context, promotion).some(({ node }) => nodes.includes(node))
+
+/** Returns the end of a request's wait, or the time just before the next action if that is sooner. */
+export const getEndOfWait = ({ at, request }: Finding, context: Context): Micros =>
+  Math.max(at, Math.min(request?.returnedAt ?? Infinity, getNextActionTime(at, context) - 1))
+
+/** Explains a request that was sent to the primary, but that no primary receives. */
+export function explainUnreachedPrimary(statement: Statement, context: Context): string | undefined {
+  const { fact, request, undelivered, at } = statement
+  const until = getEndOfWait(statement, context)
+  const primaries = getPrimaries(at, context).map(({ id }) => id)
+  const lost = undelivered.findLast(({ from, to }) => from === request?.client && primaries.includes(to))
+  if (!request || !lost) return undefined
+
+  const isReceived = getRequestReceivers(request, until, context).some((id) => primaries.includes(id))
+  return isReceived ? undefined : `${fact}, because only a primary accepts it, and ${describeLossCause(lost, context)}`
+}
+
+/** Returns the primary that has answered a request with an OK, as it was at that time. */
+export function findResponder(request: OperationRecord | undefined, context: Context) {
+  const response = request?.outcome === 'ok' ? findResponse(request, context) : undefined
+  return response && getPrimaries(response.sentAt, context).find(({ id }) => id === response.from)
+}
+
+/** Returns true if a repair lets the former primary take its role back. */
+export const isReinstated = ({ what, nodes }: Finding, { isRepair }: Context): boolean =>
+  isRepair && what.is === 'takeover' && what.nth === 1 && nodes.includes(what.former)

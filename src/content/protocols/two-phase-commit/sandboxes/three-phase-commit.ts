@@ -1,6 +1,7 @@
-import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
 import { click, crashDuring, crashWhileSending, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { ADDED_TRANSFER_AMOUNT } from '#content/sandbox-kit/fault-traffic.ts'
+import { affectsOpenTransfer, getBanks } from './shared/banks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Three-phase commit',
@@ -33,8 +34,8 @@ function createTransfer(banks: readonly string[], turn: number, value: number) {
   }
 }
 
-const getBanks = ({ nodes }: WorldSnapshot) =>
-  nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : state.id)).slice(1)
+const transferToAll: TrafficRound = (_count, world, action) =>
+  affectsOpenTransfer(action, world) ? [] : [createTransfer(getBanks(world), 0, ADDED_TRANSFER_AMOUNT)]
 
 const partition: Limit = {
   title: 'Network partition',
@@ -68,6 +69,7 @@ export const sandbox: AlgorithmSandbox = {
     { label: 'Transfer', create: (count, world) => [createTransfer(getBanks(world), count + 1, 50)] },
     { label: 'Overdraw', create: (count, world) => [createTransfer(getBanks(world), count + 1, EXCESSIVE_AMOUNT)] },
   ],
+  traffic: [transferToAll],
   faultMaps: ['crash', 'drop'],
   keyEvents: ['asks', 'promisesLightly', 'preCommits', 'commitsAcked', 'obeysCommit'],
   tasks: [

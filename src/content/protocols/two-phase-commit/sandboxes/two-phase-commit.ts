@@ -1,7 +1,8 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
 import { atStart, click, crash, crashDuring, cutOff, follower, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import { findFaultTarget, isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
+import { ADDED_TRANSFER_AMOUNT, findFaultTarget } from '#content/sandbox-kit/fault-traffic.ts'
+import { affectsOpenTransfer, getBanks } from './shared/banks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit',
@@ -23,21 +24,22 @@ const EXCESSIVE_AMOUNT = 9000
 const TRANSFER = { atMs: 0, client: 'c1', op: 'transfer', key: 'n2>n3', value: 100, to: 'n1' }
 
 /** Returns the banks in turn. */
-function getBank(count: number, { nodes }: WorldSnapshot): string {
-  const banks = nodes.filter(({ state, client }) => !client && state.role !== 'newcomer').slice(1)
-  return banks[count % banks.length]?.state.id ?? 'n2'
+function getBank(count: number, world: WorldSnapshot): string {
+  const banks = getBanks(world)
+  return banks[count % banks.length] ?? 'n2'
 }
 
 const createTransfer = (value: number) => (count: number, world: WorldSnapshot) => [
   { op: 'transfer', client: 'c1', to: 'n1', key: `${getBank(count, world)}>${getBank(count + 1, world)}`, value },
 ]
 
-/** A transfer with the bank that the fault affects. After a repair, a bank that is in doubt must learn the decision first. */
+/** A transfer with the bank that the fault affects. */
 const transferWithTarget: TrafficRound = (count, world, action) => {
-  if (isHealOrRestart(action) && world.nodes.some(({ state }) => state.leaf.path === 'inDoubt')) return []
-  const banks = world.nodes.map((_, index) => getBank(index, world))
-  const target = findFaultTarget(banks, world, action)
-  return createTransfer(100)(target === undefined ? count : banks.indexOf(target), world)
+  if (affectsOpenTransfer(action, world)) return []
+
+  const [payer, ...payees] = getBanks(world)
+  const payee = findFaultTarget(payees, world, action) ?? payees[count % payees.length]
+  return [{ op: 'transfer', client: 'c1', to: 'n1', key: `${payer}>${payee}`, value: ADDED_TRANSFER_AMOUNT }]
 }
 
 const isBlocked = ({ nodes }: WorldSnapshot): boolean =>

@@ -24,7 +24,7 @@ import { getCaptionPlan } from './caption-edit.ts'
 import { playOriginalFromFirstEdit } from './original-run.ts'
 import { usePredictionFeedback } from './prediction.ts'
 import { PredictionPrompt, QuestionPrompt } from './Prompts.tsx'
-import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
+import { buildResultCaption, buildStaleCaption, getNeutralText, type ResultCaptionModel } from './result-caption.ts'
 import { getEditsKey, useFaultAnswer } from './useFaultAnswer.ts'
 
 export interface CaptionProps {
@@ -124,7 +124,7 @@ function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: stri
   const result = isStale ? undefined : answer?.results.at(-1)
   // A goal may measure something that results ignore.
   if (!result || MILD_KINDS.has(result.kind)) return <ReachedBox heading="Your turn" text={say} />
-  return <ReachedBox heading="Result of this run" text={result.neutralText ?? result.text} result={result.kind} />
+  return <ReachedBox heading="Result of this run" text={getNeutralText(result)} result={result.kind} />
 }
 
 const ReachedBox = (props: Pick<ComponentProps<typeof CaptionBox>, 'heading' | 'text' | 'result'>) => (

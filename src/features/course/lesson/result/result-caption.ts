@@ -10,7 +10,14 @@ import { getTrafficLog } from '#runtime/traffic/log.ts'
 import type { StageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import { UNSAFE_KINDS, type FaultAnswer, type ShownResult } from '#view-model/results/result.ts'
+import {
+  isSpoiler,
+  joinRemarks,
+  UNSAFE_KINDS,
+  type FaultAnswer,
+  type Remark,
+  type Result,
+} from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 
 /** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */
@@ -58,8 +65,8 @@ export function buildResultCaption(
     entry.do === 'op' && msToMicros(entry.atMs) > result.at && msToMicros(entry.atMs) <= at
   const isPast = (isOld && kind !== 'pending') || (kind === 'recovered' && plan.script.some(isLaterRequest))
 
-  const hidesContrast = result.contrast !== '' && hasOpenQuestion(player)
-  const detail = join(result.detail, !hidesContrast && result.contrast, limit)
+  const hidesContrast = result.remarks.some(isSpoiler) && hasOpenQuestion(player)
+  const detail = join(describeRemarks(result.remarks, player), limit)
   return {
     ...toCaption(kind, join(heading, isPast && `${earlier}:`), text, detail),
     result: { kind, line: 'text' },
@@ -75,10 +82,16 @@ export function buildStaleCaption(
 ): StageCaption {
   // A sandbox moves its playhead to the result.
   const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findShownResult(player, previous)
-  const { kind = 'pending', text = 'Finding the result…', detail = '', contrast } = result ?? {}
+  const { kind = 'pending', text = 'Finding the result…', remarks = [] } = result ?? {}
   const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
-  return toCaption(kind, heading, text, join(detail, !hasOpenQuestion(player) && contrast))
+  return toCaption(kind, heading, text, describeRemarks(remarks, player))
 }
+
+const describeRemarks = (remarks: readonly Remark[], player: Player): string =>
+  joinRemarks(hasOpenQuestion(player) ? remarks.filter((remark) => !isSpoiler(remark)) : remarks)
+
+/** Returns a headline that says nothing about the run without the edit. */
+export const getNeutralText = ({ isEnding, sentence, text }: Result): string => (isEnding ? sentence : text)
 
 const join = (...texts: readonly (string | false | undefined)[]): string => texts.filter(Boolean).join(' ')
 
@@ -91,16 +104,11 @@ const toCaption = (kind: ResultKind, heading: string, text: string, detail: stri
 
 function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
   const run = player.run()
-  const log = getTrafficLog(player)
-  const isMoved = log.getOrigin(edit.intervention) === 'moved'
-  const hasTraffic = run.plan.script.some((entry) =>
-    entry.atMs > edit.intervention.atMs ? log.getOrigin(entry) === 'added' : log.follows(entry, edit.intervention),
-  )
+  const isMoved = getTrafficLog(player).getOrigin(edit.intervention) === 'moved'
 
   return join(
     describeEditWithDuration(edit, run, player.getState().moment, isFromLink),
     isMoved && 'The algorithm runs only once, so it runs again with this fault.',
-    hasTraffic && 'New requests follow.',
   )
 }
 
@@ -112,9 +120,9 @@ function findInstruction(player: Player, { intervention }: UserScriptEdit, answe
   return isPausedAtEdit && isPending ? 'The run is paused. Add more faults, or press Play.' : undefined
 }
 
-function findShownResult(player: Player, answer: FaultAnswer | undefined): ShownResult | undefined {
+function findShownResult(player: Player, answer: FaultAnswer | undefined): Result | undefined {
   const result = answer?.results.findLast(({ at }) => at <= player.getState().at)
-  return result && hasOpenQuestion(player) ? { ...result, text: result.neutralText ?? result.text } : result
+  return result && hasOpenQuestion(player) ? { ...result, text: getNeutralText(result) } : result
 }
 
 const hasOpenQuestion = (player: Player): boolean =>

@@ -8,7 +8,7 @@ import { runInWorker } from '#ui/browser/workers.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import type { FaultAnswer, ShownResult } from '#view-model/results/result.ts'
+import type { FaultAnswer, Result } from '#view-model/results/result.ts'
 import { getCaptionPlan } from './caption-edit.ts'
 
 /** Identifies the edits that can have a result. */
@@ -66,7 +66,7 @@ export function useFaultAnswer({ index, lastIndex }: ExplainedEdit): FoundAnswer
   // While a new request or a later end is being taken into account, what has been shown stays.
   const { at } = player.getState()
   // In a sandbox, the new request may show an effect after all.
-  const isDoubtful = ({ kind }: ShownResult) => kind === 'unchanged' && isEndlessRun(plan)
+  const isDoubtful = ({ kind }: Result) => kind === 'unchanged' && isEndlessRun(plan)
   const results = found.answer.results.filter((result) => !isDoubtful(result) && result.at <= at)
   return { answer: { ...found.answer, results, isCutShort: false }, isStale: false }
 }

@@ -7,7 +7,7 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { enqueueResultJob, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import type { FaultAnswer } from '#view-model/results/result.ts'
+import { isSpoiler, joinRemarks, type FaultAnswer } from '#view-model/results/result.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
 
 /** In a paused scenario with several user edits, shows the result of each by comparing with the run without it. */
@@ -56,7 +56,8 @@ function EffectList({ count }: { count: number }) {
 
     const at = getEditTime(edit)
     const description = describeEditWithDuration(edit, run, moment, sharedScript?.includes(edit.intervention) === true)
-    return { key: `${index} ${at}`, at, text: [description, result.text, result.contrast].filter(Boolean).join(' ') }
+    const contrast = joinRemarks(result.remarks.filter(isSpoiler))
+    return { key: `${index} ${at}`, at, text: [description, result.text, contrast].filter(Boolean).join(' ') }
   })
   return (
     moments.length > 0 && (

@@ -1,59 +1,97 @@
 import {
+  because,
+  describeObstacle,
   describeStopped,
   describeTimeoutCause,
-  describeUnreachable,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
+  explainLostRequest,
   explainOtherValue,
   explainToleratedMessage,
-  findNoteBeforeResult,
+  findMissing,
+  getArrivals,
+  getField,
   getNewNotes,
+  getNextActionTime,
+  getNotesOfRequest,
   getNotesUntil,
-  isClockFault,
+  getRunningServers,
+  ifResent,
+  msToMicros,
   plural,
-  type ComparedResult,
+  type Finding,
+  type MessageReasons,
   type Micros,
+  type NodeId,
   type NodeState,
-  type Result,
+  type Note,
+  type OperationRecord,
+  type OwnFinding,
   type ResultRules,
+  type Revision,
+  type Statement,
+  type UndeliveredMessage,
 } from '#kit'
 import { getMinIsr } from '../../ack/in-sync.ts'
 import type { Config } from '../../spec.ts'
-import { findWriteIndex, getPrimaries, hasWrite, type Context } from '../observed-servers.ts'
+import {
+  explainUnreachedPrimary,
+  findResponder,
+  findWriteIndex,
+  getEndOfWait,
+  getPastNotes,
+  getPrimaries,
+  hasWrite,
+  isOldRole,
+  isReinstated,
+  type Context,
+} from '../observed-servers.ts'
 import type { BrokerState } from './broker.ts'
 import { hasMetadata, isBroker } from './failover.ts'
 
 type Broker = NodeState<BrokerState>
 
 export const results: ResultRules<unknown, Config> = {
-  clocks: () => 'the primary orders writes by their position in its log. Clocks only time heartbeats, sessions and lag',
+  clocks(context) {
+    if (getNewNotes(context, 'brokerFenced', 'isrLagging').length > 0) return undefined
+    return 'the primary orders writes by their position in its log, and this clock makes no session expire'
+  },
 
-  find: (context) => [...findOffline(context), ...findUnderMinimum(context), ...findDeclaredDead(context)],
+  find: (context) => [findOffline(context), findUnderMinimum(context), findDeclaredDead(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    if (isOldRole(finding, 'brokerLeads', context)) return null
+    if (isReinstated(finding, context)) return { kind: 'recovered' }
+    return finding.kind === 'rejected' ? reviewEarlyRequest(finding, context) : undefined
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainLostWrite(statement, context)
       case 'split-brain':
-        return explainSplitBrain(result, context)
+        return explainSplitBrain(statement, context)
       case 'failover':
-        return explainFailover(result, context)
+        return explainFailover(statement, context)
       case 'blocked':
       case 'outcome-unknown':
-        return explainCutOffClient(result, context) ?? explainUnavailable(result, context)
       case 'rejected':
-        return explainEarlyRequest(result, context) ?? explainUnavailable(result, context)
+        return (
+          explainRejection(statement, context) ??
+          explainUncommitted(statement, context) ??
+          explainNoPrimary(statement, context) ??
+          explainUnreachedPrimary(statement, context)
+        )
       case 'different-result':
-        return explainOtherValue(result, context)
+        return explainOtherValue(statement, context)
       case 'delayed':
-        return explainShrink(result, context) ?? explainDelay(result, context)
+        return explainShrink(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : (explainShrink(result, context) ?? explainTolerated(result, context))
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ??
+          explainShrink(statement, context) ??
+          explainAcknowledged(statement, context)
+        )
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(result, getMessageReasons(context), 'a write needs only the primary and its ISR', context)
+        return explainRecovered(statement, context)
       default:
         return undefined
     }
@@ -68,300 +106,346 @@ const getMetadataAt = (at: Micros, { run }: Context) => run.serversAt(at).find(h
 const getPrimaryBrokers = (at: Micros, context: Context) => getPrimaries(at, context).filter(isBroker)
 
 /** Returns the latest election of a broker. */
-const findElection = ({ id }: Broker, at: Micros, { history }: Context) =>
-  history.notes('isrElected', 'isrBypassed').findLast((note) => note.at <= at && note.values['primary'] === id)
+const findElection = ({ id }: Broker, at: Micros, context: Context) =>
+  getPastNotes(at, context, 'isrElected', 'isrBypassed').findLast(({ values }) => values['primary'] === id)
 
-/** Returns why a broker gets no help from the controller. */
+const isReplication = ({ message }: UndeliveredMessage) => ['ship', 'heartbeat', 'shipAck'].includes(message.type)
+
+/** Returns why a broker gets no help from the controller after `at`. */
 function describeMissingController({ id, context: { controller } }: Broker, at: Micros, context: Context) {
-  const wipe = getMetadataAt(at, context) ? undefined : `${context.names(controller)} has lost its metadata`
-  return describeUnreachable(id, [controller], at, context) ?? wipe
+  const stopped = describeStopped([controller], at, context)
+  if (stopped) return stopped
+  if (!getMetadataAt(at, context)) return `${context.names(controller)} has lost its metadata`
+
+  const wait = { node: id, peers: [controller], since: at, until: getNextActionTime(at, context) - 1 }
+  return describeObstacle({ ...wait, needs: ({ why }) => why === 'blocked' }, context)
+}
+
+function describeExpiryCause(expiry: Note, context: Context): string | undefined {
+  const peer = String(expiry.values['broker'])
+  const broker = getBrokersAt(expiry.at, context).find(({ id, up }) => id === peer && up === 'up')
+  const registered = getMetadataAt(expiry.at, context)?.incarnations[peer]
+  if (broker && broker.context.incarnation !== registered) return `${context.names(peer)}’s earlier process crashed`
+
+  return describeTimeoutCause({ note: expiry, peer, types: ['brokerHeartbeat'] }, context)
 }
 
 // The controller's decisions
 
 /** Finds a cluster that stays without a primary. */
-function findOffline(context: Context): readonly Result[] {
-  const { run, from, names } = context
-  const at = run.notes('isrOffline').at(-1)?.at ?? from
+function findOffline(context: Context): OwnFinding | undefined {
+  const { run, from, config, names } = context
+  const note = run.notes('isrOffline').at(-1)
+  const at = note?.at ?? from
   const isOffline = (time: Micros) =>
-    getMetadataAt(time, context)?.primary === null && getPrimaryBrokers(time, context).length === 0
-  if (!isOffline(at) || !isOffline(run.to) || !context.config.rules['no-unclean-election']) return []
+    getRunningServers(time, context).find(hasMetadata)?.context.disk.primary === null &&
+    getPrimaryBrokers(time, context).length === 0
+  if (!isOffline(at) || !isOffline(run.to) || !config.rules['no-unclean-election']) return undefined
 
   const nodes = getMetadataAt(at, context)?.isr ?? []
-  const text = `there is no primary. ${names(...nodes)} was the last in-sync replica, and without unclean election no other server can take over`
-  return [{ kind: 'blocked', at, text, nodes }]
+  const describe = () =>
+    `there is no primary, because ${names(...nodes)} was the last in-sync replica, and without unclean election no other server can take over`
+  return { kind: 'blocked', at, subject: { type: 'leader' }, nodes, events: note && [note.id], describe }
 }
 
-function describeSmallIsr({ context: { metadata, members } }: Broker, { config, names }: Context) {
-  const min = getMinIsr(config, members)
-  if (metadata.isr.length >= min) return undefined
-  return `the ISR has only ${names(...metadata.isr)}, and the minimum is ${min}`
-}
+const isUnderMinimum = ({ context: { metadata, members } }: Broker, { config }: Context) =>
+  metadata.isr.length < getMinIsr(config, members)
 
 /** Finds an ISR that falls below its minimum and stays there. */
-function findUnderMinimum(context: Context): readonly Result[] {
-  const { run, config } = context
+function findUnderMinimum(context: Context): OwnFinding | undefined {
+  const { run, config, names } = context
   const [primary] = getPrimaryBrokers(run.to, context)
-  const reason = primary && describeSmallIsr(primary, context)
   const change = run.notes('isrChanged').at(-1)
-  if (!primary || !reason || !change || getMetadataAt(run.to, context)?.version !== primary.context.metadata.version)
-    return []
+  if (!primary || !change || !isUnderMinimum(primary, context)) return undefined
 
-  const detail =
-    config.acks === 'all'
-      ? 'New writes are rejected. A write that is stored but not committed gets no OK'
-      : 'With acks=1, writes still get an OK, but no client can read them'
-  return [
-    {
-      kind: 'blocked',
-      at: change.at,
-      text: `no new write can be committed, because ${reason}`,
-      detail,
-      nodes: [primary.id],
-    },
-  ]
-}
+  const { metadata, members } = primary.context
+  if (getMetadataAt(run.to, context)?.version !== metadata.version) return undefined
 
-/** Finds a running broker whose session expires, although it is the primary or can still replicate from it. */
-function findDeclaredDead(context: Context): readonly Result[] {
-  const { run, isRepair, names } = context
-  if (isRepair) return []
-
-  for (const { node, at, values } of getNewNotes(context, 'brokerFenced')) {
-    const peer = String(values['broker'])
-    const [primary] = getPrimaryBrokers(at, context)
-    if (!primary || describeUnreachable(primary.id, [peer], at, context)) continue
-
-    // A restart ends only the session of the process before it.
-    const session = getMetadataAt(at, context)?.incarnations[peer] ?? 0
-    const isNewSession = session >= Math.max(1, context.from)
-    const cause = isNewSession
-      ? undefined
-      : describeTimeoutCause({ watcher: node, peer, signal: 'heartbeats' }, at, context)
-    const text = `${names(node)} declared ${names(peer)} dead, because ${cause ?? 'its session expired'}`
-    const [last] = getPrimaryBrokers(run.to, context)
-    const isUnaware = last?.id === primary.id && last.context.metadata.version === primary.context.metadata.version
-    const detail = isUnaware
-      ? `${names(primary.id)} has not learned of that, and still acts as the primary`
-      : 'A server whose session expires leaves the ISR, unless it is the last member'
-    return [{ kind: 'declared-dead', at, text, detail, nodes: [peer] }]
+  const describe = () => ({
+    text: `no new write can be committed, because the ISR has only ${names(...metadata.isr)}, and the minimum is ${getMinIsr(config, members)}`,
+    remark: config.acks === '1' ? 'With acks=1, writes still get an OK, but no client can read them' : undefined,
+  })
+  return {
+    kind: 'blocked',
+    at: change.at,
+    subject: { type: 'ISR' },
+    nodes: [primary.id],
+    events: [change.id],
+    describe,
   }
-  return []
 }
 
-function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): Partial<Result> | null | undefined {
-  const { run, names, formatRequest } = context
+/** Returns true if the broker of an expired session is running, and is the primary or still replicates from it. */
+function isFalseExpiry({ at, values }: Note, context: Context): boolean {
+  const peers = [String(values['broker'])]
+  const [primary] = getPrimaryBrokers(at, context)
+  if (!primary || !getRunningServers(at, context).some(({ id }) => peers.includes(id))) return false
+
+  const since = at - msToMicros(context.config.brokerSessionMs)
+  return findMissing({ node: primary.id, peers, since, until: at, needs: isReplication }, context).length === 0
+}
+
+function findDeclaredDead(context: Context): OwnFinding | undefined {
+  const { run, baseline, isRepair, second, names } = context
+  const isUsual = ({ at, values }: Note) =>
+    baseline
+      .notes('brokerFenced')
+      .some((usual) => usual.values['broker'] === values['broker'] && usual.at <= at + second)
+  const expiry = run.notes('brokerFenced').find((note) => !isRepair && !isUsual(note) && isFalseExpiry(note, context))
+  if (!expiry) return undefined
+
+  const { id, node, at, values } = expiry
+  const peer = String(values['broker'])
+  const describe = () => ({
+    text: because(
+      `${names(node)} ended the session of ${names(peer)}, which is running`,
+      describeExpiryCause(expiry, context),
+    ),
+    remark: describeExpiryEffect(at, context),
+  })
+  return { kind: 'declared-dead', at, subject: { type: 'session', id: peer }, nodes: [peer], events: [id], describe }
+}
+
+function describeExpiryEffect(at: Micros, context: Context): string {
+  const [primary] = getPrimaryBrokers(at, context)
+  const [last] = getPrimaryBrokers(context.run.to, context)
+  if (primary && last?.id === primary.id && last.context.metadata.version === primary.context.metadata.version)
+    return `${context.names(primary.id)} has not learned of that, and still acts as the primary`
+
+  return 'A server whose session expires leaves the ISR, unless it is the last member'
+}
+
+function explainFailover(statement: Statement, context: Context) {
+  const { fact, at, nodes, what } = statement
   const primary = getPrimaryBrokers(at, context).find(({ id }) => nodes.includes(id))
   const election = primary && findElection(primary, at, context)
-  // A replaced primary that resumes after a pause has not taken over.
-  if (!getNotesUntil(at, context, 'brokerLeads').some(({ node }) => nodes.includes(node))) return null
   if (!election) return undefined
+  if (what.is === 'takeover' && election.note === 'isrBypassed') return explainUnclean(statement, primary, context)
 
-  // If the successor is deposed too, the expiring sessions are the result.
-  const isDeposed = run.notes('brokerResigns', 'gaveWay').some((note) => note.node === primary.id && note.at >= at)
-  if (isDeposed && findDeclaredDead(context).length > 0) return null
+  const expiries = getPastNotes(election.at, context, 'brokerFenced')
+  const expiry = expiries.findLast(({ values }) => what.is !== 'takeover' || values['broker'] === what.former)
+  const cause = expiry && describeExpiryCause(expiry, context)
+  if (what.is !== 'takeover') return because(fact, cause && `${cause}, so sessions keep expiring`)
+  if (what.former === primary.id)
+    return because(fact, cause && `${cause}, so ${context.names(primary.id)}’s session expired`)
 
-  if (election.note === 'isrBypassed') {
-    const missing = run
-      .worldAt(at)
-      .operations.findLast(({ op, outcome }) => op.op === 'write' && outcome === 'ok' && !hasWrite(primary, op.id))
-    const lack = missing ? `, and lacks ${names(missing.client)}’s ${formatRequest(missing)}, which got an OK` : ''
+  const choice = `the controller elected ${context.names(primary.id)} from the ISR`
+  return because(fact, cause ? `${cause}, and ${choice}` : choice)
+}
+
+function explainUnclean({ fact, at }: Statement, primary: Broker, { run, names, formatRequest }: Context) {
+  const missing = run
+    .worldAt(at)
+    .operations.findLast(({ op, outcome }) => op.op === 'write' && outcome === 'ok' && !hasWrite(primary, op.id))
+
+  return {
+    text: `${fact}, in an unclean election: it was not in the ISR`,
+    remark:
+      missing && `${names(primary.id)} lacks ${names(missing.client)}’s ${formatRequest(missing)}, which got an OK`,
+  }
+}
+
+function explainSplitBrain({ fact, at, duration }: Statement, context: Context) {
+  const { config, names } = context
+  const [newer, older] = getPrimaryBrokers(at, context)
+  const election = newer && findElection(newer, at, context)
+  if (!election || !older || duration !== undefined) return undefined
+
+  const old = names(older.id)
+  if (config.acks === 'all' && older.context.metadata.isr.includes(newer.id)) {
     return {
-      text: `${fact}, in an unclean election. It was not in the ISR${lack}`,
-      detail: `Every server that follows ${names(primary.id)} discards the writes that ${names(primary.id)} lacks`,
+      text: `${fact}, but ${old} cannot commit a new write without ${names(newer.id)}, which is in its ISR`,
+      remark: 'Only the controller can shrink the ISR',
     }
   }
 
-  // After several elections, no single expired session is the cause.
-  const isFirst = run.notes('isrElected', 'isrBypassed')[0]?.id === election.id
-  const expiry = run
-    .notes('brokerFenced')
-    .findLast(({ id, at: time }) => isFirst && time === election.at && id < election.id)
-  const peer = String(expiry?.values['broker'])
-  const cause = expiry && describeTimeoutCause({ watcher: expiry.node, peer, signal: 'heartbeats' }, expiry.at, context)
-  return {
-    text: `${fact}${cause ? `, because ${cause}` : ''}. The controller elected ${names(primary.id)} from the ISR`,
-  }
+  const manner = election.note === 'isrBypassed' ? 'in an unclean election' : 'from the ISR'
+  return because(fact, `${old} has not learned that the controller chose ${names(newer.id)} ${manner}`)
 }
 
-function explainSplitBrain({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const { config, names } = context
-  const [newer, older] = getPrimaryBrokers(at, context)
-  if (!newer || !older) return fact
-
-  const old = names(older.id)
-  const { isr } = older.context.metadata
-  if (config.acks === 'all' && isr.includes(newer.id)) {
-    return `${fact}, but ${old} cannot commit a new write: it must wait for ${names(newer.id)}, and only the controller can shrink the ISR`
-  }
-
-  const isUnclean = findElection(newer, at, context)?.note === 'isrBypassed'
-  return `${fact}. The controller chose ${names(newer.id)} ${isUnclean ? 'in an unclean election' : 'from the ISR'}, but ${old} has not learned of that`
-}
-
-function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
-  const { history, run, names } = context
-  const [primary] = getPrimaryBrokers(at, context)
+function explainLostWrite({ fact, request, at }: Statement, context: Context) {
+  const { run, names } = context
+  const rollback = run.notes('rolledBack').find((note) => note.at === at)
+  const primary = getBrokersAt(at, context).find(({ id }) => id === rollback?.values['leader'])
   const election = primary && findElection(primary, at, context)
-  const isRolledBack = getNotesUntil(at, context, 'rolledBack').length > 0
-  if (!election || request?.returnedAt === undefined || !isRolledBack) return undefined
+  if (!election || request?.returnedAt === undefined) return undefined
 
   const name = names(primary.id)
-  const holders = getBrokersAt(request.returnedAt, context).filter((broker) => hasWrite(broker, request.op.id))
-  if (holders.some(({ id }) => id === primary.id)) {
-    const isClean = election.note === 'isrElected' && history.notes('isrBypassed').length === 0
-    const hasRestarted = primary.context.incarnation > request.returnedAt
-    if (!isClean || !hasRestarted) return undefined
-    return `${fact}. ${name} restarted without that part of its log, but was elected from the ISR, so the backups rolled back`
-  }
+  if (election.note === 'isrBypassed')
+    return because(fact, `${name} became primary in an unclean election without that part of the log`)
+  if (getPastNotes(at, context, 'isrBypassed').some((note) => note.at >= request.calledAt)) return undefined
 
-  if (election.note === 'isrBypassed') {
-    return `${fact}. ${name} was not in the ISR, and became primary in an unclean election without that part of the log`
-  }
-  if (run.worldAt(request.calledAt).config['acks'] !== '1') return undefined
-  return `${fact}. With acks=1, the primary did not wait for the ISR, and ${name} took over without that part of the log`
+  const hadWrite = (time: Micros) =>
+    getBrokersAt(time, context).some((broker) => broker.id === primary.id && hasWrite(broker, request.op.id))
+  const restartedAt = primary.context.incarnation
+  if (restartedAt > request.returnedAt && hadWrite(request.returnedAt) && !hadWrite(restartedAt))
+    return because(fact, `${name} restarted without that part of its log, but was elected from the ISR`)
+
+  if (hadWrite(request.returnedAt) || run.worldAt(request.calledAt).config['acks'] !== '1') return undefined
+  return because(fact, `with acks=1 the primary did not wait for ${name}, which took over`)
 }
 
 // Requests
 
+const findRejection = (finding: Finding, context: Context) =>
+  getNotesOfRequest(finding, context, 'isrTooSmall', 'watermarkBehind').findLast(
+    ({ at, values }) => at <= finding.at && values['client'] === finding.request?.client,
+  )
+
 /** Reports a recovery if a request after a repair was rejected only because the ISR had not grown yet. */
-function explainEarlyRequest(result: ComparedResult, context: Context): Partial<Result> | undefined {
+function reviewEarlyRequest(finding: Finding, context: Context): Revision | undefined {
   const { run, isRepair, names, formatRequest } = context
-  const { request, at } = result
+  const { request, at } = finding
   const [primary] = getPrimaryBrokers(run.to, context)
   const change = run.notes('isrChanged').at(-1)
-  if (!isRepair || !request || !primary || !change || describeSmallIsr(primary, context)) return undefined
-  if (!findNoteBeforeResult(result, context, 'isrTooSmall')) return undefined
+  if (!isRepair || !request || !primary || !change || isUnderMinimum(primary, context)) return undefined
+  if (findRejection(finding, context)?.note !== 'isrTooSmall') return undefined
 
-  return {
-    kind: 'recovered',
-    at: Math.max(at, change.at),
+  const describe = () => ({
     text: `the ISR has grown to ${names(...primary.context.metadata.isr)}, which is enough for writes`,
-    detail: `${names(request.client)}’s ${formatRequest(request)} came too early and was rejected`,
-  }
+    remark: `${names(request.client)}’s ${formatRequest(request)} came too early and was rejected`,
+  })
+  return { kind: 'recovered', at: Math.max(at, change.at), subject: { type: 'ISR' }, events: [change.id], describe }
 }
 
-function explainUnavailable(result: ComparedResult, context: Context): string | undefined {
-  const { fact, request, at } = result
-  const { names } = context
-  if (!request) return undefined
+function explainRejection(statement: Statement, context: Context) {
+  const rejection = findRejection(statement, context)
+  if (!rejection) return undefined
 
-  const rejection = findNoteBeforeResult(result, context, 'isrTooSmall', 'watermarkBehind')
-  if (rejection?.values['client'] === request.client) {
-    return rejection.note === 'isrTooSmall'
-      ? `${fact}, because ${names(rejection.node)}’s ISR was smaller than the minimum of ${rejection.values['min']}`
-      : `${fact}, because the new primary, ${names(rejection.node)}, did not know which entries are committed`
-  }
-
-  const primaries = getPrimaryBrokers(at, context)
-  const writer = primaries.find(({ context: { unacked } }) => unacked.some(({ id }) => id === request.op.id))
-  const [primary] = primaries
-  if (writer) return explainUncommitted(result, writer, findWriteIndex(writer, request.op.id), context)
-  if (!primary) return explainNoPrimary(result, context)
-
-  const obstacle = describeUnreachable(request.client, [primary.id], at, context)
-  return obstacle && `${fact}, because ${names(primary.id)} was the primary, and ${obstacle}`
+  const name = context.names(rejection.node)
+  return rejection.note === 'isrTooSmall'
+    ? because(statement.fact, `${name}’s ISR was smaller than the minimum of ${rejection.values['min']}`)
+    : because(statement.fact, `the new primary, ${name}, did not know which entries are committed`)
 }
 
-function explainUncommitted({ fact, at }: ComparedResult, primary: Broker, index: number, context: Context) {
-  const { run, names } = context
-  const { metadata, backups, members } = primary.context
-  const min = getMinIsr(context.config, members)
-  if (metadata.isr.length < min)
-    return `${fact}, because the ISR fell below the minimum of ${min} before the write was committed`
+/** Returns the other members of `isr` that have not acknowledged a write to the primary. */
+function getAwaited(isr: readonly NodeId[], primary: Broker, { op }: OperationRecord): readonly NodeId[] {
+  const index = findWriteIndex(primary, op.id)
+  return isr.filter((id) => (primary.context.backups[id]?.ackedLength ?? index) < index)
+}
 
-  const awaited = metadata.isr.filter((id) => (backups[id]?.ackedLength ?? index) < index)
-  const unreachable = members.filter(
-    (id) => id !== primary.id && describeUnreachable(primary.id, [id], run.to, context),
+/** Explains a write that a primary has stored, and does not commit while its client waits. */
+function explainUncommitted(statement: Statement, context: Context) {
+  const { fact, request, at } = statement
+  const { config, names } = context
+  const isWaiting = ({ context: { unacked } }: Broker) => unacked.some(({ id }) => id === request?.op.id)
+  const primary = getPrimaryBrokers(getEndOfWait(statement, context), context).find(isWaiting)
+  if (!request || !primary) return undefined
+
+  const { metadata, members } = primary.context
+  const isTooSmall = isUnderMinimum(primary, context)
+  const peers = getAwaited(isTooSmall ? members : metadata.isr, primary, request)
+  const cause = describeObstacle(
+    { node: primary.id, peers, since: request.calledAt, until: at, needs: isReplication },
+    context,
   )
-  if (!awaited.some((id) => unreachable.includes(id))) return undefined
+  if (!cause) return undefined
 
-  if (members.length - unreachable.length < min) {
-    // It can take several kinds of obstacle to leave too few replicas.
-    const servers = run.serversAt(run.to).filter(({ id }) => unreachable.includes(id))
-    const obstacles = ['down', 'paused', 'up'].flatMap((status) => {
-      const ids = servers.flatMap(({ id, up }) => (up === status ? id : []))
-      return describeUnreachable(primary.id, ids, run.to, context) ?? []
-    })
-    return `${fact}, because ${names(primary.id)} needs at least ${min} in-sync replicas, and ${obstacles.join(', and ')}`
+  const name = names(primary.id)
+  if (isTooSmall)
+    return because(fact, `${name} needs at least ${getMinIsr(config, members)} in-sync replicas, and ${cause}`)
+
+  const obstacle = describeMissingController(primary, at, context)
+  return {
+    text: because(fact, `${name} must wait for its whole ISR, and ${cause}`),
+    remark: obstacle && `Only the controller can shrink the ISR, and ${obstacle}`,
   }
-
-  const missing = describeMissingController(primary, at, context)
-  const silent = names(...awaited.filter((id) => unreachable.includes(id)))
-  return (
-    missing &&
-    `${fact}, because ${names(primary.id)} must wait for ${silent}. Only the controller can shrink the ISR, and ${missing}`
-  )
 }
 
-function explainNoPrimary({ fact, at }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
-  if (getPrimaryBrokers(run.to, context).length > 0) return undefined
+function explainNoPrimary(statement: Statement, context: Context) {
+  const { fact, at } = statement
+  const hasPrimary = [at, context.run.to].some((time) => getPrimaryBrokers(time, context).length > 0)
+  const hasTakeover = context.run.notes('brokerLeads').some((note) => note.at > at)
+  if (hasPrimary || hasTakeover || statement.kind === 'outcome-unknown') return undefined
 
   const isr = getMetadataAt(at, context)?.isr ?? []
-  const stopped = isr.length === 1 && describeStopped(isr, at, context)
-  if (stopped) return `${fact}, because ${stopped}, and ${names(...isr)} was the last in-sync replica`
+  const stopped = isr.length === 1 && context.config.rules['no-unclean-election'] && describeStopped(isr, at, context)
+  if (stopped) return because(fact, `${stopped}, and ${context.names(...isr)} was the last in-sync replica`)
 
-  const running = getBrokersAt(at, context).filter(({ up }) => up === 'up')
+  const running = getRunningServers(at, context).filter(isBroker)
   const obstacles = running.map((broker) => describeMissingController(broker, at, context))
-  if (obstacles.length === 0 || obstacles.includes(undefined)) return `${fact}, because no primary is running`
-  return `${fact}, because no primary is running. Only the controller can elect one, and ${obstacles[0]}`
+  if (obstacles.length === 0 || obstacles.includes(undefined)) return because(fact, 'no primary is running')
+
+  const reason = `only the controller can elect a new primary, and ${obstacles[0]}`
+  // A server that gets the request rejects it, so silence has another cause.
+  const lost = statement.kind === 'blocked' && explainLostRequest(statement, context)
+  return lost ? { text: lost, remark: reason } : because(fact, reason)
+}
+
+/** Returns the primary that has acknowledged a write, as it was when it sent the OK. */
+function findAcknowledger({ request }: Statement, context: Context): Broker | undefined {
+  const primary = request?.op.op === 'write' ? findResponder(request, context) : undefined
+  return primary && isBroker(primary) ? primary : undefined
 }
 
 /** Explains a write that waited until a backup had left the ISR. */
-function explainShrink({ fact, request, at }: ComparedResult, context: Context): Partial<Result> | undefined {
+function explainShrink(statement: Statement, context: Context) {
+  const { fact, request } = statement
   const { config, names } = context
-  const [primary] = getPrimaryBrokers(at, context)
-  const [earlier] = request ? getPrimaryBrokers(request.calledAt, context) : []
-  if (!request || !primary || primary.id !== earlier?.id || config.acks !== 'all') return undefined
+  const primary = findAcknowledger(statement, context)
+  if (!request || !primary || config.acks !== 'all') return undefined
 
-  const { metadata, backups } = primary.context
-  const index = findWriteIndex(primary, request.op.id)
-  const removed = earlier.context.metadata.isr.filter(
-    (id) => !metadata.isr.includes(id) && (backups[id]?.ackedLength ?? index) < index,
+  const arrival = getArrivals(primary.id, { since: request.calledAt, until: statement.at }, context).find(
+    ({ message }) => getField(message, 'id') === request.op.id,
   )
+  const earlier = arrival && getPrimaryBrokers(arrival.at, context).find(({ id }) => id === primary.id)
+  const removed = getAwaited(earlier?.context.metadata.isr ?? [], primary, request)
   if (removed.length === 0) return undefined
 
   return {
-    text: `${fact}, because ${names(primary.id)} waited until ${names(...removed)} had left the ISR`,
-    detail: `With acks=all, the write then needed only ${names(...metadata.isr)}`,
+    text: because(fact, `${names(primary.id)} waited until ${names(...removed)} had left the ISR`),
+    remark: `With acks=all, the write then needed only ${names(...primary.context.metadata.isr)}`,
   }
 }
 
-const getMessageReasons = ({ run }: Context) => ({
-  lost: {
-    ship: 'the next heartbeat shows the primary which entries the backup lacks, and it resends them',
-    shipAck: 'the backup acknowledges its whole log again in its next reply',
-    heartbeat: 'a backup never starts an election. Only the controller replaces a primary',
-    brokerHeartbeat: run.notes('brokerFenced').length === 0 ? 'no session expires because of it' : undefined,
-    alterIsr: 'the primary repeats its request until it gets new metadata',
-    isrUpdate: 'the controller resends the metadata when a heartbeat shows an old version',
-  },
-  duplicated: 'log entries have fixed positions and metadata has a version, so a copy changes nothing',
-})
-
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, request, at } = result
-  const { config, names } = context
-
-  const aboutMessage = explainToleratedMessage(result, context, getMessageReasons(context))
-  const [primary, rival] = getPrimaryBrokers(at, context)
-  if (aboutMessage || !primary || rival || request?.op.op !== 'write') return aboutMessage
-
-  const missing = describeMissingController(primary, at, context)
-  const detail = missing ? `${names(primary.id)} cannot change the ISR, because ${missing}` : ''
-  const awaited =
-    config.acks === '1' ? 'no backup with acks=1' : `only its ISR: ${names(...primary.context.metadata.isr)}`
-  return { text: `${fact}, because the primary, ${names(primary.id)}, needed ${awaited}`, detail }
+function getMessageReasons(context: Context): MessageReasons {
+  const keepsSessions = getNewNotes(context, 'brokerFenced').length === 0
+  return {
+    lost: {
+      ship: ifResent('the primary resends the entries that a backup lacks'),
+      shipAck: ifResent('the backup acknowledges its whole log again in its next reply'),
+      heartbeat: () => 'a backup never starts an election: only the controller replaces a primary',
+      brokerHeartbeat: keepsSessions ? ifResent('the next one arrives before the session expires') : undefined,
+      alterIsr: ifResent('the primary repeats its request until it gets new metadata'),
+      isrUpdate: ifResent('the controller sends its latest metadata again'),
+    },
+    duplicated: ({ message }) => DUPLICATES[message.type],
+  }
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string | undefined {
+const DUPLICATES: Readonly<Record<string, string>> = {
+  ship: 'log entries have fixed positions, so the copy adds nothing',
+  shipAck: 'an ack names a position in the log, so the copy adds nothing',
+  isrUpdate: 'metadata has a version, so the copy is ignored',
+}
+
+function explainAcknowledged(statement: Statement, context: Context) {
+  const { config, names } = context
+  const primary = findAcknowledger(statement, context)
+  if (!primary || statement.what.is !== 'success' || context.delayed) return undefined
+
+  const name = names(primary.id)
+  const obstacle = describeMissingController(primary, statement.at, context)
+  const awaited =
+    config.acks === '1' ? 'no backup with acks=1' : `only its ISR of ${names(...primary.context.metadata.isr)}`
+  return {
+    text: because(statement.fact, `the primary, ${name}, needed ${awaited}`),
+    remark: obstacle && `${name} cannot change the ISR, because ${obstacle}`,
+  }
+}
+
+function explainRecovered({ fact, at, what, nodes }: Statement, context: Context) {
   const { from, names } = context
+  if (what.is === 'stepDown') return undefined
+  if (what.is === 'takeover')
+    return `${names(...nodes)} has a new session, and the controller elects it as primary again`
+
   const election = getNotesUntil(at, context, 'isrElected').at(-1)
-  if (election) return `${fact}. The controller elected ${names(String(election.values['primary']))} from the ISR`
+  if (election)
+    return `${fact}, now that the controller has elected ${names(String(election.values['primary']))} from the ISR`
 
   const before = getMetadataAt(from - 1, context)?.isr
   const added = getMetadataAt(at, context)?.isr.filter((id) => before?.includes(id) === false) ?? []
   if (added.length === 0) return undefined
-  return `${fact}. ${names(...added)} ${plural(added.length, 'has', 'have')} caught up and rejoined the ISR`
+  return `${fact}, and ${names(...added)} ${plural(added.length, 'has', 'have')} rejoined the ISR`
 }

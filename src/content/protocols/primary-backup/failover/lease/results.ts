@@ -1,67 +1,76 @@
 import {
-  areConnected,
-  describeObstacle,
+  because,
   describeStopped,
-  describeUnreachable,
-  describeWipe,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainLostRequest,
+  describeTimeoutCause,
   explainOtherValue,
   explainToleratedMessage,
-  formatSlowLink,
-  getDriftPpm,
-  getNewNotes,
+  getArrivals,
+  getNotesOfRequest,
   getNotesUntil,
-  getReachableServers,
   getRunningServers,
   getTarget,
-  isClockFault,
+  ifResent,
   msToMicros,
-  type ComparedResult,
+  type Finding,
+  type MessageReasons,
   type Micros,
   type NodeId,
-  type NodeState,
-  type Result,
+  type Note,
+  type ObservedRun,
+  type OwnFinding,
   type ResultRules,
-  type TraceEventOf,
+  type Statement,
 } from '#kit'
-import { hasLog, type State } from '../../server.ts'
+import { hasLog } from '../../server.ts'
 import type { Config } from '../../spec.ts'
-import { getPrimaries, hasWrite, type Context } from '../observed-servers.ts'
-import { isStore } from './store.ts'
-
-type Note = TraceEventOf<'note'>
+import {
+  explainUnreachedPrimary,
+  findResponder,
+  getEndOfWait,
+  getPastNotes,
+  getPrimaries,
+  hasWrite,
+  isOldRole,
+  isReinstated,
+  type Context,
+} from '../observed-servers.ts'
+import { getHolder, isStore } from './store.ts'
 
 const DEMOTIONS = ['leaseNotRenewed', 'failsafeFails', 'leaseLost']
+const LEASE = { type: 'lease' }
 
 export const results: ResultRules<unknown, Config> = {
-  clocks: () => 'each node times the lease on its own monotonic clock, and the primary keeps its role in this run',
+  clocks(context) {
+    if (!keepsLease(context)) return undefined
+    return 'each node times the lease on its own monotonic clock, and the primary still renews it in time'
+  },
 
-  find: (context) => [findOutage(context) ?? findInterruption(context) ?? []].flat(),
+  find: (context) => [findOutage(context) ?? findFailsafe(context) ?? findWithdrawal(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review(finding, context) {
+    if (isOldRole(finding, 'leaseAcquired', context) || isPartOfOutage(finding, context)) return null
+    return isReinstated(finding, context) ? { kind: 'recovered' } : undefined
+  },
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainLostWrite(statement, context)
       case 'split-brain':
-        return explainSplitBrain(result, context)
+        return explainSplitBrain(statement, context)
       case 'failover':
-        return explainFailover(result, context)
+        return explainFailover(statement, context)
       case 'blocked':
       case 'rejected':
-        return explainCutOffClient(result, context) ?? explainUnavailable(result, context)
+        return explainNoPrimary(statement, context) ?? explainUnreachedPrimary(statement, context)
       case 'different-result':
-        return explainOtherValue(result, context)
-      case 'delayed':
-        return explainDelay(result, context)
+        return explainOtherValue(statement, context)
       case 'tolerated':
-        return explainTolerated(result, context)
+        return (
+          explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
+        )
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(result, MESSAGE_REASONS, 'a primary needs only its lease, and no backup', context)
+        return explainRecovered(statement, context)
       default:
         return undefined
     }
@@ -72,217 +81,226 @@ export const results: ResultRules<unknown, Config> = {
 
 const getStore = ({ run, from }: Context): NodeId => run.serversAt(from).find(isStore)?.id ?? ''
 
-const getRunningMembers = (at: Micros, context: Context) => getRunningServers(at, context).filter(hasLog)
-
-/** Returns the fault that kept `holder` from renewing its lease in time. */
-function describeRenewalFault(holder: NodeId, at: Micros, context: Context): string | undefined {
-  const { run, names } = context
-  const store = getStore(context)
-  const ends = [holder, store]
-
-  const stopped = describeWipe(ends, context) ?? describeStopped([holder], at, context)
-  const obstacle = stopped ?? describeObstacle(holder, [store], at, context)
-  if (obstacle) return obstacle
-
-  const slowLink = run
-    .worldAt(at)
-    .links.find(({ from, to, slowUs }) => slowUs > 0 && ends.includes(from) && ends.includes(to))
-  if (slowLink) return formatSlowLink(slowLink, context)
-
-  const holderDriftPpm = getDriftPpm(holder, at, context)
-  if (holderDriftPpm !== 0) return `${names(holder)}’s clock runs ${holderDriftPpm > 0 ? 'fast' : 'slow'}`
-  return getDriftPpm(store, at, context) > 0 ? `${names(store)}’s clock runs fast` : undefined
+/** Returns true if a primary holds the lease of a running store for the whole observed time. */
+function keepsLease(context: Context): boolean {
+  const { run } = context
+  const store = getRunningServers(run.to, context).find(isStore)
+  const isHeld = getPrimaries(run.to, context).some(({ id }) => store && getHolder(store.context) === id)
+  return isHeld && run.notes('leaseExpired', 'leaseAcquired', 'failsafeHolds', ...DEMOTIONS).length === 0
 }
 
-const because = (cause: string | undefined): string => (cause === undefined ? '' : `, because ${cause}`)
+/** Returns the fault that kept the node of a note from renewing its lease in time. */
+const describeRenewalFault = (note: Note, context: Context) =>
+  describeTimeoutCause({ note, peer: getStore(context), types: ['leaseRenew', 'leaseReply'] }, context)
 
-function describeDemotion({ node, note, at }: Note, context: Context): string {
-  const name = context.names(node)
-  if (note === 'leaseLost') return `${name} lost its lease and demoted itself`
-  if (note === 'failsafeFails')
-    return `${name} demoted itself, because it could not renew its lease, and failsafe mode needs a response from every backup`
-  return `${name} could not renew its lease and demoted itself${because(describeRenewalFault(node, at, context))}`
+function describeDemotionCause(demotion: Note, context: Context): string | undefined {
+  if (demotion.note === 'leaseLost') return 'the store denied the renewal'
+  if (demotion.note === 'failsafeFails') return 'failsafe mode needs a response from every backup'
+  return describeRenewalFault(demotion, context)
 }
 
-/** Returns why none of the running servers can get the lease. */
+/** Returns why none of the running servers gets the lease after `at`. */
 function describeStalledRace(at: Micros, context: Context): string | undefined {
   const { run, names } = context
   const store = getStore(context)
-  const world = run.worldAt(at)
-  const members = getRunningMembers(at, context)
+  const members = getRunningServers(at, context).filter(hasLog)
   if (members.length === 0) return 'no data server is running'
 
   const stopped = describeStopped([store], at, context)
   if (stopped) return `a backup needs the lease to take over, but ${stopped}`
 
-  const racers = members.filter(({ id }) => areConnected(world, id, store))
-  if (racers.length === 0) return `a backup needs the lease to take over, but no running backup reaches ${names(store)}`
+  // Responses that were in flight at the fault do not count.
+  const period = { since: Math.ceil((at + run.to) / 2), until: run.to }
+  const racers = members.filter(({ id }) =>
+    getArrivals(id, period, context).some(({ messageId }) => messageId.from === store),
+  )
+  if (racers.length === 0) return `a backup needs the lease to take over, but none gets a response from ${names(store)}`
 
   const withData = racers.filter(({ context: { disk } }) => disk.epoch > 0)
   if (withData.length === 0) return 'a server that has lost its disk does not request the lease'
 
-  const seesLongerLog = ({ id, context: { disk } }: NodeState<State>) =>
-    members.some((other) => other.context.disk.log.length > disk.log.length && areConnected(world, id, other.id))
-  return withData.every(seesLongerLog)
-    ? `the backups leave the lease to a server with a longer log, which cannot reach ${names(store)}`
+  const withdrawals = run.notes('leaseLeftToLongerLog').filter((note) => note.at >= period.since)
+  const allWithdraw = withData.every(({ id }) => withdrawals.some(({ node }) => node === id))
+  return allWithdraw
+    ? `the backups that reach ${names(store)} leave the lease to a server with a longer log`
     : undefined
 }
 
-// Time without a primary. A request right after the fault misses it, because the lease is still valid then.
+// What happens to the lease. A request right after the fault misses it, because the lease is still valid then.
 
 /** Finds a time without a primary that lasts until the end of the observed run. */
-function findOutage(context: Context): Result | undefined {
-  const { run, baseline, from, config } = context
-  const endsWithPrimary = (observed: typeof run) => getPrimaries(observed.to, { ...context, run: observed }).length > 0
+function findOutage(context: Context): OwnFinding | undefined {
+  const { run, baseline, from, config, names } = context
+  const endsWithPrimary = (side: ObservedRun) => getPrimaries(side.to, { ...context, run: side }).length > 0
   if (endsWithPrimary(run) || !endsWithPrimary(baseline)) return undefined
 
   const demotion = run.notes(...DEMOTIONS).at(-1)
   const at = demotion?.at ?? from
   const hasLaterPrimary =
     getPrimaries(at, context).length > 0 || run.notes('leaseAcquired').some((note) => note.at > at)
-  if (hasLaterPrimary) return undefined
+  const isStoreRunning = getRunningServers(run.to, context).some(isStore)
+  const mayStillFailOver = isStoreRunning && run.to - at < msToMicros(2 * config.leaseTtlMs)
+  if (hasLaterPrimary || mayStillFailOver) return undefined
 
-  const reason = describeStalledRace(run.to, context)
-  const mayStillFailOver = reason === undefined && run.to - at < msToMicros(2 * config.leaseTtlMs)
-  if (mayStillFailOver) return undefined
+  const describe = () => {
+    const stall = describeStalledRace(at, context)
+    if (!demotion)
+      return because(
+        'no server accepts writes',
+        stall ?? 'no primary is running, and no backup succeeds in getting the lease',
+      )
 
-  const detail = reason ?? 'no backup succeeds in getting the lease'
-  const nodes = [getStore(context)]
-  if (!demotion) return { kind: 'blocked', at, nodes, text: `no server accepts writes, because ${detail}` }
+    const fact = `${names(demotion.node)} could not renew its lease and demoted itself`
+    return {
+      text: `${because(fact, describeDemotionCause(demotion, context))}, so no server accepts writes`,
+      remark: stall,
+    }
+  }
   return {
     kind: 'blocked',
     at,
-    nodes,
-    text: `${describeDemotion(demotion, context)}. No server accepts writes`,
-    detail,
+    subject: LEASE,
+    nodes: [getStore(context)],
+    events: demotion && [demotion.id],
+    describe,
   }
 }
 
-/** Finds a demotion after which the same server becomes primary again. */
-function findInterruption(context: Context): Result | undefined {
-  const [demotion, next] = context.run.notes(...DEMOTIONS, 'leaseAcquired')
-  if (context.isRepair || next?.note !== 'leaseAcquired' || demotion?.node !== next.node) return undefined
-  if (!getNewNotes(context, ...DEMOTIONS).some(({ id }) => id === demotion.id)) return undefined
+function isPartOfOutage({ kind, request, at }: Finding, context: Context): boolean {
+  const outage = kind === 'blocked' || kind === 'rejected' ? findOutage(context) : undefined
+  return outage !== undefined && outage.at <= (request?.returnedAt ?? at)
+}
 
-  const duration = context.formatDuration(next.at - demotion.at)
-  return {
-    kind: 'delayed',
-    at: next.at,
-    nodes: [next.node],
-    text: `${describeDemotion(demotion, context)}. It became primary again after ${duration}`,
-  }
+/** Finds a primary that stays primary only through failsafe mode. */
+function findFailsafe(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  const [check] = run.notes('failsafeHolds')
+  if (!check || previous.notes('failsafeHolds').length > 0 || run.notes(...DEMOTIONS).length > 0) return undefined
+
+  const { id, node, at } = check
+  const describe = () =>
+    `${names(node)} could not renew its lease, but failsafe mode keeps it primary while every backup responds`
+  return { kind: 'tolerated', at, subject: LEASE, nodes: [node], events: [id], describe }
+}
+
+/** Finds a lease that expires without a failover. */
+function findWithdrawal({ run, previous, names }: Context): OwnFinding | undefined {
+  const [withdrawal] = run.notes('leaseLeftToPrimary')
+  const isUsual = previous.notes('leaseLeftToPrimary').length > 0
+  if (!withdrawal || isUsual || run.notes('leaseAcquired', ...DEMOTIONS).length > 0) return undefined
+
+  const { id, node, at, values } = withdrawal
+  const primary = String(values['member'])
+  const describe = () =>
+    `the lease became free, but ${names(node)} did not request it, because ${names(primary)} reported that it is still primary`
+  return { kind: 'side-effect', at, subject: LEASE, nodes: [node, primary], events: [id], describe }
 }
 
 // Reasons for the results of the general comparison
 
-function explainUnavailable(result: ComparedResult, context: Context) {
-  const { fact, request, at } = result
-  const { run, names } = context
-  const outage = findOutage(context)
-  if (outage && outage.at <= (request?.returnedAt ?? at)) return null
+function explainNoPrimary(statement: Statement, context: Context) {
+  const times = [statement.at, getEndOfWait(statement, context)]
+  const hasPrimary = times.some((time) => getPrimaries(time, context).length > 0)
+  if (hasPrimary || getNotesOfRequest(statement, context, 'leaseAcquired').length > 0) return undefined
 
-  const [primary] = getPrimaries(at, context)
-  if (!primary) return `${fact}, because no primary was running, and a backup must first get the lease`
-
-  const isLasting = getPrimaries(run.to, context)[0]?.id === primary.id
-  if (!request || !isLasting || getReachableServers(request.client, at, context).includes(primary.id))
-    return explainLostRequest(result, (id) => (id === primary.id ? 'the primary' : undefined), context)
-  return `${fact}, because only the primary, ${names(primary.id)}, accepts requests, and ${names(request.client)} is cut off from it`
+  return because(statement.fact, 'no primary was running, and a backup must first get the lease')
 }
 
-function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): string | null {
-  const { names, isRepair } = context
-  // A replaced primary that resumes after a pause has not taken over.
-  if (!getNotesUntil(at, context, 'leaseAcquired').some(({ node }) => nodes.includes(node))) return null
+function explainFailover({ fact, at, what }: Statement, context: Context) {
+  if (what.is !== 'takeover') return undefined
 
-  const expiry = getNotesUntil(at, context, 'leaseExpired').at(-1)
-  const demotion = getNotesUntil(at, context, ...DEMOTIONS).findLast(({ node }) => !nodes.includes(node))
-  if (demotion?.note === 'failsafeFails') return `${fact}. ${describeDemotion(demotion, context)}`
-  if (!expiry || isRepair) return `${fact}, because it got the lease from ${names(getStore(context))}`
+  const { former } = what
+  const name = context.names(former)
+  const promotion = getPastNotes(at - 1, context, 'leaseAcquired').findLast(({ node }) => node === former)
+  const getNotesOfTerm = (...names: readonly string[]) =>
+    getPastNotes(at, context, ...names).filter(({ id }) => !promotion || id > promotion.id)
+  const demotion = getNotesOfTerm(...DEMOTIONS).findLast(({ node }) => node === former)
+  const expiry = getNotesOfTerm('leaseExpired').findLast(({ values }) => values['holder'] === former)
+  const withCause = (cause: string | undefined, effect: string) =>
+    because(fact, cause ? `${cause}, so ${effect}` : effect)
 
-  const holder = String(expiry.values['holder'])
-  const cause = because(describeRenewalFault(holder, expiry.at, context))
-  const hasDemoted = demotion?.node === holder
-  return `${fact}. ${names(holder)}’s lease expired${cause}${hasDemoted ? `. ${names(holder)} had already demoted itself` : ''}`
+  if (demotion) {
+    const cause = describeDemotionCause(demotion, context)
+    if (!expiry || demotion.note !== 'leaseNotRenewed') return withCause(cause, `${name} had demoted itself`)
+    return { text: withCause(cause, `${name}’s lease expired`), remark: `${name} had already demoted itself` }
+  }
+  if (!expiry) return undefined
+
+  const cause = describeTimeoutCause({ note: expiry, peer: former, types: ['leaseRenew'] }, context)
+  return withCause(cause, `${name}’s lease expired`)
 }
 
-function explainSplitBrain({ fact, at, nodes }: ComparedResult, context: Context): string | undefined {
-  const { config, names } = context
-  const [newer, older] = getPrimaries(at, context)
-  if (!newer || !older) {
-    const demotion = getNotesUntil(at, context, ...DEMOTIONS).findLast(({ node }) => nodes.includes(node))
+function explainSplitBrain({ fact, at, nodes, duration }: Statement, context: Context) {
+  const { config, run, names } = context
+  if (duration !== undefined) {
+    const demotion = run.notes(...DEMOTIONS).find((note) => note.at === at && nodes.includes(note.node))
     return demotion && `${fact}, until ${names(demotion.node)} failed to renew its lease and demoted itself`
   }
+
+  const acquisition = getPastNotes(at, context, 'leaseAcquired').at(-1)
+  const older = nodes.find((id) => id !== acquisition?.node)
+  if (!acquisition || !nodes.includes(acquisition.node) || older === undefined) return undefined
 
   const delay = config.rules['demote-without-lease']
     ? 'has not yet noticed that its own lease has ended'
     : 'demotes itself only if the store denies a renewal'
-  return `${fact}. ${names(newer.id)} acquired the lease, but ${names(older.id)} ${delay}`
+  return because(fact, `${names(acquisition.node)} acquired the lease, but ${names(older)} ${delay}`)
 }
 
-function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
-  const { names } = context
-  if (request?.returnedAt === undefined) return undefined
-
-  const writer = getPrimaries(request.returnedAt, context).findLast((server) => hasWrite(server, request.op.id))
-  const [primary] = getPrimaries(at, context)
-  if (!writer || !primary || writer.id === primary.id || hasWrite(primary, request.op.id)) return undefined
-
-  return `${fact}. ${names(writer.id)} replied without waiting for a backup, and ${names(primary.id)} got the lease without that part of the log`
-}
-
-const RENEWS_AGAIN = 'a server resends its request before its retry timeout ends'
-const READS_AGAIN = 'each backup reads the lease periodically'
-
-const MESSAGE_REASONS = {
-  lost: {
-    ship: 'the next heartbeat shows the primary which entries the backup lacks, and it resends them',
-    shipAck: 'the primary does not wait for any backup',
-    heartbeat: 'the lease decides on a failover, and heartbeats do not',
-    leaseRenew: RENEWS_AGAIN,
-    leaseReply: RENEWS_AGAIN,
-    leaseRead: READS_AGAIN,
-    leaseStatus: READS_AGAIN,
-  },
-  duplicated: 'a copy adds no log entry, and cannot take the lease from its holder',
-}
-
-function explainTolerated(result: ComparedResult, context: Context) {
-  const { fact, at } = result
+function explainLostWrite({ fact, request, at }: Statement, context: Context) {
   const { run, names } = context
-  const [primary] = getPrimaries(at, context)
-  if (!primary) return undefined
+  const rollback = run.notes('rolledBack').find((note) => note.at === at)
+  if (!rollback || request?.returnedAt === undefined) return undefined
 
-  const name = names(primary.id)
-  const [withdrawal] = run.notes('leaseLeftToPrimary')
-  if (withdrawal) {
-    const text = `the lease became free, but ${names(withdrawal.node)} did not request it, because ${name} reported that it is still primary`
-    return { text, detail: fact, at: Math.max(at, withdrawal.at) }
+  const successor = String(rollback.values['leader'])
+  const writer = findResponder(request, context)?.id
+  const servers = run.serversAt(request.returnedAt).filter(hasLog)
+  const hadWrite = servers.some((server) => server.id === successor && hasWrite(server, request.op.id))
+  if (hadWrite || writer === undefined || writer === successor) return undefined
+
+  return because(fact, `${names(writer)} replied without waiting for ${names(successor)}, which got the lease`)
+}
+
+function getMessageReasons(context: Context): MessageReasons {
+  const renewsAgain = keepsLease(context)
+    ? ifResent('the primary resends its request before its retry timeout ends')
+    : undefined
+  const readsAgain = ifResent('each backup reads the lease periodically')
+  return {
+    lost: {
+      ship: ifResent('the primary resends the entries that a backup lacks'),
+      shipAck: () => 'the primary does not wait for any backup',
+      heartbeat: () => 'the lease decides on a failover, and heartbeats do not',
+      leaseRenew: renewsAgain,
+      leaseReply: renewsAgain,
+      leaseRead: readsAgain,
+      leaseStatus: readsAgain,
+    },
+    duplicated: () => 'the copy adds no log entry, and does not move the lease',
   }
-  if (isClockFault(context)) return undefined
+}
 
-  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
-  if (aboutMessage) return aboutMessage
-
-  const failsafe = run.notes('failsafeHolds').find(({ node }) => node === primary.id)
-  if (failsafe) {
-    const text = `${name} could not renew its lease, but failsafe mode keeps it primary while every backup responds`
-    return { text, detail: fact, at: Math.max(at, failsafe.at) }
-  }
+function explainServed(statement: Statement, context: Context) {
+  const { fact } = statement
+  const { names, delayed } = context
+  const primary = statement.what.is === 'success' && findResponder(statement.request, context)
+  if (!primary || delayed) return undefined
 
   const store = getStore(context)
-  if (describeUnreachable(primary.id, [store], run.to, context))
-    return `${fact}, because ${name} has not demoted itself, although it cannot renew its lease`
-  if (getTarget(context) === store) return `${fact}, because requests do not pass through ${names(store)}`
-  return `${fact}, because the primary, ${name}, needs only its lease, and does not wait for any backup`
+  const name = names(primary.id)
+  if (getTarget(context) === store) return because(fact, `${name} serves requests without asking ${names(store)}`)
+  if (!keepsLease(context)) return because(fact, `${name} had not demoted itself, and does not wait for any backup`)
+  return because(fact, `the primary, ${name}, needs only its lease, and does not wait for any backup`)
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context) {
-  const { names } = context
-  const [primary] = getPrimaries(at, context)
-  if (!primary) return undefined
+function explainRecovered({ fact, at, what }: Statement, context: Context) {
+  const [primary, rival] = getPrimaries(at, context)
+  if (!primary || rival || what.is === 'stepDown') return undefined
 
-  const name = names(primary.id)
+  const name = context.names(primary.id)
+  if (what.is === 'takeover') return `${name} gets the lease again, so it becomes primary and accepts writes`
+
   const isPromoted = getNotesUntil(at, context, 'leaseAcquired').some(({ node }) => node === primary.id)
-  return isPromoted ? `${fact}. ${name} got the lease and became primary` : `${fact}. ${name} is still the primary`
+  if (isPromoted) return `${fact}, now that ${name} has acquired the lease and become primary`
+  return keepsLease(context) ? `${fact}, and ${name} keeps the lease and stays primary` : undefined
 }

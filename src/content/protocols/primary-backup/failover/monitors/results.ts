@@ -1,267 +1,302 @@
 import {
+  because,
   countWithNoun,
   describeMissingQuorum,
   describeTimeoutCause,
-  describeUnreachable,
-  explainCutOffClient,
-  explainDelay,
-  explainIdle,
-  explainLostRequest,
   explainOtherValue,
   explainToleratedMessage,
-  findNoteBeforeResult,
+  getNewNotes,
+  getNextActionTime,
+  getNotesOfRequest,
   getNotesUntil,
-  getReachableServers,
   getRunningServers,
-  isClockFault,
+  ifResent,
   msToMicros,
-  type ComparedResult,
+  plural,
+  type MessageReasons,
   type Micros,
   type NodeId,
-  type Result,
+  type Note,
+  type OwnFinding,
   type ResultRules,
+  type Statement,
+  type TraceEventOf,
 } from '#kit'
 import type { Config } from '../../spec.ts'
-import { getPrimaries, hasWrite, type Context } from '../observed-servers.ts'
+import {
+  explainUnreachedPrimary,
+  getEndOfWait,
+  getPastNotes,
+  getPrimaries,
+  hasWrite,
+  isOldRole,
+  type Context,
+} from '../observed-servers.ts'
 import { getVotesNeeded } from './cluster.ts'
 import { isDataServer, isMonitor } from './failover.ts'
 import { PERIODS } from './monitor.ts'
 
 export const results: ResultRules<unknown, Config> = {
-  clocks: () =>
-    'the primary orders writes by their offset. In this model, clocks only measure periods, timeouts and lag',
+  clocks(context) {
+    if (getNewNotes(context, 'monitorSuspects').length > 0) return undefined
+    return 'a primary orders writes by their offset, and this clock makes no monitor suspect it'
+  },
 
-  find: findSplitBrainAfterHeal,
+  find: (context) => [...findSplitBrainAfterHeal(context), findLoneSuspicion(context)],
 
-  explain(result, context) {
-    switch (result.kind) {
+  review: (finding, context) => (isOldRole(finding, 'monitorPromoted', context) ? null : undefined),
+
+  explain(statement, context) {
+    switch (statement.kind) {
       case 'lost-write':
-        return explainLostWrite(result, context)
+        return explainResync(statement, context) ?? explainLastCopy(statement, context)
       case 'split-brain':
-        return explainSplitBrain(result, context)
+        return explainSplitBrain(statement, context)
       case 'failover':
-        return explainFailover(result, context)
+        return explainFailover(statement, context)
       case 'blocked':
       case 'rejected':
-      case 'outcome-unknown':
         return (
-          explainCutOffClient(result, context) ??
-          explainMinReplicas(result, context) ??
-          explainNoPrimary(result, context) ??
-          explainLostRequest(result, () => undefined, context)
+          explainMinReplicas(statement, context) ??
+          explainNoPrimary(statement, context) ??
+          explainUnreachedPrimary(statement, context)
         )
       case 'different-result':
-        return explainOtherValue(result, context)
-      case 'delayed':
-        return explainDelay(result, context)
+        return explainOtherValue(statement, context)
       case 'tolerated':
-        return isClockFault(context) ? undefined : explainTolerated(result, context)
+        return explainToleratedMessage(statement, context, MESSAGE_REASONS) ?? explainServed(statement, context)
       case 'recovered':
-        return explainRecovered(result, context)
-      case 'unchanged':
-        return explainIdle(
-          result,
-          MESSAGE_REASONS,
-          describeMissingVotes(result.at, context) ?? 'enough monitors can still communicate for a failover',
-          context,
-        )
+        return explainRecovered(statement, context)
       default:
         return undefined
     }
   },
 }
 
-/** Returns the notes from the user's first fault up to `at`. */
-const getPastNotes = (at: Micros, { history }: Context, name: string) =>
-  history.notes(name).filter((note) => note.at <= at)
+// Lost writes
 
-function explainLostWrite({ fact, request, at }: ComparedResult, context: Context): string | undefined {
-  const { history, names } = context
-  if (!request) return undefined
+/** Returns the servers that are not down, and have all of the lost writes. */
+function getHolders({ what }: Statement, at: Micros, { history }: Context) {
+  if (what.is !== 'lostWrites') return []
 
-  const getHolders = (time: Micros) =>
-    history
-      .serversAt(time)
-      .filter(isDataServer)
-      .filter((server) => hasWrite(server, request.op.id))
-  const resync = getPastNotes(at, context, 'resyncDiscarded').findLast(
-    (note) => getHolders(note.at).length === 0 && getHolders(note.at - 1).some(({ id }) => id === note.node),
-  )
-  const isLostInResync = getPastNotes(at, context, 'resyncDiscarded').some((note) => note.at === at)
-  if (!resync && !isLostInResync) return undefined
-  // The writes were lost at different times, so they may have different causes.
-  if (resync?.at !== at) return fact
+  const servers = history.serversAt(at).filter(isDataServer)
+  return servers.filter((server) => server.up !== 'down' && what.writes.every(({ op }) => hasWrite(server, op.id)))
+}
+
+const getNotesSinceWrite = ({ request, at }: Statement, context: Context, ...names: readonly string[]) =>
+  getPastNotes(at, context, ...names).filter((note) => note.at >= (request?.calledAt ?? at))
+
+function explainResync(statement: Statement, context: Context) {
+  const { fact, at } = statement
+  const { run, names } = context
+  const holders = getHolders(statement, at - 1, context).map(({ id }) => id)
+  const resync = run.notes('resyncDiscarded').findLast((note) => note.at === at && holders.includes(note.node))
+  if (!resync) return undefined
 
   const source = String(resync.values['primary'])
-  const happened = (name: string, node: NodeId) =>
-    getPastNotes(resync.at, context, name).some((note) => note.node === node && note.at >= request.calledAt)
-  const copy = `${names(resync.node)} replaced its data with a full copy from ${names(source)}`
+  const name = names(resync.node)
+  const hasNote = (id: NodeId, note: string) =>
+    getNotesSinceWrite(statement, context, note).some(({ node }) => node === id)
 
-  if (happened('monitorDemoted', resync.node)) return `${fact}. After a monitor demoted it, ${copy}`
-  if (happened('restartedEmpty', source)) return `${fact}. ${names(source)} restarted as an empty primary, and ${copy}`
-  return `${fact}. ${copy}`
+  if (hasNote(source, 'restartedEmpty'))
+    return because(fact, `${names(source)} restarted as an empty primary, and ${name} loaded a full copy from it`)
+  if (hasNote(resync.node, 'monitorDemoted'))
+    return because(fact, `a monitor demoted ${name}, which then loaded a full copy from ${names(source)}`)
+  return because(fact, `${name} replaced its data with a full copy from ${names(source)}`)
 }
+
+/** Explains writes whose last copy was in the memory of a server that crashed. */
+function explainLastCopy(statement: Statement, context: Context) {
+  const { run, names } = context
+  const crashes = run.actions.filter(({ entry, at }) => at <= statement.at && ['crash', 'restart'].includes(entry.do))
+  const crash = crashes.findLast(({ at }) => getHolders(statement, at - 1, context).length > 0)
+  if (!crash || getHolders(statement, crash.at, context).length > 0) return undefined
+
+  const holders = getHolders(statement, crash.at - 1, context)
+  if (holders.some((holder) => holder.context.isPersistent)) return undefined
+
+  const loss = `${names(...holders.map(({ id }) => id))} crashed with the last ${plural(holders.length, 'copy', 'copies')} in memory`
+  const restart = getNotesSinceWrite(statement, context, 'restartedEmpty').at(-1)
+  return because(statement.fact, restart ? `${loss}, and ${names(restart.node)} restarted empty` : loss)
+}
+
+// Two primaries
 
 function describeDemotionDelay(server: NodeId, { config, names, formatDuration }: Context): string {
   const delay = formatDuration(msToMicros(PERIODS.demotion * config.monitorPeriodMs))
   return `A monitor demotes ${names(server)} only after it has seen ${names(server)} in the wrong role for more than ${delay}`
 }
 
+const describeDemotion = ({ node, values }: Note, { names }: Context) =>
+  `${names(String(values['monitor']))} demoted ${names(node)}`
+
 /** Reports a split brain that outlasts its partition. The general comparison omits one that a repair eventually ends. */
-function findSplitBrainAfterHeal(context: Context): readonly Result[] {
+function findSplitBrainAfterHeal(context: Context): readonly OwnFinding[] {
   const { action, from, run, names, formatDuration } = context
   const [newer, older, third] = getPrimaries(from, context)
   const [demotion] = run.notes('monitorDemoted')
   if (action.do !== 'heal' || !newer || !older || third || demotion?.node !== older.id) return []
 
-  const rivals = names(older.id, newer.id)
-  const monitor = names(String(demotion.values['monitor']))
-  const during = `${rivals} are still both primary, because healing the network demotes no server`
-  const after = `${rivals} were both primary for another ${formatDuration(demotion.at - from)}, until ${monitor} demoted ${names(older.id)}`
   const nodes = [older.id, newer.id]
+  const describeRivals = () => ({
+    text: `${names(...nodes)} are still both primary, because healing the network demotes no server`,
+    remark: describeDemotionDelay(older.id, context),
+  })
+  const describeEnd = () =>
+    `${names(...nodes)} were both primary for another ${formatDuration(demotion.at - from)}, until ${describeDemotion(demotion, context)}`
+
+  const about = { kind: 'split-brain', nodes } as const
   return [
-    { kind: 'split-brain', at: from, nodes, text: during, detail: describeDemotionDelay(older.id, context) },
-    { kind: 'split-brain', at: demotion.at, nodes, text: after },
+    { ...about, at: from, subject: { type: 'leader' }, describe: describeRivals },
+    { ...about, at: demotion.at, subject: { type: 'demotion' }, events: [demotion.id], describe: describeEnd },
   ]
 }
 
-function explainSplitBrain({ fact, at, nodes }: ComparedResult, context: Context): string | Partial<Result> {
-  const { config, names } = context
-  const [newer, older] = getPrimaries(at, context).filter(({ id }) => nodes.includes(id))
-  if (!newer || !older) {
-    const demotion = getNotesUntil(at, context, 'monitorDemoted').find((note) => note.at === at)
-    if (!demotion) return fact
-    return `${fact}, until ${names(String(demotion.values['monitor']))} demoted ${names(demotion.node)}`
+function explainSplitBrain({ fact, at, nodes, duration }: Statement, context: Context) {
+  const { config, run, names } = context
+  if (duration !== undefined) {
+    const demotion = run.notes('monitorDemoted').find((note) => note.at === at)
+    return demotion && `${fact}, until ${describeDemotion(demotion, context)}`
   }
+
+  const [newer, older] = getPrimaries(at, context).filter(({ id }) => nodes.includes(id))
+  const isPromoted = getPastNotes(at, context, 'monitorPromoted').some(({ node }) => node === newer?.id)
+  if (!newer || !older || !isPromoted) return undefined
+
+  const old = names(older.id)
+  const text = because(fact, `the monitors promoted ${names(newer.id)}, but ${old} still acts as a primary`)
+  if (config.minReplicasToWrite === 0) return { text, remark: describeDemotionDelay(older.id, context) }
 
   const need = countWithNoun(config.minReplicasToWrite, 'replica')
-  const behavior =
-    config.minReplicasToWrite === 0
-      ? `but ${names(older.id)} still accepts writes`
-      : `and ${names(older.id)} accepts writes only while it has ${need} within the maximum lag`
-  return {
-    text: `${fact}. The monitors promoted ${names(newer.id)}, ${behavior}`,
-    detail: describeDemotionDelay(older.id, context),
-  }
+  return { text, remark: `${old} accepts writes only while it has ${need} within the maximum lag` }
 }
 
-function explainFailover({ fact, at, nodes }: ComparedResult, context: Context): Partial<Result> | null {
+// Failovers
+
+const describeSuspicionCause = (note: Note, context: Context) =>
+  describeTimeoutCause({ note, peer: String(note.values['primary']), types: ['monitorPing', 'monitorInfo'] }, context)
+
+/** Finds a monitor that suspects a running primary, without the quorum for a failover. */
+function findLoneSuspicion(context: Context): OwnFinding | undefined {
+  const { run, previous, names } = context
+  const usual = previous.notes('monitorSuspects').map(({ node }) => node)
+  const suspicion = run.notes('monitorSuspects').find(({ node }) => !usual.includes(node))
+  if (!suspicion || run.notes('monitorsAgree', 'monitorStands', 'monitorPromoted').length > 0) return undefined
+
+  const { id, node, at, values } = suspicion
+  const primary = String(values['primary'])
+  if (!getPrimaries(at, context).some((server) => server.id === primary)) return undefined
+
+  const describe = () =>
+    `${because(`${names(node)} suspects ${names(primary)}`, describeSuspicionCause(suspicion, context))}, but without a quorum of monitors it starts no failover`
+  return { kind: 'side-effect', at, subject: { type: 'leader', id: primary }, nodes: [node], events: [id], describe }
+}
+
+function explainFailover({ fact, at, nodes, what }: Statement, context: Context) {
   const { names } = context
   const promotion = getNotesUntil(at, context, 'monitorPromoted').findLast(({ node }) => nodes.includes(node))
-  // A server that restarts in its old role has not taken over.
-  if (!promotion) return null
-
-  const watcher = String(promotion.values['monitor'])
-  const findLatest = (name: string) => getPastNotes(at, context, name).findLast(({ node }) => node === watcher)
+  const findLatest = (name: string) =>
+    getPastNotes(at, context, name).findLast(({ node }) => node === promotion?.values['monitor'])
   const suspicion = findLatest('monitorSuspects')
   const selection = findLatest('monitorSelects')
-  if (!suspicion || !selection) return { text: fact }
+  if (!suspicion || !selection) return undefined
 
-  const peer = String(suspicion.values['primary'])
-  const cause =
-    suspicion.at >= context.from && describeTimeoutCause({ watcher, peer, signal: 'responses' }, suspicion.at, context)
+  const cause = describeSuspicionCause(suspicion, context)
+  if (what.is !== 'takeover') return because(fact, cause)
+
   const { votes, monitors } = selection.values
-  const election = `${names(watcher)} promoted it with ${votes} of ${monitors} monitors’ votes`
-  const hasRival = getPrimaries(at, context).some(({ id }) => id === peer)
-
+  const election = `${votes} of ${monitors} monitors voted for ${names(selection.node)}’s failover`
+  const hasRival = !nodes.includes(what.former) && getPrimaries(at, context).some(({ id }) => id === what.former)
   return {
-    text: cause ? `${fact}, because ${cause}. ${election}` : `${fact}, because ${election}`,
-    ...(hasRival && { detail: `${names(peer)} also remains a primary until a monitor demotes it` }),
+    text: because(fact, cause ? `${cause}, and ${election}` : election),
+    remark: hasRival ? `${names(what.former)} also remains a primary until a monitor demotes it` : undefined,
   }
 }
 
-function explainMinReplicas(result: ComparedResult, context: Context): string | undefined {
-  const rejection = findNoteBeforeResult(result, context, 'tooFewGoodReplicas')
-  if (!rejection || result.kind !== 'rejected' || rejection.values['client'] !== result.request?.client)
-    return undefined
+function describeTooFewMonitors(at: Micros, context: Context): string | undefined {
+  const monitors = context.run.serversAt(at).filter(isMonitor)
+  const running = monitors.flatMap(({ id, up }) => (up === 'up' ? id : []))
+  const need = getVotesNeeded(context.config, monitors.length)
 
-  const { need, good } = rejection.values
-  return `${result.fact}, because ${context.names(rejection.node)} needs ${countWithNoun(Number(need), 'replica')} within the maximum lag, and had ${good || 'none'}`
+  if (running.length >= need) return undefined
+  if (running.length === 0) return 'no monitor is running to lead a failover'
+  if (need > monitors.length) return `the quorum of ${need} exceeds the number of monitors`
+  return `a failover needs ${need} of ${monitors.length} monitors, but only ${context.names(...running)} ${plural(running.length, 'is', 'are')} running`
 }
 
-/** Returns why no monitor can be elected to lead a failover, or `undefined` if one can. */
+/** Returns a reason if every running monitor suspects the primary, and gets too few replies. */
 function describeMissingVotes(at: Micros, context: Context): string | undefined {
-  const running = getRunningServers(at, context).filter(isMonitor)
-  if (running.length === 0) return 'no monitor is running to lead a failover'
+  const period = { since: at, until: getNextActionTime(at, context) - 1 }
+  const isReply = ({ message }: TraceEventOf<'deliver'>) => message.type === 'monitorReply'
+  const monitors = getRunningServers(period.until, context).filter(isMonitor)
+  if (monitors.some((monitor) => monitor.context.suspectedAt === null)) return undefined
 
-  const reasons = running.map(({ id, context: { members } }) => {
-    const need = getVotesNeeded(context.config, members.length)
-    if (need > members.length) return `the quorum of ${need} exceeds the number of monitors`
-
-    const quorum = { node: id, voters: members, need, noun: 'monitors' }
-    return describeMissingQuorum(quorum, 'for a failover', context.run.worldAt(at), context)
+  const reasons = monitors.map(({ id: node, context: { members: voters } }) => {
+    const quorum = { node, voters, need: getVotesNeeded(context.config, voters.length), noun: 'monitors', isReply }
+    return describeMissingQuorum(quorum, 'for a failover', period, context)
   })
   return reasons.every(Boolean) ? reasons[0] : undefined
 }
 
-function explainNoPrimary({ fact, at, request }: ComparedResult, context: Context): string | undefined {
-  const { run, names } = context
-  const primaries = getPrimaries(at, context).map(({ id }) => id)
+// Requests
 
-  if (primaries.length === 0) {
-    const obstacle = describeMissingVotes(at, context)
-    if (obstacle) return `${fact}, because no primary is running, and ${obstacle}`
+function explainMinReplicas(statement: Statement, context: Context) {
+  const { kind, fact, request } = statement
+  const rejections = getNotesOfRequest(statement, context, 'tooFewGoodReplicas')
+  const rejection = rejections.findLast(({ values }) => values['client'] === request?.client)
+  if (!rejection || kind !== 'rejected') return undefined
 
-    const lacksReplica =
-      getPrimaries(run.to, context).length === 0 && getNotesUntil(at, context, 'monitorFindsNoReplica').length > 0
-    return `${fact}, because no primary was running${lacksReplica ? ', and the monitors found no replica to promote' : ''}`
-  }
-
-  if (!request || getReachableServers(request.client, at, context).some((id) => primaries.includes(id)))
-    return undefined
-  const reason = describeUnreachable(request.client, primaries, at, context)
-  return reason && `${fact}, because ${names(request.client)} needs a primary, and ${reason}`
+  const { need, good } = rejection.values
+  return `${fact}, because ${context.names(rejection.node)} needs ${countWithNoun(Number(need), 'replica')} within the maximum lag, and had ${good || 'none'}`
 }
 
-const MESSAGE_REASONS = {
+function explainNoPrimary(statement: Statement, context: Context) {
+  const { fact, at } = statement
+  const hasPrimary = (time: Micros) => getPrimaries(time, context).length > 0
+  if (hasPrimary(at) || hasPrimary(getEndOfWait(statement, context))) return undefined
+  if (hasPrimary(getNextActionTime(at, context) - 1)) return because(fact, 'no primary was running')
+  if (!getRunningServers(at, context).some(isDataServer)) return because(fact, 'no data server is running')
+
+  const obstacle = describeTooFewMonitors(at, context) ?? describeMissingVotes(at, context)
+  if (obstacle) return { text: because(fact, obstacle), remark: 'No primary is running' }
+
+  const lacksReplica = getNotesUntil(at, context, 'monitorFindsNoReplica').length > 0
+  return because(fact, `no primary is running${lacksReplica ? ', and the monitors found no replica to promote' : ''}`)
+}
+
+const MESSAGE_REASONS: MessageReasons = {
   lost: {
-    monitorPing: 'a monitor repeats a PING that gets no response',
-    monitorInfo: 'a monitor repeats a PING that gets no response',
-    monitorHello: 'a monitor repeats its hello periodically',
-    replicaOffset: 'a replica reports its offset again in the next period',
-    replicaStream: 'the replica’s next offset report shows the primary whether it lacks a write',
+    monitorPing: ifResent('a monitor repeats a PING that gets no response'),
+    monitorInfo: ifResent('a monitor repeats a PING that gets no response'),
+    monitorHello: ifResent('a monitor repeats its hello periodically'),
+    replicaOffset: ifResent('a replica reports its offset again in the next period'),
+    replicaStream: ifResent('the replica’s next offset report shows the primary whether it lacks a write'),
   },
-  duplicated: undefined,
 }
 
-/** Returns why a faulty link between two monitors starts no failover. */
-function describeMonitorLink(at: Micros, context: Context): string | undefined {
-  const { action, run, names } = context
-  const [primary] = getPrimaries(at, context)
-  if (!primary || (action.do !== 'cut' && action.do !== 'slowLink')) return undefined
+function explainServed({ fact, at, what }: Statement, context: Context) {
+  if (what.is !== 'success' || context.delayed) return undefined
 
-  const ends = getRunningServers(at, context)
-    .filter(isMonitor)
-    .filter(
-      ({ id }) => (id === action.from || id === action.to) && getReachableServers(id, at, context).includes(primary.id),
-    )
-  if (ends.length < 2 || run.notes('monitorSuspects', 'monitorPromoted').length > 0) return undefined
-  return `${names(action.from, action.to)} each still reach the primary, ${names(primary.id)}, so no failover starts`
-}
-
-function explainTolerated(result: ComparedResult, context: Context): Partial<Result> | undefined {
-  const { fact, at, request } = result
-  const aboutMessage = explainToleratedMessage(result, context, MESSAGE_REASONS)
-  if (aboutMessage || !request) return aboutMessage
-
-  const obstacle = describeMissingVotes(at, context)
-  const reason = describeMonitorLink(at, context) ?? 'a primary replies without waiting for a replica or a monitor'
   return {
-    text: `${fact}, because ${reason}`,
-    ...(obstacle && { detail: `But ${obstacle}` }),
+    text: because(fact, 'a primary replies without waiting for a replica or a monitor'),
+    remark: describeTooFewMonitors(at, context),
   }
 }
 
-function explainRecovered({ fact, at }: ComparedResult, context: Context): string {
-  const { names } = context
+function explainRecovered({ fact, at, what }: Statement, context: Context) {
+  const { run, names } = context
+  if (what.is === 'stepDown') return undefined
+
   const resync = getNotesUntil(at, context, 'resynced', 'resyncDiscarded').at(-1)
-  if (resync) return `${fact}. ${names(resync.node)} loaded a full copy from ${names(String(resync.values['primary']))}`
+  if (resync)
+    return `${fact}, after ${names(resync.node)} loaded a full copy from ${names(String(resync.values['primary']))}`
 
   const [primary, rival] = getPrimaries(at, context)
-  if (!primary || rival) return fact
+  const promotion = getPastNotes(run.to, context, 'monitorPromoted').at(-1)
+  if (!primary || rival) return undefined
+  if (!promotion)
+    return `${fact}, and ${names(primary.id)} is still the primary, because the monitors have promoted no replica`
 
-  const hasFailedOver = getPastNotes(at, context, 'monitorPromoted').length > 0
-  return hasFailedOver
-    ? `${fact}. After the failover, ${names(primary.id)} is the only primary`
-    : `${fact}. The monitors have promoted no replica, so ${names(primary.id)} is still the primary`
+  const isSettled = promotion.at <= at && promotion.node === primary.id
+  return isSettled ? `${fact}, and ${names(primary.id)} is the only running primary after the failover` : undefined
 }

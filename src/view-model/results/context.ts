@@ -2,16 +2,20 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import type { Message, NodeId } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type { ResultContext } from '#core/engine/protocol/results.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import { lazy } from '#lib/memoize.ts'
 import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { formatList, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
 import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
-import type { Comparison } from '../finding/comparison.ts'
+import { needsRuleOff } from './blame.ts'
+import { withoutEntries, type Comparison } from './finding/comparison.ts'
+import { observeRun } from './finding/observed-run.ts'
 
-/** A comparison with the functions that name its nodes, requests and messages. */
+/** A comparison with the functions that replay it, and that name its nodes, requests and messages. */
 export type Context = Omit<Comparison, 'delayed'> & Omit<ResultContext, Exclude<keyof Comparison, 'delayed'>>
 
 export function createContext(comparison: Comparison): Context {
-  const { plan, run, from, delayed } = comparison
+  const { plan, run, baseline, history, from, delayed } = comparison
   const names = (...ids: readonly NodeId[]) => formatList(sortNodes(ids, plan).map((id) => getName(id, plan)))
   const formatMessage = ({ type }: Message) => getIdLabel(plan.protocol, 'messages', type)
 
@@ -22,6 +26,10 @@ export function createContext(comparison: Comparison): Context {
       ...delayed,
       name: `${names(delayed.from)}’s ${formatMessage(delayed.message)} to ${names(delayed.to)}`,
     },
+    getBaselineHistory: lazy(() => (history === run ? baseline : observeRun(baseline.source, history.from, run.to))),
+    replayWithout: (entry, to) =>
+      ignoreScenarioError(() => observeRun(withoutEntries(run.source, [entry]), history.from, Math.min(to, run.to))),
+    needsRuleOff: (rule, finding) => needsRuleOff(rule, finding, comparison),
     names,
     formatRequest: ({ op }) => (op.txn ? 'the transaction' : formatQuotedRequest(op, plan)),
     formatMessage,
@@ -39,7 +47,7 @@ const NAMES_OF_LABELS = new Map([
   ['Store', 'the store'],
 ])
 
-function getName(id: NodeId, plan: RunPlan): string {
+export function getName(id: NodeId, plan: RunPlan): string {
   const name = getNodeNameInSentence(plan, id)
   return NAMES_OF_LABELS.get(name) ?? name
 }

@@ -1,0 +1,239 @@
+import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { Finding, OwnFinding, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import { because, describeLossCause, listObstacles } from '../causes.ts'
+import { getServerIds, type Context } from '../context.ts'
+import { getField, type Arrival, type Period } from '../messages.ts'
+import { describeMissingQuorum, getRepliers, type Quorum } from '../quorum.ts'
+import { explainLostRequest, explainLostResponse } from '../requests.ts'
+import { describeNoteTiming } from '../timing.ts'
+import {
+  askedSince,
+  findResponse,
+  getAttempts,
+  getReceipts,
+  getRepairTime,
+  getRunningLeaders,
+  getServer,
+  getSignalled,
+  isLeaderAt,
+  withRejections,
+  type LeaderAlgorithm,
+  type Note,
+} from './algorithm.ts'
+
+/** The reasons why a request is not committed, or no leader is elected. */
+
+/** The reason why a request waits. The run shows it from `at` on. */
+interface Stall {
+  readonly at: Micros
+  readonly describe: (fact: string) => Wording
+}
+
+export function explainUnserved<S>(statement: Statement, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const getRole = (id: NodeId, at: Micros) =>
+    isLeaderAt(id, at, context, algorithm) ? `the ${algorithm.words.leader}` : undefined
+  return (
+    explainLostResponse(statement, context) ??
+    findStall(statement, context, algorithm)?.describe(statement.fact) ??
+    explainLostRequest(statement, context, getRole) ??
+    findUnreachedLeader(statement, context, algorithm)?.describe(statement.fact) ??
+    explainWrongServer(statement, context, algorithm)
+  )
+}
+
+export function findStall<S>(finding: Finding, context: Context<S>, algorithm: LeaderAlgorithm<S>): Stall | undefined {
+  const { request } = finding
+  if (!request) return undefined
+
+  const since = Math.max(finding.at, context.from)
+  const until = getRepairTime(since, context)
+  const receipts = getReceipts(request, until, context, algorithm).filter(({ node }) => {
+    const server = getServer(node, since, context)
+    return server?.up === 'up' && !server.byzantine && (algorithm.servesClients?.(server) ?? true)
+  })
+
+  const atLeaders = receipts.filter(({ node, at }) =>
+    [at, Math.max(at, since)].every((time) => isLeaderAt(node, time, context, algorithm)),
+  )
+  const receipt = atLeaders.find(({ node }) => node === atLeaders.at(-1)?.node)
+  if (receipt) return findStalledCommit(request, receipt, until, context, algorithm)
+  return findStalledCandidate(request, receipts, until, context, algorithm)
+}
+
+function findStalledCommit<S>(
+  request: OperationRecord,
+  receipt: Arrival,
+  until: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): Stall | undefined {
+  const leader = getServer(receipt.node, receipt.at, context)
+  if (!leader) return undefined
+
+  const period = { since: receipt.at, until }
+  const replies = withRejections(algorithm.getCommitQuorum(leader), context)
+  const quorum = withoutLostVoters(askedSince(receipt.at, replies, context), context)
+  const purpose = `to ${request.op.op === 'read' ? 'answer' : 'commit'} ${context.formatRequest(request)}`
+  const missing = describeMissingQuorum(quorum, purpose, period, context)
+  if (missing === undefined) return undefined
+
+  const describe = (fact: string) => {
+    const remark = describeSilentVoters(quorum, period, context)
+    if (request.outcome === 'failed') return { text: because(fact, missing), remark }
+    if (!preventsElection(leader, quorum, period, context, algorithm)) return { text: missing, remark }
+    return { text: `${missing}, and its heartbeats prevent ${algorithm.words.election}`, remark }
+  }
+  return { at: receipt.at, describe }
+}
+
+/** Leaves out a reply from before the action, if messages between its sender and the node have been stopped since. */
+function withoutLostVoters(quorum: Quorum, { run, from }: Context): Quorum {
+  const links = run.undelivered.filter(({ why }) => why !== 'dropped').map((lost) => [lost.from, lost.to])
+  const lost = new Set(links.filter((ends) => ends.includes(quorum.node)).flat())
+  const isCurrent = ({ messageId }: Arrival) => messageId.sentAt > from || !lost.has(messageId.from)
+  return { ...quorum, isReply: (arrival) => quorum.isReply(arrival) && isCurrent(arrival) }
+}
+
+function getSilentVoters(quorum: Quorum, period: Period, context: Context): readonly NodeId[] {
+  const repliers = getRepliers(quorum, period, context)
+  return quorum.voters.filter((id) => id !== quorum.node && !repliers.includes(id))
+}
+
+function describeSilentVoters(quorum: Quorum, period: Period, context: Context): string | undefined {
+  const peers = getSilentVoters(quorum, period, context)
+  const since = Math.max(period.since, context.from)
+  const wait = { node: quorum.node, peers, since, until: period.until, needs: () => true }
+  return listObstacles(wait, context).join(', and ') || undefined
+}
+
+/** Returns true if enough silent servers to elect another leader keep getting signals, and none of them times out. */
+function preventsElection<S>(
+  leader: NodeState<S>,
+  quorum: Quorum,
+  period: Period,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+) {
+  const { since, until } = period
+  const signalled = getSignalled(leader.id, { since: (since + until) / 2, until }, context, algorithm)
+  const loyal = getSilentVoters(quorum, period, context).filter((id) => signalled.includes(id))
+  if (getAttempts(period, context, algorithm).some(({ node }) => loyal.includes(node))) return false
+  return loyal.length >= algorithm.getElectionQuorum(leader).need
+}
+
+/** Finds a receiver of the request that tries in vain to become the leader, while no receiver follows a leader. */
+function findStalledCandidate<S>(
+  request: OperationRecord,
+  receipts: readonly Arrival[],
+  until: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): Stall | undefined {
+  const { from, names } = context
+  const { words } = algorithm
+  const receivers = receipts.map(({ node }) => node)
+  const attempts = getAttempts({ since: from, until: Math.min(until, request.returnedAt ?? until) }, context, algorithm)
+  const attempt = attempts.find(({ node }) => receivers.includes(node))
+  const receipt = receipts.find(({ node }) => node === attempt?.node)
+  const missing = attempt && describeMissingVotes(attempt, until, context, algorithm)
+  if (!attempt || !receipt || missing === undefined) return undefined
+
+  const followers = getRunningLeaders(until, context, algorithm).flatMap(({ id }) =>
+    getSignalled(id, { since: attempt.at, until }, context, algorithm),
+  )
+  if (followers.some((id) => receivers.includes(id))) return undefined
+
+  const text = `${names(request.client)} finds no ${words.leader}, because ${missing}`
+  return { at: Math.max(attempt.at, receipt.at), describe: (fact) => ({ text, remark: fact }) }
+}
+
+export function describeMissingVotes<S>(
+  { node, at }: Note,
+  until: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+) {
+  const candidate = getServer(node, at, context)
+  const quorum = candidate && withRejections(algorithm.getElectionQuorum(candidate), context)
+  return quorum && describeMissingQuorum(quorum, algorithm.words.goal, { since: at, until }, context)
+}
+
+/** Finds a request that only followers receive, because the client's message to the final leader is stopped. */
+export function findUnreachedLeader<S>(
+  { at, request }: Finding,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): Stall | undefined {
+  if (!request) return undefined
+
+  const until = getRepairTime(at, context)
+  const leaders = getRunningLeaders(until, context, algorithm).map(({ id }) => id)
+  const losses = context.history.undelivered
+    .filter(({ message }) => algorithm.carries?.(message, request) ?? getField(message, 'id') === request.op.id)
+    .filter((lost) => lost.from === request.client && lost.at <= until && leaders.includes(lost.to))
+    .filter((lost) => isLeaderAt(lost.to, Math.max(at, lost.at), context, algorithm))
+  const lost = losses.findLast((loss) => loss.at <= at) ?? losses[0]
+  if (!lost) return undefined
+
+  const receipts = getReceipts(request, until, context, algorithm)
+  const isAtLeader = (receipt: Arrival) =>
+    receipt.node === lost.to || isLeaderAt(receipt.node, receipt.at, context, algorithm)
+  if (receipts.length === 0 || receipts.some(isAtLeader)) return undefined
+
+  const describe = (fact: string) =>
+    because(fact, `it does not reach the ${algorithm.words.leader}, as ${describeLossCause(lost, context)}`)
+  return { at: lost.at, describe }
+}
+
+function explainWrongServer<S>({ kind, fact, request }: Statement, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const response = findResponse(request, context)
+  if (kind !== 'rejected' || !response || isLeaderAt(response.from, response.sentAt, context, algorithm))
+    return undefined
+  return because(fact, `it went to ${context.names(response.from)}, which was not the ${algorithm.words.leader}`)
+}
+
+/** Finds a server that tries again and again to replace the leader, while its group has none. */
+export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAlgorithm<S>): OwnFinding | undefined {
+  const { run, from } = context
+  const until = getRepairTime(from, context)
+  const leaders = getRunningLeaders(until, context, algorithm).map(({ id }) => id)
+
+  const candidates = new Set(run.notes(...algorithm.attemptNotes).map(({ node }) => node))
+
+  for (const server of run.serversAt(until).filter(({ id }) => candidates.has(id))) {
+    const { voters } = algorithm.getElectionQuorum(server)
+    if (server.up !== 'up' || voters.some((id) => leaders.includes(id))) continue
+
+    const hadLeader = (at: Micros) => voters.some((id) => isLeaderAt(id, at - 1, context, algorithm))
+    const lastReign = run.events.findLast(({ kind, at }) => kind === 'state' && at <= until && hadLeader(at))
+    // The observed time may just end between two leaders.
+    if (lastReign && lastReign.at > (from + run.to) / 2) continue
+
+    const attempts = getAttempts({ since: lastReign?.at ?? from, until }, context, algorithm)
+    const [first, second, third] = attempts.filter(({ node }) => node === server.id)
+    if (!first || !second || !third) continue
+
+    const describe = () => because(algorithm.words.failure, describeFailure(first, second, until, context, algorithm))
+    return {
+      kind: 'blocked',
+      at: second.at,
+      subject: { type: 'election' },
+      nodes: voters,
+      events: [first.id, second.id],
+      describe,
+    }
+  }
+  return undefined
+}
+
+const describeFailure = <S>(
+  first: Note,
+  second: Note,
+  until: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+) =>
+  describeMissingVotes(first, until, context, algorithm) ??
+  describeNoteTiming(second, getServerIds(until, context), context) ??
+  algorithm.describeSetback?.({ since: first.at, until: second.at })

@@ -1,0 +1,120 @@
+import { isFault } from '#core/engine/faults/interventions.ts'
+import type { Finding } from '#core/engine/protocol/results.ts'
+import { isLasting, isSameFinding, toCandidate, type Candidate } from '../candidate.ts'
+import type { Context } from '../context.ts'
+import { outranks } from '../ranking.ts'
+import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
+import { findHarmless, isUnusedHeal } from './harmless.ts'
+import { findStepDown, findTakeovers } from './leaders.ts'
+import { findMilestoneChanges } from './milestones.ts'
+import { findDivergence } from './replicas.ts'
+import { findRequestChanges } from './requests.ts'
+import { findLostWrites, findUnavailableWrites, findViolations } from './safety.ts'
+import { findStateChanges } from './states.ts'
+import { findNoDifference } from './unchanged.ts'
+
+/** Collects what a comparison shows, in general and to the protocol. */
+
+const finders = [
+  findLostWrites,
+  findViolations,
+  findUnavailableWrites,
+  findTakeovers,
+  findStepDown,
+  findRequestChanges,
+  findMilestoneChanges,
+  findDivergence,
+  findHarmless,
+  findStateChanges,
+]
+
+/** Returns at least one candidate that is due to the action. */
+export function findCandidates(context: Context): readonly Candidate[] {
+  const general = finders.flatMap((find) => find(context)).map((finding) => settleTime(finding, context))
+  const reviewed = general.map((finding) => review(finding, context))
+  const found = [...findOwn(context), ...reviewed.flatMap((candidate) => candidate ?? [])]
+  const kept = isUnusedHeal(context) ? found.filter(({ kind }) => kind !== 'recovered') : found
+
+  const ofAction = kept.filter(({ isAnyway }) => !isAnyway)
+  if (ofAction.some((candidate) => outranks(candidate, 'tolerated'))) return kept
+
+  // Whatever a protocol dismisses, a fault that changes a response is not tolerated.
+  const dismissed = general.filter((_, index) => !reviewed[index])
+  const changes = dismissed.filter(isChangedResponse).map((finding) => toGeneral(finding, context))
+  if (ofAction.some((candidate) => outranks(candidate, 'other-state'))) return [...kept, ...changes]
+
+  const nothing = settleTime(findNoDifference(context), context)
+  return [...kept, ...changes, review(nothing, context) ?? toGeneral(nothing, context)]
+}
+
+const isChangedResponse = ({ subject, what }: Finding): boolean => subject.type === 'request' && what.is !== 'success'
+
+const toGeneral = (finding: Finding, context: Context): Candidate => ({
+  ...toCandidate(finding, context),
+  isGeneral: true,
+})
+
+/** The reason why something is blocked must be true after the action, and no reason may name a later loss. */
+function settleTime(finding: Finding, { from }: Context): Finding {
+  const at = finding.kind === 'blocked' ? Math.max(finding.at, from) : finding.at
+  return { ...finding, at, undelivered: finding.undelivered.filter((lost) => lost.at <= at) }
+}
+
+function isForProtocol({ kind, request, at }: Finding, { delayed, isOtherEdit }: Context): boolean {
+  // If the response itself is delayed, a retry in the meantime is not the reason.
+  if (kind === 'delayed' && request && at === delayed?.at) return false
+  // A protocol's other reasons assume that the action is a fault or a repair.
+  return !isOtherEdit || UNSAFE_KINDS.has(kind)
+}
+
+/** Returns `undefined` if the protocol says that the finding is no result. */
+function review(finding: Finding, context: Context): Candidate | undefined {
+  if (!isForProtocol(finding, context)) return toGeneral(finding, context)
+
+  const revision = context.rules?.review?.(finding, context)
+  if (revision === null) return undefined
+
+  // A result about other nodes, with another kind or subject, is no longer about the request.
+  const isRedirected = revision?.nodes !== undefined && (revision.kind ?? revision.subject) !== undefined
+  const candidate = toCandidate(
+    { ...finding, ...revision, request: isRedirected ? undefined : finding.request },
+    context,
+  )
+  if (!revision?.kind) return candidate
+
+  // A protocol that names the result also decides how severe it is, whatever the check guarantees.
+  const check = UNSAFE_KINDS.has(revision.kind) ? finding.check : undefined
+  return { ...candidate, check, isNamed: true }
+}
+
+function askProtocol(context: Context): readonly Finding[] {
+  const found = context.isOtherEdit ? [] : (context.rules?.find?.(context) ?? [])
+  return found.flatMap((own) => (own ? { ...own, what: { is: 'own' as const }, undelivered: [] } : []))
+}
+
+/** Returns what the protocol finds, and marks the harm that the baseline's faults do anyway. */
+function findOwn(context: Context): readonly Candidate[] {
+  const isHarm = ({ kind }: Finding) => !MILD_KINDS.has(kind)
+  const found = askProtocol(context)
+  const usual = found.some(isHarm) ? findUsual(context) : []
+
+  return found.map((finding) => ({
+    ...toCandidate(finding, context),
+    isNamed: true,
+    isAnyway: isHarm(finding) && usual.some((other) => isRepetition(finding, other, context)),
+  }))
+}
+
+/** If the action makes an event happen sooner, that is its own doing. */
+const isRepetition = (finding: Finding, usual: Finding, { second }: Context): boolean =>
+  isSameFinding(finding, usual) && (isLasting(finding) || usual.at <= finding.at + second)
+
+function findUsual(context: Context): readonly Finding[] {
+  const { baseline, action } = context
+  const faults = baseline.source.plan.script.filter(isFault)
+  const other = faults.findLast(({ atMs }) => atMs <= action.atMs) ?? faults[0]
+  if (!other) return []
+
+  const runs = { run: baseline, history: { ...baseline, ...context.getBaselineHistory() }, previous: baseline }
+  return askProtocol({ ...context, ...runs, action: other, isRepair: false, delayed: undefined })
+}

@@ -1,0 +1,68 @@
+import type { Finding } from '#core/engine/protocol/results.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import { getTarget } from '#core/protocol-kit/results/context.ts'
+import { isIdle } from '#core/protocol-kit/results/tolerance.ts'
+import type { Context } from '../context.ts'
+import { findCounterpart, getRequests } from '../finding/requests.ts'
+import { describeStoppedMessages } from './causes.ts'
+
+/** Says why an action makes no difference, or else what has been compared. */
+export function describeNoDifference({ undelivered }: Finding, context: Context): string {
+  const { isRepair, isOtherEdit } = context
+  if (isOtherEdit) return 'no request ends differently with this change'
+  if (isRepair) return describeFutileRepair(context)
+  if (isIdle(context)) return 'the nodes were already idle, and send no more messages'
+
+  const loss = describeStoppedMessages(undelivered, context)
+  if (loss !== undefined) return `${loss}, but ${describeWork(context)}`
+  return describeUnusedNode(context) ?? describeUnusedLinks(context) ?? describeWork(context)
+}
+
+function describeFutileRepair(context: Context): string {
+  const { action, names } = context
+  const requests = getRequests(context)
+  const succeedsAnyway = (request: OperationRecord) =>
+    request.outcome === 'ok' && findCounterpart(request, context.previous)?.outcome === 'ok'
+  if (requests.length > 0 && requests.every(succeedsAnyway)) return 'the requests succeed without this repair too'
+
+  const allFail = requests.length > 0 && requests.every(({ outcome }) => outcome !== 'ok')
+  const work = allFail ? 'no request gets an OK' : 'no work gets further'
+  const isBack = action.do === 'restart' || action.do === 'resume'
+  return isBack ? `${names(action.node)} runs again, but ${work}` : `${work} after this repair`
+}
+
+function describeWork(context: Context): string {
+  const { run, previous } = context
+  const requests = getRequests(context)
+  if (requests.length === 0) {
+    const hasClients = run.worldAt(run.to).nodes.some(({ client }) => client)
+    const isQuiet = hasClients && run.events.every(({ kind }) => kind !== 'call')
+    return isQuiet ? 'no request follows this fault' : 'the algorithm gets as far as without this fault'
+  }
+
+  const failsAnyway = requests.every((request) => findCounterpart(request, previous)?.outcome !== 'ok')
+  return failsAnyway
+    ? 'no request gets an OK without this fault either'
+    : 'every request ends as it does without this fault'
+}
+
+/** Returns the links on which a message arrives without the action. */
+const getUsedLinks = ({ previous }: Context) =>
+  previous.events.flatMap((event) => (event.kind === 'deliver' ? event.messageId : []))
+
+function describeUnusedNode(context: Context): string | undefined {
+  const node = getTarget(context)
+  if (node === undefined || context.simultaneous.length > 1) return undefined
+
+  const isUsed = getUsedLinks(context).some(({ from, to }) => from === node || to === node)
+  return isUsed ? undefined : `no message would have arrived at or from ${context.names(node)} anyway`
+}
+
+function describeUnusedLinks(context: Context): string | undefined {
+  const { action, simultaneous, run } = context
+  if ((action.do !== 'partition' && action.do !== 'cut') || simultaneous.length > 1) return undefined
+
+  const used = new Set(getUsedLinks(context).map(({ from, to }) => `${from} ${to}`))
+  const stopsAny = [...run.undelivered, ...run.late].some(({ from, to }) => used.has(`${from} ${to}`))
+  return stopsAny ? undefined : `this ${action.do} stops no message that would have arrived`
+}
