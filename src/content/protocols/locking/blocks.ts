@@ -45,7 +45,7 @@ interface LockWait {
 const getSite = (id: NodeId, at: Micros, { run }: Context) => run.serversAt(at).find((site) => site.id === id)
 
 /** Returns true if a message about the transaction is still moving, so that the transaction may continue. */
-/** A message in the queue of a slow site is still on its way. */
+/** A message in the queue of a slow site is still in flight. */
 function hasMessageInFlight({ txn, at }: LockWait, { run }: Context): boolean {
   const { inFlight, nodes } = run.worldAt(at)
   const moving = inFlight.flatMap(({ message, heldAt }) => (heldAt === undefined ? message : []))

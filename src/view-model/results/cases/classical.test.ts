@@ -52,7 +52,7 @@ test('a broadcast that never arrives is not taken for a duplicate', async () => 
   expect(user.describe().join('\n')).not.toContain('duplicate')
 })
 
-test('a heal gets no credit for a delivery that was on its way', async () => {
+test('a heal gets no credit for a delivery that was in flight', async () => {
   const user = await SandboxUser.open('best-effort-broadcast')
   user.wait(20).act({ do: 'slowLink', from: 'n3', to: 'n2', delayMs: 520 })
   user.wait(3.9).act({ do: 'heal' })

@@ -59,7 +59,7 @@ function withLastingHarm(own: readonly Candidate[], found: readonly Candidate[],
   const harm = findLastingHarm([...own, ...found.filter(({ isAnyway }) => !isAnyway)], found, context)
   if (!harm) return own
 
-  // “Recovered” alone would say that all is well.
+  // “Recovered” alone would say that the system is healthy.
   if (last.kind !== 'recovered' && harm.since > last.since + MAX_ASIDE_SECONDS * context.second) return own
 
   // A protocol's words hold only until the next fault or repair.
