@@ -12,7 +12,8 @@ import {
 } from './pages/presentation.ts'
 import { expectDown, nodeCircle } from './pages/stage.ts'
 import { getPresetPath, loadPreset, presetIds } from './presets.ts'
-import { expectLegibleSlide, recordCanvasText } from './pages/slide-text.ts'
+import { expectLegibleSlide } from './pages/slide-text.ts'
+import { recordCanvasText } from './pages/text-boxes.ts'
 
 /** Presenting with a clicker, after the network has gone down. */
 

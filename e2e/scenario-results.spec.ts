@@ -4,7 +4,7 @@ import { laptop, openApp } from './pages/app-shell.ts'
 import { waitForAutosave } from './pages/share.ts'
 import { userEditEffects } from './pages/inspector.ts'
 import { menuItem, expectDown, killNode, messages } from './pages/stage.ts'
-import { answerQuestion, goal, narration } from './pages/narration.ts'
+import { answerQuestion, goal, narration, openWhy, why } from './pages/narration.ts'
 import {
   scrubber,
   nextEvent,
@@ -34,15 +34,17 @@ test('describes the effect of an edit after the question, and keeps both runs', 
   await expect(narration(page)).toContainText('You killed S2. The run is paused.')
   await seekToEnd(page)
   await expect(narration(page)).toContainText('Failover: S1 lost and regained its role as primary')
-  await expect(narration(page)).toContainText('no acknowledged write is lost')
-  await expect(narration(page)).toContainText('What would happen without that?')
-  await narration(page).getByRole('button', { name: 'Just show me' }).click()
-  await expect(narration(page)).toContainText('Without this change')
+  await openWhy(page)
+  await expect(why(page)).toContainText('no acknowledged write is lost')
+  await expect(why(page)).not.toContainText('Without this change')
+  await why(page).getByRole('button', { name: 'Just show me' }).click()
+  await expect(why(page)).toContainText('Without this change')
 
   await runSwitch(page, 'Original').click()
-  await expect(narration(page)).not.toContainText('Without this change')
+  await expect(why(page)).toBeHidden()
+  await expect(narration(page)).not.toContainText('Failover')
   await runSwitch(page, 'Your run').click()
-  await expect(narration(page)).toContainText('no acknowledged write is lost')
+  await expect(narration(page)).toContainText('Failover')
 
   // Add an earlier edit. At the end, the effect of each edit is listed.
   await seek(page, 0.2)
@@ -67,7 +69,11 @@ test('during a goal, every button in the narration stays clickable', async ({ pa
   for (const button of await narration(page).getByRole('button').all()) await button.click({ trial: true })
 })
 
-const revealOutcome = (page: Page) => narration(page).getByRole('button', { name: 'Just show me' }).click()
+async function revealOutcome(page: Page): Promise<void> {
+  await page.locator('[data-headline] [data-result]').waitFor()
+  await openWhy(page)
+  await why(page).getByRole('button', { name: 'Just show me' }).click()
+}
 
 test('Retries and idempotency: dropping the first request makes the bank charge once', async ({ page }) => {
   await openApp(page)
@@ -85,14 +91,15 @@ test('Retries and idempotency: dropping the first request makes the bank charge 
   const urlAfterEdit = page.url()
   await seekToEnd(page)
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('Without this change, the bank has charged a payment twice')
+  await expect(why(page)).toContainText('Without this change, the bank has charged a payment twice')
 
   // The description survives a reload.
   await expect(page).not.toHaveURL(urlAfterEdit)
   await waitForAutosave(page)
   await page.reload()
   await expect(narration(page)).toContainText(/You dropped a message from Ana to the bank/)
-  await expect(narration(page)).toContainText(/at most once|What would happen without that\?/)
+  await openWhy(page)
+  await expect(why(page)).toContainText(/at most once|What would happen without your change\?/)
 })
 
 test('compares the prediction for an edit with its outcome', async ({ page }) => {
@@ -118,9 +125,9 @@ test('Write concern: the narration reflects a crash of S1 at the question', asyn
   await expect(narration(page)).toContainText(
     'Unavailable write: Ana’s x = 52 got an OK, but only S1, which has crashed, stores it, and S2 is primary without it',
   )
-  await expect(narration(page)).toContainText('By the end, one acknowledged write is lost.')
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('Without this change, ten acknowledged writes are lost.')
+  await expect(why(page)).toContainText('By the end, one acknowledged write is lost.')
+  await expect(why(page)).toContainText('Without this change, ten acknowledged writes are lost.')
 })
 
 test('Asynchronous replication: the narration reflects an early crash of S2', async ({ page }) => {
@@ -135,5 +142,5 @@ test('Asynchronous replication: the narration reflects an early crash of S2', as
     /Unavailable write: 235 writes .+ only S1, which has crashed, stores them/,
   )
   await revealOutcome(page)
-  await expect(narration(page)).toContainText('Without this change, five acknowledged writes are lost.')
+  await expect(why(page)).toContainText('Without this change, five acknowledged writes are lost.')
 })

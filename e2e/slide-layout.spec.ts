@@ -4,7 +4,8 @@ import { listProtocolFiles } from '../scripts/build/plugins/protocol-ids.js'
 import { openApp } from './pages/app-shell.ts'
 import { seekToEnd } from './pages/playback.ts'
 import { choosePresentationAction } from './pages/presentation.ts'
-import { expectLegibleSlide, findTextProblems, recordCanvasText, resizeSlide } from './pages/slide-text.ts'
+import { expectLegibleSlide, findTextProblems, resizeSlide } from './pages/slide-text.ts'
+import { recordCanvasText } from './pages/text-boxes.ts'
 import { crack, drag, getCenter, link, nodeCircle } from './pages/stage.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -42,7 +43,7 @@ test('a slide is the same at every resolution, and its controls appear without m
 
   // The breakpoints refer to the window again, which is too narrow for the side panel.
   await choosePresentationAction(page, 'End presentation')
-  await expect(page.getByRole('button', { name: 'Why?' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Info' })).toBeVisible()
   await expect(page.locator('.page-side')).toBeHidden()
 })
 

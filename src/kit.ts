@@ -38,6 +38,7 @@ export {
   type ReplicaEntry,
   type RunStepReducer,
   type SendMessageParams,
+  type ViolationHalf,
   type Value,
 } from '#core/engine/protocol.ts'
 export {
@@ -225,6 +226,8 @@ export type { Tree, TreeVertex } from '#core/engine/protocol/figures/tree.ts'
 export type {
   DelayedMessage,
   Finding,
+  Illustration,
+  NodeLabel,
   ObservedRun,
   OwnFinding,
   ResultContext,
@@ -256,6 +259,7 @@ export {
   isClockFault,
 } from '#core/protocol-kit/results/context.ts'
 export { findDecisionResult } from '#core/protocol-kit/results/decision.ts'
+export { findAwaited, illustrateMissingQuorum, illustrateWait } from '#core/protocol-kit/results/illustrations.ts'
 export { findLongestLasting, findOnset } from '#core/protocol-kit/results/lasting.ts'
 export { findResponse, getRunningLeaders, type LeaderAlgorithm } from '#core/protocol-kit/results/leader/algorithm.ts'
 export { ifDecided, ifInTime, isRepeated } from '#core/protocol-kit/results/leader/losses.ts'

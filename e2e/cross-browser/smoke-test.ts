@@ -113,7 +113,7 @@ export const expectChecksumMatchesCli = (driver: BrowserDriver): Promise<void> =
 async function checkStopFormGrows(driver: BrowserDriver): Promise<void> {
   // On a phone the panel starts hidden.
   const hasPanel = await driver.evaluate(() => document.querySelector('.page-side')?.checkVisibility() === true)
-  if (!hasPanel) await driver.click(button('Why?'))
+  if (!hasPanel) await driver.click(button('Info'))
   await driver.type('a')
   await driver.click('(//form//textarea)[1]')
   await driver.type(

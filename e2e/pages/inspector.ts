@@ -6,9 +6,9 @@ export const inspector = (page: Page): Locator => page.getByRole('complementary'
 const tab = (page: Page, name: string): Locator => inspector(page).getByRole('tab', { name, exact: true })
 /** Opens an inspector tab. On a phone, first opens the panel, which starts hidden. */
 export async function openTab(page: Page, name: string): Promise<void> {
-  const why = page.getByRole('button', { name: 'Why?' })
-  await tab(page, name).or(why).first().waitFor()
-  if (!(await tab(page, name).isVisible())) await why.click()
+  const info = page.getByRole('button', { name: 'Info', exact: true })
+  await tab(page, name).or(info).first().waitFor()
+  if (!(await tab(page, name).isVisible())) await info.click()
   await tab(page, name).click()
 }
 /** Expands the pseudocode, so that every line and every safety rule's switch is shown. */

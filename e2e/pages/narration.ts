@@ -30,3 +30,9 @@ export async function continueRun(page: Page): Promise<void> {
 
 /** The Undo button in the caption that describes the last user edit. */
 export const undoButton = (page: Page): Locator => narration(page).getByRole('button', { name: /^Undo/ })
+
+export const why = (page: Page): Locator => page.getByRole('region', { name: 'Why?' })
+export async function openWhy(page: Page): Promise<void> {
+  await narration(page).getByRole('button', { name: 'Why?' }).click()
+  await why(page).waitFor()
+}

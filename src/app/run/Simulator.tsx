@@ -21,6 +21,7 @@ import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
 import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useIsWhyOpen } from '#ui/state/why.ts'
 
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
@@ -89,6 +90,7 @@ function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
   const isExploring = useIsExploring()
   const isDocked = useIsPanelBelowStage()
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
+  const isWhyOpen = useIsWhyOpen()
 
   return {
     'data-figure': main,
@@ -96,6 +98,6 @@ function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
     'data-authored': isAuthored || undefined,
     'data-exploring': isExploring || undefined,
     'data-docked': isDocked || undefined,
-    'data-details': isInspectorOpen || undefined,
+    'data-details': isInspectorOpen || isWhyOpen || undefined,
   }
 }

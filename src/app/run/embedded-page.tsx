@@ -43,6 +43,7 @@ import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 import { showLinkedView } from '#ui/state/link-view.ts'
 import { useIsComparing } from './run-state.ts'
 import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
+import { WhySlot } from '#features/course/lesson/why/WhySlot.tsx'
 
 const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
 const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
@@ -173,6 +174,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         label={!isComparing && <RulesLabel />}
         controls={!isComparing && verdicts}
         caption={!isComparing && <CaptionBand />}
+        side={<WhySlot />}
         timeline={<TimelineSlot>{playback}</TimelineSlot>}
       />
       <StageTargetMenu />

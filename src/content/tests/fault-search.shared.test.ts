@@ -13,6 +13,10 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
 import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
 import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { getViolationMarks } from '#view-model/results/marks/violation.ts'
+import { getMarkedNodes } from '#view-model/scene/highlight.ts'
 import { Run } from '#runtime/run.ts'
 import {
   searchForViolation,
@@ -61,9 +65,26 @@ const isRowOf = (id: string, rule: string) => (row: string) => new RegExp(`^\\| 
 /** Returns the checks violated at the end of a run, computed in the same way as in the UI. */
 function getViolations(scenario: Scenario, protocol: Protocol): readonly string[] {
   const run = simulateTestRunToEnd(Run.create(scenario, protocol))
-  return verdictsAt(run, run.timeline.momentAt(run.plan.endsAt)).flatMap(({ check, holds }) =>
-    holds === false ? [check] : [],
-  )
+  const end = run.timeline.momentAt(run.plan.endsAt)
+  const violated = verdictsAt(run, end).filter(({ holds }) => holds === false)
+
+  for (const verdict of violated) expectDrawable(verdict, run, end)
+  return violated.map(({ check }) => check)
+}
+
+function expectDrawable(verdict: Verdict, run: Run, moment: RunMoment): void {
+  const { check, halves } = verdict
+  const marks = getViolationMarks(verdict, run, moment)
+  const nodes = run.timeline.worldAt(moment).nodes.map(({ state }) => state.id)
+  const isInvariant = run.plan.protocol.invariants.some(({ id }) => id === check)
+
+  expect(marks, `${check} has marks`).not.toEqual([])
+  expect(isInvariant && !halves, `${check} lacks halves`).toBe(false)
+  expect(nodes).toEqual(expect.arrayContaining(marks.flatMap(getMarkedNodes)))
+  expect(
+    marks.filter((mark) => mark.is === 'label' && mark.text.endsWith('…')),
+    'labels that are cut off',
+  ).toEqual([])
 }
 
 /** Emulates the browser on two cores, which searches with two seeds. */

@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId, ViolationHalf } from '#core/engine/protocol.ts'
 
 /** The result of one checker or invariant for a run up to a given time. */
 export interface Verdict {
@@ -26,6 +26,8 @@ export interface Verdict {
   readonly until?: Micros
   /** A later violation, after the first one ended, and the nodes involved. */
   readonly again?: { readonly at: Micros; readonly nodes: readonly NodeId[]; readonly why?: string }
+  /** The labels for a figure. They describe `again`, if that is set. */
+  readonly halves?: readonly ViolationHalf[]
   readonly why: string
   /** Set if `why` has a caveat after the checker's own finding. */
   readonly whyParts?: ExplanationParts

@@ -318,6 +318,31 @@ export interface InvariantViolation {
   readonly entries?: readonly string[]
   /** True if `nodes` form a wait-for cycle: each waits for the next, and the last waits for the first. */
   readonly isCycle?: true
+  /** The labels by which a figure shows the violation. If a node has two, the earlier one comes first. */
+  readonly halves?: readonly ViolationHalf[]
+}
+
+/** One node's part in a violation. A figure joins the first two as a conflict, unless they wait. */
+export interface ViolationHalf {
+  readonly node: NodeId
+  /** About 20 characters, in the past tense so that they stay true: `committed T2`. A role or a wait is in the present. */
+  readonly text: string
+  /** A second line, which a small figure leaves out. */
+  readonly detail?: string | undefined
+  /** Set if `text` is the node's role. The label ends with that role. */
+  readonly isRole?: boolean
+  /** Set if the node is stuck, and contradicts no other node. */
+  readonly isWaiting?: boolean
+  /** The transactions, keys, tasks or blocks that it is about. */
+  readonly items?: readonly string[]
+  /** The node's latest note with a lane label and these values shows it. Default: the step that violated the guarantee. */
+  readonly noteValues?: Readonly<Record<string, string | number>>
+  /** Limits `noteValues` to the notes with these ids. */
+  readonly noteIds?: readonly string[]
+  /** The id of the request that `text` is about. It is the default `detail`. */
+  readonly request?: string | undefined
+  /** The ids of the requests whose effects the node has lost. Those that got an OK are drawn as lost writes. */
+  readonly lostRequests?: readonly string[]
 }
 
 /** An event that a node has just handled. Also covers `crash`, `restart`, `wipe`, `pause`, `resume`, `byzantine` and `byzantineSend`. */

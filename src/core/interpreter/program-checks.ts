@@ -11,7 +11,8 @@ export const noProgramErrorsInvariant: Invariant<null, ProgramServerState> = {
   step(state, _event, before, { id, context: { died } }) {
     if (!died || died === before.context.died) return { state }
     const why = `${id} stopped with a runtime error on line ${died.line}: ${died.text}.`
-    return { state, violation: { why, nodes: [id] } }
+    const halves = [{ node: id, text: 'runtime error', detail: `line ${died.line}` }]
+    return { state, violation: { why, nodes: [id], halves } }
   },
 }
 

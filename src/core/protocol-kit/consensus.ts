@@ -41,6 +41,8 @@ function findDecision(
   return note && { node: id, value: Number(note['value']), round: Number(note['round']) }
 }
 
+const toHalf = ({ node, value }: ConsensusDecision) => ({ node, text: `decided ${value}`, noteValues: { value } })
+
 export const agreementInvariant: Invariant<ConsensusDecision | null> = {
   id: 'agreement',
   title: 'Agreement: no two nodes decide different values',
@@ -51,7 +53,7 @@ export const agreementInvariant: Invariant<ConsensusDecision | null> = {
     if (!decision || decision.value === first.value) return { state: first }
 
     const why = `${first.node} decided ${first.value}, but ${node} decides ${decision.value}.`
-    return { state: first, violation: { why, nodes: [first.node, node] } }
+    return { state: first, violation: { why, nodes: [first.node, node], halves: [first, decision].map(toHalf) } }
   },
 }
 
@@ -64,7 +66,8 @@ export const validityInvariant: Invariant<readonly number[], { readonly input: n
     if (!decision || inputs.includes(decision.value)) return { state: inputs }
 
     const why = `${node} decides ${decision.value}, which is not the input of any node.`
-    return { state: inputs, violation: { why, nodes: [node] } }
+    const halves = [{ ...toHalf(decision), detail: 'not an input' }]
+    return { state: inputs, violation: { why, nodes: [node], halves } }
   },
 }
 
@@ -80,7 +83,8 @@ export const terminationInvariant: Invariant<readonly NodeId[]> = {
     if (nodes.length === 0) return undefined
 
     const verb = nodes.length === 1 ? 'has' : 'have'
-    return { why: `${nodes.join(', ')} ${verb} not decided yet.`, nodes }
+    const halves = nodes.map((node) => ({ node, text: 'undecided', isWaiting: true }))
+    return { why: `${nodes.join(', ')} ${verb} not decided yet.`, nodes, halves }
   },
 }
 

@@ -17,6 +17,8 @@ interface ElectionSafetyOptions<State> extends Pick<
   readonly verbPhrase: string
   /** The text before the term number in the violation's `entries`. Defaults to `term `. */
   readonly prefix?: string
+  /** The protocol's word for a term, such as `ballot`. */
+  readonly termName?: string
 }
 
 /** Creates an Election Safety invariant: at most one leader per term (Ongaro and Ousterhout 2014, Figure 3). */
@@ -24,6 +26,7 @@ export const electionSafetyInvariant = <State>({
   getClaimedTerm,
   verbPhrase,
   prefix = 'term ',
+  termName = 'term',
   ...rest
 }: ElectionSafetyOptions<State>): Invariant<TermLeader | null, State> => ({
   ...rest,
@@ -39,6 +42,8 @@ export const electionSafetyInvariant = <State>({
     if (record.leader === after.id) return { state }
 
     const why = `${record.leader} and ${after.id} have both ${verbPhrase} ${term}.`
-    return { state, violation: { why, nodes: [record.leader, after.id], entries: [`${prefix}${term}`] } }
+    const nodes = [record.leader, after.id]
+    const halves = nodes.map((node) => ({ node, text: `led ${termName} ${term}` }))
+    return { state, violation: { why, nodes, entries: [`${prefix}${term}`], halves } }
   },
 })

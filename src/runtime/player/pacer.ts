@@ -9,7 +9,12 @@ import { getOpening, type KeyEvent } from './opening.ts'
 import { findWaits } from './waits.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
-import { getEventSlowMotion, getMessageSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
+import {
+  getEventSlowMotion,
+  getMessageSlowMotion,
+  SPEED_DURING_ANIMATION,
+  type SlowMotionInterval,
+} from './slow-motion.ts'
 
 /** Playback since it last started or jumped, or since the run was last edited. */
 export interface Playback {
@@ -41,6 +46,7 @@ const LOOKAHEAD_MS = 2500
 export class Pacer {
   playback: Playback
   private holdMs = 0
+  private slowed: readonly SlowMotionInterval[] = []
   private expected: { readonly at: Micros; playedMs: number } | undefined
 
   constructor(session: PlayerSession) {
@@ -49,6 +55,10 @@ export class Pacer {
 
   hold(durationMs: number): void {
     this.holdMs = durationMs
+  }
+
+  slowDown(intervals: readonly SlowMotionInterval[]): void {
+    this.slowed = intervals
   }
 
   expect(at: Micros | undefined): void {
@@ -70,7 +80,7 @@ export class Pacer {
     timeline.advanceTo(Math.min(Math.floor(exactAt + maxUs), plan.endsAt))
 
     const { keyEvents } = getOpening(run)
-    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...keyEvents]
+    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...keyEvents, ...this.slowed]
     const pacing = { speed, slowIntervals, fastIntervals }
     const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, pacing)
 
@@ -95,6 +105,7 @@ export class Pacer {
     const isOnCourse = isSameRun && session.exactAt >= previous.exactAt
     const isExpectationMet = session.exactAt >= (this.expected?.at ?? 0)
 
+    if (!isSameRun) this.slowed = []
     if (!isOnCourse || isExpectationMet) this.expected = undefined
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }

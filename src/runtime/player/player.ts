@@ -56,6 +56,7 @@ import {
 } from './session.ts'
 import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
 import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
+import type { SlowMotionInterval } from './slow-motion.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -100,6 +101,8 @@ export interface Player {
   tick(elapsedMs: number): void
   /** Almost pauses playback for `durationMs` of real time, so that an unexpected event can be animated. */
   holdPlayback(durationMs: number): void
+  /** Sets further intervals of slow motion, until the run changes. */
+  slowDown(intervals: readonly SlowMotionInterval[]): void
   /**
    * Says that a consequence of the user's last action becomes visible at time `at`. Playback then fast-forwards as
    * needed to get there in about 7 s at normal speed. An edit or a rewind cancels this, and so does `undefined`.
@@ -337,6 +340,7 @@ export function createPlayer(options: PlayerOptions): Player {
     world,
     tick,
     holdPlayback: (durationMs) => pacer.hold(durationMs),
+    slowDown: (intervals) => pacer.slowDown(intervals),
     expect,
     playback: () => pacer.playback,
 

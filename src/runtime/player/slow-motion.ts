@@ -15,7 +15,7 @@ export interface SlowMotionInterval {
 }
 
 /** Durations of the stage's animations for instantaneous events, in real-time ms. */
-export const FAULT_ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, tear: 300 }
+export const FAULT_ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, strike: 700 }
 
 const HOLD_MS_BY_KIND: Partial<Record<InterventionKind, number>> = {
   partition: FAULT_ANIMATION_MS.cut,
@@ -39,6 +39,15 @@ const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
   from: at,
   to: at + Math.ceil(minDurationMs * SPEED_DURING_ANIMATION),
   minDurationMs,
+})
+
+/** Playback takes `durationMs` for this many ms of ordinary playback before and after a loss. */
+const AROUND_LOSS = { beforeMs: 200, afterMs: 300, durationMs: 2000 }
+
+export const getLossSlowMotion = (at: Micros, { pace }: RunPlan): SlowMotionInterval => ({
+  from: at - AROUND_LOSS.beforeMs * pace,
+  to: at + AROUND_LOSS.afterMs * pace,
+  minDurationMs: AROUND_LOSS.durationMs,
 })
 
 function getFaultHolds({ script }: RunPlan): readonly SlowMotionInterval[] {

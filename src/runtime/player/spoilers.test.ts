@@ -31,3 +31,20 @@ test('does not hide the outcome after a question that the user has just written'
   player.seekToStart()
   expect(isOutcomeHidden(player)).toBe(true)
 })
+
+test('each question of a demo hides the results from the last fault or repair before it', async () => {
+  const scenario = await loadScenario('primary-backup')
+  const player = createPlayer({ run: Run.create(scenario, await loadProtocolById(scenario.protocol)), at: 0 })
+  player.editScript([
+    { atMs: 100, do: 'crash', node: 'n1' },
+    { atMs: 300, do: 'restart', node: 'n1' },
+    { atMs: 500, do: 'crash', node: 'n2' },
+  ])
+  const first = { when: 400, say: 'S1 is back.', ask: 'What is lost?' }
+  player.annotate({ stops: [first, { when: 600, say: 'S2 is down.', ask: 'Which server takes over?' }] })
+  const isHiddenAt = (ms: number) => isOutcomeHidden(player, ms * 1000)
+
+  expect([200, 350].map(isHiddenAt)).toEqual([false, true])
+  player.answerAuthored(first, 'skip')
+  expect([350, 550].map(isHiddenAt)).toEqual([false, true])
+})

@@ -6,27 +6,42 @@ import type { Run } from '#runtime/run.ts'
 import type { Player } from './player.ts'
 import type { PlayerSession } from './session.ts'
 import { isMomentAfter } from './stepping.ts'
-import { getPausePointAnswerKey, getReachedPausePoints, getActivePausePoints } from './pause-points.ts'
+import {
+  getPausePointAnswerKey,
+  getReachedPausePoints,
+  getActivePausePoints,
+  getUserPausePoints,
+} from './pause-points.ts'
+import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
 
 /** Ignores the questions before `moment`: the user has either skipped them or just written them. */
-function hasOpenQuestion({ plan, timeline }: Run, { answers, narration }: PlayerSession, moment: RunMoment): boolean {
+function listOpenQuestions({ plan, timeline }: Run, { answers, narration }: PlayerSession, moment: RunMoment) {
   const passed = getReachedPausePoints(timeline).filter((located) => isMomentAfter(moment, located.moment))
 
-  return getActivePausePoints(plan, narration).some((stop) => {
+  return getActivePausePoints(plan, narration).filter((stop) => {
     const isUnanswered = stop.ask !== undefined && !answers.has(getPausePointAnswerKey(stop))
     return isUnanswered && passed.every((located) => located.stop !== stop)
   })
 }
 
-/** Returns true if violations must be hidden, because they would give away the answer to the first question. */
-export function isOutcomeHidden(player: Player): boolean {
+/** Returns true if the results up to the time `at` must be hidden, because they could answer an open question. */
+export function isOutcomeHidden(player: Player, at = player.getState().at): boolean {
   const session = player.session()
-  if (session.answers.size > 0) return false
-
   const { runs, beside, moment } = player.getState()
   const compared = beside && runs[beside.index]
   const onScreen = compared ? [player.run(), compared.run] : [player.run()]
-  return onScreen.some((run) => hasOpenQuestion(run, session, moment))
+
+  // A scenario's captions are written to keep the answers to all questions but the first.
+  const hides = (question: PausePoint, { plan }: Run) =>
+    getUserPausePoints(plan).includes(question) ? at >= findTopicTime(question, plan) : session.answers.size === 0
+  return onScreen.some((run) => listOpenQuestions(run, session, moment).some((question) => hides(question, run)))
+}
+
+/** A user's question is taken to be about the last fault or repair before it, and about all that follows. */
+function findTopicTime({ when }: PausePoint, { script }: RunPlan): Micros {
+  if (typeof when !== 'number') return 0
+  return msToMicros(script.findLast((entry) => isFaultOrRepair(entry) && entry.atMs <= when)?.atMs ?? 0)
 }
 
 /** The nodes whose state is hidden from time `since`, because a question asks about it. */
@@ -57,7 +72,7 @@ export function getQuestionHiddenNodes(plan: RunPlan, at: Micros): ReadonlySet<N
 /** Returns true if playback will still stop at an unanswered question, or is waiting at one. */
 export function hasQuestionAhead(player: Player): boolean {
   const session = player.session()
-  return hasOpenQuestion(player.run(), session, session.moment)
+  return listOpenQuestions(player.run(), session, session.moment).length > 0
 }
 
 /** Returns the safety rules that would reveal the answer to a question: those that the scenario switches off. */

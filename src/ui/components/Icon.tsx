@@ -45,6 +45,7 @@ const fillPaths = {
   pause: 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z',
   grip: 'M7.5 5h3v3h-3zM13.5 5h3v3h-3zM7.5 10.5h3v3h-3zM13.5 10.5h3v3h-3zM7.5 16h3v3h-3zM13.5 16h3v3h-3z',
   more: 'M5 10a2 2 0 110 4 2 2 0 010-4zm7 0a2 2 0 110 4 2 2 0 010-4zm7 0a2 2 0 110 4 2 2 0 010-4z',
+  flag: 'M10.8 1H23l-3.5 5L23 11h-9.8v12h-2.4z',
   octagon: 'M7.9 2h8.2L22 7.9v8.2L16.1 22H7.9L2 16.1V7.9z',
 } as const
 

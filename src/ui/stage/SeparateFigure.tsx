@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react'
 import type { Player } from '#runtime/player/player.ts'
 import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
+import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { findEnclosingStageTarget } from './input/element-targets.ts'
@@ -26,6 +27,9 @@ export function SeparateFigure() {
 
 function mountFigure(svg: SVGSVGElement, player: Player, onError: (error: unknown) => void): () => void {
   const binding = bindStageToPlayer(svg, player, onError)
+  binding.renderer.setHighlight(getHighlight(player))
+  const stopHighlight = subscribeHighlight(player, (highlight) => binding.renderer.setHighlight(highlight))
+
   const onClick = (event: MouseEvent): void => {
     const target = findEnclosingStageTarget(event.target)?.target
     if (applyActiveFaultTool(player, target, { x: event.clientX, y: event.clientY })) return
@@ -40,6 +44,7 @@ function mountFigure(svg: SVGSVGElement, player: Player, onError: (error: unknow
   return () => {
     svg.removeEventListener('click', onClick)
     unsubscribe()
+    stopHighlight()
     binding.dispose()
   }
 }

@@ -8,7 +8,7 @@ import { attachStageInput } from './input/stage-input.ts'
 import { FaultAnimations } from './draw/animations/faults.ts'
 import { attachPredictionCallout } from './draw/annotations/prediction-callout.ts'
 import { addResponseCards } from './draw/annotations/response-cards.ts'
-import { attachViolationLine } from './draw/annotations/violation-line.ts'
+import { attachCaptionFocus, attachHighlight } from './draw/highlight/player-highlight.ts'
 import './stage.css'
 
 interface StageProps {
@@ -71,7 +71,8 @@ function mountStage(
       if (ui.isPresenting !== before.isPresenting) requestAnimationFrame(binding.measure)
     }),
     attachStageInput(svg, renderer, player, { hasNavigation: isGraph }),
-    attachViolationLine(renderer, player),
+    attachHighlight(renderer, player),
+    attachCaptionFocus(renderer, player),
     attachPredictionCallout(renderer, player),
   ]
   return () => {

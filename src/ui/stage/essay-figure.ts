@@ -2,7 +2,7 @@ import type { NodeId } from '#core/engine/protocol.ts'
 import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
 import { addResponseCards } from './draw/annotations/response-cards.ts'
 import { FaultAnimations } from './draw/animations/faults.ts'
-import { attachViolationLine } from './draw/annotations/violation-line.ts'
+import { attachHighlight } from './draw/highlight/player-highlight.ts'
 import { bindStageToPlayer } from './player-binding.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import type { StageRenderer } from './draw/stage-renderer.ts'
@@ -39,7 +39,7 @@ export function mountEssayStageFigure(
   const { renderer } = binding
   renderer.faultEffects = new FaultAnimations(renderer)
   addResponseCards(renderer)
-  const cleanups = [binding.dispose, attachViolationLine(renderer, player, false)]
+  const cleanups = [binding.dispose, attachHighlight(renderer, player)]
   if (onIntervene) cleanups.push(attachFigureInput(svg, renderer, player, onIntervene))
   return { pointAt: (id) => renderer.spotlightNode(id), unmount: () => cleanups.forEach((stop) => stop()) }
 }

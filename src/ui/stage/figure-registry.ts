@@ -11,13 +11,15 @@ import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 /** The export of a protocol's `figures.ts`: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
 
+type FigureFactory = (data: unknown, nameOf: FigureInput['nameOf']) => Figure
+
 const protocolFiles = import.meta.glob<ProtocolFigures>('../../content/protocols/*/figures.ts', { import: 'figures' })
 const protocolIds = import.meta.glob<string>('../../content/protocols/*/figures.ts', {
   query: '?id',
   import: 'id',
   eager: true,
 })
-const kindFiles = import.meta.glob<(data: unknown) => Figure>('../../view-model/scene/figures/*/figure.ts', {
+const kindFiles = import.meta.glob<FigureFactory>('../../view-model/scene/figures/*/figure.ts', {
   import: 'createFigure',
 })
 
@@ -50,7 +52,7 @@ export async function loadFigure(plan: RunSetup): Promise<void> {
   ])
   const getData = figures?.[kind]
   const missing = createNotice(`${plan.protocol.title} has no “${kind}” figure. Remove stage.figure from the scenario.`)
-  loaded.set(id, getData && createFigure ? (input) => createFigure(getData(input)) : () => missing)
+  loaded.set(id, getData && createFigure ? (input) => createFigure(getData(input), input.nameOf) : () => missing)
 }
 
 interface FigureOptions {

@@ -1,11 +1,12 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
+import { findRunHighlight } from '#view-model/results/highlight.ts'
 import type { Run } from '#runtime/run.ts'
 import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
 import { addResponseCards } from './draw/annotations/response-cards.ts'
 import { StageRenderer } from './draw/stage-renderer.ts'
 import { buildStageFrame } from './draw/frame-diff.ts'
-import { drawStaticViolationLine } from './draw/annotations/violation-line.ts'
+import { HighlightLayer } from './draw/highlight/highlight-layer.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
 
 /** A static rendering of the stage: the markup of `svg.stage` and the CSS variables `--u` and `--small`. */
@@ -49,7 +50,8 @@ export async function renderStaticStage(
   await renderer.layoutController.loading
   if (!spoilerGuard) {
     addResponseCards(renderer)
-    drawStaticViolationLine(renderer, run, moment)
+    renderer.highlightLayer = new HighlightLayer(renderer)
+    renderer.setHighlight(findRunHighlight(run, moment))
   }
   renderer.dispose()
   return svgToStaticMarkup(svg)

@@ -36,6 +36,8 @@ export interface StageCaption {
   readonly detail: string
   /** The trace id of the captioned event that the text describes, if any. */
   readonly eventId?: number
+  /** The id of the violated check that the text describes, if any. */
+  readonly check?: string
 }
 
 /** In a sandbox, a caption gets its time after this many seconds of playback, because it may no longer be true. */
@@ -146,11 +148,18 @@ function describeViolation(
   const heading = `${formatVerdictTitle(violation)} · violated at ${time}`
   const lost = describeLostWrites(run, moment)
   const isLoss = violation.check === 'acked-writes-survive' && lost !== undefined
-  if (isLoss) return { tone: 'broken', heading, text: lost, detail: authoredText ?? describeLossCause(run, moment) }
+  if (isLoss)
+    return {
+      tone: 'broken',
+      check: violation.check,
+      heading,
+      text: lost,
+      detail: authoredText ?? describeLossCause(run, moment),
+    }
   const harm = authoredText === undefined ? describeHarm(run, moment, violation.since) : undefined
   const hidesDisclaimer = violation.whyParts?.disclaimer !== undefined && !isForComparison(violation, plan)
   const why = hidesDisclaimer ? humanizeIdsAndTimes(omitDisclaimer(violation), plan) : violation.why
-  return { tone: 'broken', heading, text: authoredText ?? harm ?? why, detail: harm ? why : '' }
+  return { tone: 'broken', check: violation.check, heading, text: authoredText ?? harm ?? why, detail: harm ? why : '' }
 }
 
 /** Describes the harm to users, such as a double charge, if it began just when a guarantee was violated. */

@@ -1,6 +1,7 @@
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { ResultKind, Subject } from '#core/engine/protocol/results.ts'
+import type { Mark } from '#view-model/scene/highlight.ts'
 
 /** These say that nothing worse happens. */
 export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([
@@ -39,7 +40,18 @@ export type RemarkKind =
 export interface Remark {
   readonly kind: RemarkKind
   readonly text: string
+  /** Its short form beside the result's name, if the result could mislead without it. */
+  readonly tag?: string | undefined
 }
+
+const TAGS: Partial<Record<RemarkKind, string>> = {
+  'not-guaranteed': 'Not guaranteed',
+  'outside-model': 'Outside the system model',
+}
+
+/** Returns a list with the remark, if it has a text. */
+export const remark = (kind: RemarkKind, text: string | false | undefined, tag = TAGS[kind]): readonly Remark[] =>
+  text ? [{ kind, text, tag }] : []
 
 /** Returns true if a remark could give away the answer to a scenario's question. */
 export const isSpoiler = ({ kind }: Remark): boolean => kind === 'contrast' || kind === 'rule-off'
@@ -65,6 +77,8 @@ export interface Result {
   /** After this time, it may no longer describe the run. */
   readonly until: Micros
   readonly subject: ResultSubject
+  /** What the figures draw, most important first. */
+  readonly marks: readonly Mark[]
   /** The id of the violated check. */
   readonly check: string | undefined
   /** The faults and repairs that cause it. */

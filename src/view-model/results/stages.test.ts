@@ -58,7 +58,7 @@ describe('find', () => {
 describe('rank', () => {
   const context = compare(crash('n2', 0))
   const about = {
-    what: { is: 'divergence', sides: [[], []] },
+    what: { is: 'divergence', sides: [[], []], copies: [] },
     subject: { type: 'replicas' },
     nodes: [],
     undelivered: [],

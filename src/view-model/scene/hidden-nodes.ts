@@ -23,10 +23,6 @@ const filterWorld = memoizeWeak((world: WorldSnapshot, plan: RunPlan): WorldSnap
 export const withoutHiddenNodes = (world: WorldSnapshot, plan: RunPlan): WorldSnapshot =>
   plan.scenario.stage?.without || getNodesWithHiddenState(plan) ? filterWorld(world, plan) : world
 
-/** Whether to draw the red line between the nodes of a violation. Never if the scenario hides a node's state. */
-export const shouldDrawViolationLine = (plan: RunPlan): boolean =>
-  plan.scenario.stage?.thread !== false && !getNodesWithHiddenState(plan)
-
 const toCoveredSet = memoizeWeak((options: StageDisplayOptions): ReadonlySet<NodeId> => new Set(options.covered))
 
 /** Returns the nodes whose state the scenario hides (always the same set object), or `undefined` if there are none. */

@@ -19,6 +19,7 @@ import {
 import {
   buildUndeliveredMarkers,
   getUndeliveredEvents,
+  isShownBy,
   type UndeliveredMarker,
   type UndeliveredEvent,
 } from './network/undelivered-markers.ts'
@@ -43,6 +44,7 @@ import {
 import type { AckedWriteRiskByOp } from './nodes/stored-items.ts'
 import { buildWriteReceipts, type AtRiskWritesCard } from './clients/write-cards.ts'
 import { getLastContactedServers } from './clients/contacted-servers.ts'
+import { getMarkedNodes, type Mark } from './highlight.ts'
 import { getNodesWithHiddenState } from './hidden-nodes.ts'
 import {
   getPacketPosition,
@@ -59,12 +61,10 @@ export interface SceneNode extends Point {
   readonly timerFractionLeft: number | undefined
   readonly countdown: CountdownModel | undefined
   readonly clock: string
+  /** True if the highlight draws a ring around the node. */
+  readonly isRinged: boolean
   readonly isDimmed: boolean
-  readonly isStoreDimmed: boolean
 }
-
-/** The elements to highlight on the stage. `stores` also highlights the stored items of every server. */
-export type StageSpotlight = CaptionFocus & { readonly stores?: boolean }
 
 export interface ScenePacket extends Point {
   readonly model: PacketModel
@@ -105,7 +105,9 @@ export interface StageSceneInput {
   /** Leaves out the links that have neither a message nor a fault. */
   readonly hidesLinks?: boolean | undefined
   /** The elements to highlight. All others are dimmed. */
-  readonly focus?: StageSpotlight | undefined
+  readonly focus?: CaptionFocus | undefined
+  /** The marks that are drawn on the scene. A marked message needs no icon of its own. */
+  readonly marks?: readonly Mark[]
   readonly layout: StageLayout
   readonly positions: NodePositions
   /** False if the user prefers reduced motion. Messages then jump between fixed positions. */
@@ -119,13 +121,16 @@ const MARKER_SECONDS = 1.8
 const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | undefined>>>()
 
 export function buildStageScene(input: StageSceneInput): StageScene {
-  const { world, at, plan, layout, positions } = input
+  const { world, at, plan, layout, positions, marks = [] } = input
   const stepData = stepDataCache(
     world,
     [input.risks, input.hidden, input.hidesRows, input.hidesData, input.hidesLinks, layout.box.isSmall],
     () => buildStepData(input),
   )
-  const { undelivered, nameOf, clients } = stepData
+  const { nameOf, clients } = stepData
+  const ringed = marks.filter(({ is }) => is !== 'message').flatMap(getMarkedNodes)
+  const hasArrow = (event: UndeliveredEvent) => !layout.box.isSmall && marks.some((mark) => isShownBy(event, mark))
+  const undelivered = stepData.undelivered.filter((event) => !hasArrow(event))
   const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
   const paths = flightPaths(positions, [layout], () => new Map())
   const getPath = (from: NodeId, to: NodeId): MessageFlightPath | undefined => {
@@ -147,8 +152,8 @@ export function buildStageScene(input: StageSceneInput): StageScene {
         timerFractionLeft: getTimerFractionLeft(model, at, world.at),
         countdown: getCountdownAt(model, at, world.at),
         clock: input.hidesClocks && !layout.box.isSmall ? '' : formatClock(model, at, plan),
+        isRinged: ringed.includes(model.id),
         isDimmed: isOutsideSpotlight(input.focus, model.id),
-        isStoreDimmed: isOutsideSpotlight(input.focus, model.id) && !input.focus?.stores,
       }
     }),
     links: stepData.links,

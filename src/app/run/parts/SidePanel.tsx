@@ -5,6 +5,7 @@ import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsExploring } from '../run-state.ts'
+import { WhySlot } from '#features/course/lesson/why/WhySlot.tsx'
 
 const Inspector = lazyComponent(() => import('#features/simulator/inspector/Inspector.tsx'), 'Inspector')
 const loadExplore = () => import('#features/simulator/explore/ExplorePanel.tsx')
@@ -29,6 +30,7 @@ export function SidePanel({ task, startsClosed = false }: SidePanelProps) {
     <>
       {task && isTaskBelow && <div className="page-task">{task}</div>}
       <aside aria-label="Guarantees and details" className="page-side bg-panel">
+        <WhySlot />
         {isExploring ? <ExplorePanel /> : !isTaskBelow && task}
         {isOpen && !isBehindExplore && <Inspector />}
       </aside>

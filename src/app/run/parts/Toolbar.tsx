@@ -49,7 +49,7 @@ export function PanelButton() {
   return (
     <button type="button" className="tool" onClick={() => openInspector('evidence')}>
       <Icon name={hasGoal ? 'settings' : 'ask'} />
-      {hasGoal ? 'Goal' : 'Why?'}
+      {hasGoal ? 'Goal' : 'Info'}
     </button>
   )
 }

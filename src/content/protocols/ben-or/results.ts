@@ -13,6 +13,7 @@ import {
   type ResultRules,
   type UndeliveredMessage,
   type Wait,
+  type Wording,
 } from '#kit'
 import { getPhaseMessages, getQuorumSize, type Config, type State } from './server.ts'
 
@@ -22,6 +23,9 @@ type Node = NodeState<State>
 const clocks = () => 'Ben-Or’s algorithm is asynchronous, so it uses no clocks or timeouts'
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    waiting: { 'reports|proposesValue|proposesNothing|!decides': ['node'] },
+  },
   question: () => 'Do all correct nodes still decide the same value?',
 
   clocks,
@@ -96,11 +100,12 @@ function getProgress(node: Node, at: Micros, { history }: Context) {
 /** Up to f silent nodes do not block a phase, so the sentence names every obstacle, or none if there are more. */
 const MAX_OBSTACLES = 2
 
-function explainWaiting(node: Node, at: Micros, context: Context): string {
+function explainWaiting(node: Node, at: Micros, context: Context): Wording {
   const { run, config, names } = context
   const { members, awaits, round } = node.context
   const noun = awaits === 'propose' ? 'proposals' : 'reports'
-  const need = `${names(node.id)} needs ${getQuorumSize(members.length, config)} of ${members.length} ${noun} in round ${round}`
+  const quorum = `${getQuorumSize(members.length, config)} of ${members.length} ${noun}`
+  const need = `${names(node.id)} needs ${quorum} in round ${round}`
 
   const wait = getWait(node, at)
   const peers = run.serversAt(at).filter(({ id, up }) => up === 'up' && wait.peers.includes(id))
@@ -114,6 +119,8 @@ function explainWaiting(node: Node, at: Micros, context: Context): string {
     restarted.length > 0 && `${names(...restarted)} cannot rejoin after a crash`,
     others.length > 0 && `none arrives from ${names(...others)}`,
   ].filter(Boolean)
-  if (obstacles.length > MAX_OBSTACLES) return `${need}, but gets none from ${names(...wait.peers)}`
-  return `${need}, but ${obstacles.join(', and ')}`
+  const cause = obstacles.length > MAX_OBSTACLES ? `gets none from ${names(...wait.peers)}` : obstacles.join(', and ')
+
+  const labels = [{ nodes: [node.id], text: 'cannot decide', detail: `needs ${quorum}` }]
+  return { text: `${need}, but ${cause}`, labels, missing }
 }

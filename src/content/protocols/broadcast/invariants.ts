@@ -170,6 +170,14 @@ const describeMissing = (nodes: readonly NodeId[]): string =>
       ? `${nodes.length} correct nodes have not`
       : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)} have not`
 
+const toDeliveryHalf = (node: NodeId, text: string) => ({ node, text: `delivered ${text}`, noteValues: { text } })
+
+const toOrderHalf = (node: NodeId, first: string, second: string) => ({
+  node,
+  text: `${first} before ${second}`,
+  noteValues: { text: first },
+})
+
 /** Finds the correct nodes that lack a message which one of `nodes` has delivered. */
 function findDisagreement(history: History, { id, text }: Broadcast, nodes: readonly NodeId[]) {
   const first = nodes.find((node) => hasDelivered(history, node, id))
@@ -177,7 +185,8 @@ function findDisagreement(history: History, { id, text }: Broadcast, nodes: read
   if (first === undefined || missing.length === 0) return undefined
   const crash = history.correct.includes(first) ? '' : ' and crashed'
   const why = `${first} delivered “${text}”${crash}, but ${describeMissing(missing)} delivered it.`
-  return { why, nodes: [first, ...missing] }
+  const halves = [toDeliveryHalf(first, text), ...missing.map((node) => ({ node, text: `never delivers ${text}` }))]
+  return { why, nodes: [first, ...missing], halves }
 }
 
 function checkFifoOrder({ node, id, text, history }: Delivery): InvariantViolation | undefined {
@@ -190,7 +199,8 @@ function checkFifoOrder({ node, id, text, history }: Delivery): InvariantViolati
   )
   if (!skipped) return undefined
   const why = `${node} delivered “${text}” before “${skipped.text}”, although ${origin} broadcast “${skipped.text}” first.`
-  return { why, nodes: [node] }
+  const halves = [{ node: origin, text: `sent ${skipped.text} first` }, toOrderHalf(node, text, skipped.text)]
+  return { why, nodes: [node], halves }
 }
 
 /** Direct causes are enough: skipping an indirect cause requires an earlier violation at the same node. */
@@ -203,7 +213,8 @@ function checkCausalOrder(delivery: Delivery): InvariantViolation | undefined {
   if (skipped === undefined) return checkFifoOrder(delivery)
   const cause = findBroadcast(history, skipped)?.text ?? skipped
   const why = `${node} delivered “${text}” before “${cause}”, although ${origin} had delivered “${cause}” before it broadcast “${text}”.`
-  return { why, nodes: [node] }
+  const halves = [toOrderHalf(origin, cause, text), toOrderHalf(node, text, cause)]
+  return { why, nodes: [node], halves }
 }
 
 function checkTotalOrder({ node, id, text, history }: Delivery): InvariantViolation | undefined {
@@ -215,7 +226,8 @@ function checkTotalOrder({ node, id, text, history }: Delivery): InvariantViolat
     if (!swapped) continue
     const first = findBroadcast(history, swapped)?.text ?? swapped
     const why = `${node} delivered “${first}” before “${text}”, but ${other} delivered them in the opposite order.`
-    return { why, nodes: [node, other] }
+    const halves = [toOrderHalf(other, text, first), toOrderHalf(node, first, text)]
+    return { why, nodes: [node, other], halves }
   }
   return undefined
 }
@@ -227,7 +239,11 @@ const properties: readonly Property[] = [
     findWaiting(history, { id, origin, text }) {
       const nodes = history.correct.includes(origin) ? getNodesMissing(history, id) : []
       if (nodes.length === 0) return undefined
-      return { why: `${origin} broadcast “${text}”, but ${describeMissing(nodes)} delivered it.`, nodes }
+      return {
+        why: `${origin} broadcast “${text}”, but ${describeMissing(nodes)} delivered it.`,
+        nodes,
+        halves: nodes.map((node) => ({ node, text: `never delivers ${text}`, isWaiting: true })),
+      }
     },
   },
   {
@@ -265,7 +281,11 @@ const properties: readonly Property[] = [
     title: 'No duplication: no node delivers a message twice',
     checkDelivery: ({ node, id, text, history }) =>
       hasDelivered(history, node, id)
-        ? { why: `${node} delivered the same message, “${text}”, twice.`, nodes: [node] }
+        ? {
+            why: `${node} delivered the same message, “${text}”, twice.`,
+            nodes: [node],
+            halves: [{ node, text: `delivered ${text} twice` }],
+          }
         : undefined,
   },
   {
@@ -274,7 +294,11 @@ const properties: readonly Property[] = [
     checkDelivery: ({ node, id, text, history }) =>
       findBroadcast(history, id)
         ? undefined
-        : { why: `${node} delivered “${text}”, but no broadcast has that origin, number and text.`, nodes: [node] },
+        : {
+            why: `${node} delivered “${text}”, but no broadcast has that origin, number and text.`,
+            nodes: [node],
+            halves: [{ ...toDeliveryHalf(node, text), detail: 'never broadcast' }],
+          },
   },
   {
     id: 'queues-empty',
@@ -286,7 +310,11 @@ const properties: readonly Property[] = [
     findWaiting(history, { id, text }) {
       const node = getNodesMissing(history, id).find((other) => history.received[other]?.includes(id))
       if (node === undefined) return undefined
-      return { why: `${node} has received “${text}” but has not delivered it.`, nodes: [node] }
+      return {
+        why: `${node} has received “${text}” but has not delivered it.`,
+        nodes: [node],
+        halves: [{ node, text: `cannot deliver ${text}`, isWaiting: true }],
+      }
     },
   },
 ]

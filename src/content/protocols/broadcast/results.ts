@@ -12,6 +12,7 @@ import {
   getEvents,
   getField,
   getNewLosses,
+  getNextActionTime,
   getOtherMembers,
   getRunningServers,
   getServerIds,
@@ -23,6 +24,7 @@ import {
   plural,
   type DelayedMessage,
   type Finding,
+  type Illustration,
   type Micros,
   type NodeId,
   type NodeState,
@@ -57,6 +59,9 @@ const DELIVERY_NOTES = [
 const clocks = () => 'these broadcast algorithms use no physical clocks or timeouts'
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    broadcasts: {},
+  },
   milestones: Object.fromEntries(DELIVERY_NOTES.map((note) => [note, { phrase: 'deliver “{text}”' }])),
 
   question: ({ config }) =>
@@ -413,6 +418,7 @@ function findBlocked(context: Context): OwnFinding | undefined {
     describe: () => ({
       text: describeBlockage(blockage, lasting.at, context),
       remark: `The algorithm assumes that links eventually deliver every message, and that ${model}`,
+      ...illustrateBlockage(blockage, lasting.at, context),
     }),
   }
 }
@@ -436,6 +442,30 @@ function describeBlockage(blockage: Blockage, at: Micros, context: Context): str
   return because(fact, `${cause}, and ${isRelaying(config) ? 'no relayed copy arrives' : 'no other node relays it'}`)
 }
 
+/** Shows the wait as it stays. At first, it also includes peers whose messages are only in flight. */
+function illustrateBlockage(first: Blockage, at: Micros, context: Context): Illustration {
+  const until = getNextActionTime(at, context) - 1
+  const blockage = getBlockage(first, until, context) ?? first
+  const { id, broadcast, entry, need, losses } = blockage
+  const label = entry
+    ? { text: `holds back “${entry.text}”`, detail: nameAwaited(blockage, context) }
+    : { text: `misses “${broadcast.text}”` }
+
+  const countsCopies = entry?.wait?.condition === 'majority'
+  const lost = losses.filter((sent) => countsCopies || isStillMissing(sent, need, until, context))
+  return { labels: [{ ...label, nodes: [id] }], missing: lost }
+}
+
+function nameAwaited({ node, entry, need: { broadcast, peers } }: Blockage, { names }: Context): string | undefined {
+  if (entry?.wait?.condition === 'majority') return `needs ${majorityOf(node.context.members.length)} copies`
+  if (entry?.wait?.condition === 'numbered') return 'waits for ORDER'
+  return peers.length > 0 ? `waits for ${names(...peers)}` : broadcast && `waits for “${broadcast.text}”`
+}
+
+/** A lost copy is no cause if another one has arrived. */
+const isStillMissing = (lost: UndeliveredMessage, { broadcast }: Need, at: Micros, context: Context): boolean =>
+  !broadcast || !isCopyOf(broadcast, lost) || !findReceipt({ id: lost.to, broadcast }, at, context)
+
 function describeCause(blockage: Blockage, at: Micros, context: Context): string | undefined {
   const { id, entry, need, losses, stopped } = blockage
   const { broadcast, peers } = need
@@ -447,10 +477,7 @@ function describeCause(blockage: Blockage, at: Micros, context: Context): string
   const isAwaited = entry?.wait?.condition === 'later' && dropped?.to === id && peers.includes(dropped.from)
   if (isAwaited && !isMissingIn(context.previous, blockage, context)) return describeLossCause(dropped, context)
 
-  // A lost copy is no cause if another one has arrived.
-  const lost = losses.find(
-    (sent) => !isCopyOf(broadcast, sent) || !findReceipt({ id: sent.to, broadcast }, at, context),
-  )
+  const lost = losses.find((sent) => isStillMissing(sent, need, at, context))
   if (lost) {
     const hasRestarted = lost.why === 'refused' && getNode(lost.to, at, context)?.up === 'up'
     if (hasRestarted) return `${context.names(lost.to)} was down, and no node resends what it missed`
@@ -495,7 +522,8 @@ function findUnsent(context: Context): OwnFinding | undefined {
       remark: 'That violates no guarantee, because a message that was never broadcast need not be delivered',
     }
   }
-  return { kind: 'different-result', at: note.at, subject: toSubject({ text }), nodes: [note.node], describe }
+  const labels = [{ text: `did not send “${text}”` }]
+  return { kind: 'different-result', at: note.at, subject: toSubject({ text }), nodes: [note.node], describe, labels }
 }
 
 /** Finds a dropped message whose broadcast the receiver would only have held back. */
@@ -575,6 +603,7 @@ function findLateDelivery(node: Node, entry: Entry, delayed: DelayedMessage, con
       remark: `${name} delivers “${entry.text}” ${lateness.later}`,
     }
   }
+  const labels = [{ text: `delivered “${entry.text}” late` }]
   return {
     kind: lateness.kind,
     at: delivery.at,
@@ -582,6 +611,7 @@ function findLateDelivery(node: Node, entry: Entry, delayed: DelayedMessage, con
     nodes: [node.id],
     events: [delivery.id],
     describe,
+    labels,
   }
 }
 

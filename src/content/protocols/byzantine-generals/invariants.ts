@@ -49,8 +49,16 @@ const trackLoyalGenerals: Omit<RunStepReducer<LoyalGenerals, State>, 'id'> = {
 
 function describeUndecided(loyal: LoyalGenerals): InvariantViolation | undefined {
   const waiting = findUndecided(loyal)
-  return waiting && { why: `${waiting.id} has not decided yet.`, nodes: [waiting.id] }
+  return (
+    waiting && {
+      why: `${waiting.id} has not decided yet.`,
+      nodes: [waiting.id],
+      halves: [{ node: waiting.id, text: 'undecided', isWaiting: true }],
+    }
+  )
 }
+
+const toDecisionHalf = (node: NodeId, plan: string | null) => ({ node, text: `decided to ${plan}`, noteValues: {} })
 
 const checkLoyalGenerals = (
   findViolation: (loyal: LoyalGenerals) => InvariantViolation | undefined,
@@ -77,6 +85,7 @@ export const invariants: readonly Invariant<LoyalGenerals, State>[] = [
       return {
         why: `${attacker} and ${retreater} are loyal, but ${attacker} decided to attack and ${retreater} decided to retreat.`,
         nodes: [attacker, retreater],
+        halves: [toDecisionHalf(attacker, 'attack'), toDecisionHalf(retreater, 'retreat')],
       }
     }),
     whyVacuous: ({ lieutenants }) => (lieutenants.length < 2 ? 'Fewer than two lieutenants are loyal.' : undefined),
@@ -91,6 +100,7 @@ export const invariants: readonly Invariant<LoyalGenerals, State>[] = [
       return {
         why: `${commander} is loyal and gave the order to ${order}, but the loyal lieutenant ${id} decided to ${decision}.`,
         nodes: [commander, id],
+        halves: [{ node: commander, text: `ordered ${order}` }, toDecisionHalf(id, decision)],
       }
     }),
     whyVacuous: ({ commander, lieutenants }) =>

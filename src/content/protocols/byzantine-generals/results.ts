@@ -32,6 +32,13 @@ type Context = ResultContext<State, Config>
 type General = NodeState<State>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    followsMajority: { assumesRetreat: ['node'], commands: [] },
+    findsNoMajority: { assumesRetreat: ['node'], commands: [] },
+    obeysSigned: { acceptsSigned: ['node'], signsAndCommands: [] },
+    hasTwoOrders: { acceptsSigned: ['node'], signsAndCommands: [] },
+    hasNoOrder: { acceptsSigned: ['node'], signsAndCommands: [] },
+  },
   question: () => 'Do the loyal lieutenants agree, and obey a loyal commander?',
 
   clocks: (context) =>

@@ -86,7 +86,9 @@ const boundedStaleness: Invariant<ReplacedValues, State> = {
     if (!hit || hit.value === getCurrentValue(origin, hit.key)) return { state }
     if (recent.some(({ key, value }) => key === hit.key && value === hit.value)) return { state }
     const why = `${after.id} returned ${hit.key} = ${hit.value}, which ${origin?.id} no longer has and did not replace within the last ${maxTermMs} ms.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const current = origin ? [{ node: origin.id, text: `had ${hit.key} = ${getCurrentValue(origin, hit.key)}` }] : []
+    const halves = [...current, { node: after.id, text: `returned ${hit.key} = ${hit.value}`, detail: 'stale' }]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
 }
 
@@ -118,7 +120,11 @@ function trackWriteWaits(state: WriteWaits, event: HandledNodeEvent, node: Node,
 }
 
 const findWaitingWrite = ({ open: [write] }: WriteWaits): InvariantViolation | undefined =>
-  write && { why: `The write of ${write.key} = ${write.value} is waiting at ${write.node}.`, nodes: [write.node] }
+  write && {
+    why: `The write of ${write.key} = ${write.value} is waiting at ${write.node}.`,
+    nodes: [write.node],
+    halves: [{ node: write.node, text: `${write.key} = ${write.value} waits`, isWaiting: true }],
+  }
 
 const writesComplete: Invariant<WriteWaits, State> = {
   id: 'writes-complete',
@@ -144,7 +150,8 @@ const boundedWriteDelay: Invariant<WriteWaits & { readonly boundMs: number }, St
     // A paused server cannot complete a write until it handles its next event.
     if (!write || !effects?.length || event.mono - write.since <= msToMicros(boundMs)) return { state }
     const why = `The write of ${write.key} = ${write.value} has waited at ${after.id} for more than ${boundMs} ms.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const halves = [{ node: after.id, text: `delayed ${write.key} = ${write.value}`, detail: `over ${boundMs} ms` }]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
   findWaiting: findWaitingWrite,
 }
@@ -168,8 +175,13 @@ function findStaleValue(
   const { key, value } = stale
   const describe = (stored: typeof value) =>
     stored === null ? `no value for ${key}` : `${key} = ${formatValue(stored)}`
-  const why = `${cache.id} has ${describe(value)}, but ${origin.id} has ${describe(getStoredValue(origin.context.disk, key))}.`
-  return { why, nodes: [cache.id, origin.id] }
+  const current = describe(getStoredValue(origin.context.disk, key))
+  const why = `${cache.id} has ${describe(value)}, but ${origin.id} has ${current}.`
+  const halves = [
+    { node: cache.id, text: `cached ${describe(value)}`, detail: 'stale' },
+    { node: origin.id, text: `had ${current}` },
+  ]
+  return { why, nodes: [cache.id, origin.id], halves }
 }
 
 const noStaleValueAtRest: Invariant<LookAsideContents, State> = {

@@ -6,6 +6,7 @@ import {
   explainRuleOff,
   explainToleratedMessage,
   explainUnmetNeed,
+  findMissing,
   findNoteOnPath,
   findReadAt,
   findUsualRequest,
@@ -39,6 +40,10 @@ const CLOCK_USES = {
 }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    hit: { 'cachesFor|cachesUntilInvalidated|fills': ['node', 'key', 'value'] },
+    fills: { queries: ['from', 'key', 'value'], deletes: ['node', 'key'] },
+  },
   question: () => 'Do reads return the latest value, and do writes complete?',
 
   clocks(context) {
@@ -95,7 +100,16 @@ function findRecoveryWait({ run, from, names }: Context): OwnFinding | undefined
 
   const describe = () =>
     `${names(note.node)} has forgotten its leases, so it delays all writes for ${note.values['waitMs']} ms, until every one has expired`
-  return { kind: 'delayed', at: from, subject: { type: 'lease' }, nodes: [note.node], events: [note.id], describe }
+  const labels = [{ text: 'forgot its leases', detail: `writes wait ${note.values['waitMs']} ms` }]
+  return {
+    kind: 'delayed',
+    at: from,
+    subject: { type: 'lease' },
+    nodes: [note.node],
+    events: [note.id],
+    describe,
+    labels,
+  }
 }
 
 function explainEarlyExpiry({ at }: Statement, { run, previous, action, names }: Context): string | undefined {
@@ -204,6 +218,8 @@ function explainNoResponse(statement: Statement, context: Context): Wording | un
     return {
       text: `${fact}: the database stored it, but ${names(lost.to)} crashed before sending the DELETE`,
       remark: 'A stale value can stay in the cache',
+      labels: [{ nodes: [lost.to], text: 'sent no DELETE', isNotice: true }],
+      missing: [lost],
     }
   return because(fact, `${names(lost.to)} crashed while it was handling the request`)
 }
@@ -225,7 +241,7 @@ function getNeeds({ config }: Context): Readonly<Record<string, string>> {
 }
 
 function explainWaitingWrite({ request, at }: Statement, context: Context): Wording | undefined {
-  const { config, names, formatRequest } = context
+  const { run, config, names, formatRequest } = context
   const server = findServer(at, context)
   const isWaiting = (state: State | undefined) =>
     state && 'waiting' in state && state.waiting.some(({ id }) => id === request?.op.id)
@@ -240,7 +256,9 @@ function explainWaitingWrite({ request, at }: Statement, context: Context): Word
 
   const needs = ({ message }: UndeliveredMessage) =>
     ['invalidate', 'ack'].includes(message.type) && getField(message, 'seq') === holder.seq
-  const obstacle = describeObstacle({ node: server.id, peers: [holder.cache], since: 0, until: at, needs }, context)
+  const invalidation = { node: server.id, peers: [holder.cache], since: 0, until: at, needs }
+  const obstacle = describeObstacle(invalidation, context)
+  const until = isWaiting(findServer(run.to, context)?.context) ? run.to : undefined
   const wait = `${names(server.id)} cannot store ${formatRequest(request)} until ${names(holder.cache)} acknowledges the INVALIDATE`
   return {
     text: obstacle ? `${wait}, but ${obstacle}` : wait,
@@ -248,6 +266,8 @@ function explainWaitingWrite({ request, at }: Statement, context: Context): Word
       config.mode === 'callbacks'
         ? 'Unlike a lease, a callback never expires'
         : 'The wait also ends when the lease expires',
+    labels: [{ nodes: [server.id], text: 'waits for ACK', detail: `from ${names(holder.cache)}`, until }],
+    missing: findMissing(invalidation, context),
   }
 }
 
@@ -282,12 +302,15 @@ function describeWait({ node, note, values }: Note, { names }: Context): string 
 }
 
 /** Explains a delay by a wait that the request does not have without the action. */
-function explainDelay({ fact, request }: Statement, context: Context): string | undefined {
+function explainDelay({ fact, request }: Statement, context: Context): Wording | undefined {
   const wait = findWait(request, context)
   if (!request || !wait) return undefined
 
   const usual = findWait(findUsualRequest(request, context), { ...context, run: context.previous })
-  return usual?.note === wait.note ? undefined : because(fact, describeWait(wait, context))
+  if (usual?.note === wait.note) return undefined
+
+  const labels = wait.note === 'leaseExpired' ? [{ nodes: [wait.node], text: 'waited for lease expiry' }] : []
+  return { text: because(fact, describeWait(wait, context)), labels }
 }
 
 function explainRead({ fact, request }: Statement, context: Context): string | undefined {

@@ -66,7 +66,12 @@ const updatePropagation: Invariant<Disks, State> = {
       if (!update) continue
       const actual = next[i]?.hist[position] ? 'a different one' : 'none'
       const why = `${j} had an update at a position where its predecessor ${i} had ${actual}.`
-      return { state: next, violation: { why, nodes: [i, j], entries: [formatUpdate(update)] } }
+      const entry = formatUpdate(update)
+      const halves = [
+        { node: i, text: `lacked ${entry}`, detail: `at position ${position + 1}` },
+        { node: j, text: `had ${entry}` },
+      ]
+      return { state: next, violation: { why, nodes: [i, j], entries: [entry], halves } }
     }
     return { state: next }
   },
@@ -122,7 +127,8 @@ const queriesSeeAcked: Invariant<AckedUpdates, State> = {
     const missed = findLastMissing(chunkedListSlice(updates, held[id]), after.disk.hist)
     if (!missed) return { state: { updates, held: { ...held, [id]: updates.length } } }
     const why = `${id} served a read that did not reflect the acknowledged update ${formatUpdate(missed)}.`
-    return { state, violation: { why, nodes: [id] } }
+    const halves = [{ node: id, text: 'served a stale read', detail: `missed ${formatUpdate(missed)}` }]
+    return { state, violation: { why, nodes: [id], halves } }
   },
 }
 

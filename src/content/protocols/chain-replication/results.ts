@@ -6,6 +6,7 @@ import {
   describeTimeoutCause,
   explainRuleOff,
   explainToleratedMessage,
+  findMissing,
   findNextArrival,
   findReadAt,
   getNewNotes,
@@ -35,6 +36,9 @@ import type { State } from './nodes.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  premises: {
+    wrong: { sendsNothing: [] },
+  },
   question: () => 'Can an update pass through the whole chain, from head to tail?',
 
   clocks(context) {
@@ -201,14 +205,17 @@ function explainBrokenChain(statement: Statement, context: Context) {
   const successor = chain[gap]
   if (node === undefined || successor === undefined) return undefined
 
-  const wait = { node, peers: [successor], since: request.calledAt, until: at }
-  const cause = describeObstacle({ ...wait, needs: ({ message }) => message.type === 'append' }, context)
+  const needs = ({ message }: UndeliveredMessage) => message.type === 'append'
+  const wait = { node, peers: [successor], since: request.calledAt, until: at, needs }
+  const cause = describeObstacle(wait, context)
   if (!cause) return undefined
 
   const stopped = describeStopped([master], at, context)
   return {
     text: because(fact, `a write must pass through the whole chain, and ${cause}`),
     remark: stopped && `Only the master can repair the chain, and ${stopped}`,
+    labels: [{ nodes: [node], text: `waits for ${context.names(successor)}`, until: end }],
+    missing: findMissing(wait, context),
   }
 }
 
@@ -227,11 +234,16 @@ function explainMissingLease(statement: Statement, context: Context) {
 
   const { master, epoch } = getChain(end, context)
   const needs = ({ message }: UndeliveredMessage) => message.type === 'beat' || message.type === 'lineup'
+  const wait = { node: tail.id, peers: [master], since: request.calledAt, until: at, needs }
   const cause =
     tail.context.disk.membership.epoch > epoch
       ? 'the master has lost its configuration'
-      : describeObstacle({ node: tail.id, peers: [master], since: request.calledAt, until: at, needs }, context)
-  return because(fact, `the tail, ${context.names(tail.id)}, responds only with a lease, and ${cause ?? 'had none'}`)
+      : describeObstacle(wait, context)
+  return {
+    text: because(fact, `the tail, ${context.names(tail.id)}, responds only with a lease, and ${cause ?? 'had none'}`),
+    labels: [{ nodes: [tail.id], text: 'needs a lease', until: end }],
+    missing: findMissing(wait, context),
+  }
 }
 
 /** Explains a write that does not reach the head, or a read that does not reach the tail. */

@@ -450,7 +450,8 @@ const snapshotConservesMoney: Invariant<MoneyLedger, State> = {
     const next = { ...state, hasSnapshot: true }
     if (snapshot.sum === state.total) return { state: next }
     const why = `The snapshot that ${after.id} collected totals ${snapshot.sum}, but the banks started with ${state.total}${describeInFlight(state)}.`
-    return { state: next, violation: { why, nodes: [after.id] } }
+    const halves = [{ node: after.id, text: `counted ${snapshot.sum}, not ${state.total}` }]
+    return { state: next, violation: { why, nodes: [after.id], halves } }
   },
   whyUndecided: ({ hasSnapshot }) => (hasSnapshot ? undefined : 'No snapshot has completed yet.'),
 }

@@ -115,7 +115,8 @@ function findLostBalance({ action, run, from, config, names }: Context): OwnFind
 
   const describe = () =>
     `${names(action.node)} has lost its disk, so its balance goes from ${balance} back to ${config.startsWith}, and the banks’ total changes`
-  return { kind: 'different-result', at: from, subject: { type: 'balance' }, nodes: [action.node], describe }
+  const labels = [{ text: `balance reset to ${config.startsWith}`, detail: `was ${balance}` }]
+  return { kind: 'different-result', at: from, subject: { type: 'balance' }, nodes: [action.node], describe, labels }
 }
 
 const getBalance = (bank: NodeId, at: Micros, run: Context['run']) =>
@@ -123,7 +124,7 @@ const getBalance = (bank: NodeId, at: Micros, run: Context['run']) =>
 
 // Snapshots
 
-function explainIncomplete(statement: Statement, context: Context): string | undefined {
+function explainIncomplete(statement: Statement, context: Context): Wording | undefined {
   const { request, at } = statement
   const { run, history, names } = context
   const snapshots = run.serversAt(run.to).flatMap((bank) => bank.context.disk.globalSnapshots)
@@ -151,7 +152,13 @@ function explainIncomplete(statement: Statement, context: Context): string | und
   const lost = (statement.isAnyway ? missing.find(isUsual) : undefined) ?? missing[0]
   const need = lost?.message.type === 'marker' ? describeNeed(context) : 'a report from every bank'
   const cause = lost ? describeLossCause(lost, context, missing) : describeStopped(awaitedBanks, at, context)
-  return cause && `the snapshot needs ${need}, but ${cause}`
+  if (!cause) return undefined
+
+  const nodes = run
+    .serversAt(run.to)
+    .flatMap((bank) => (bank.context.disk.globalSnapshots.includes(snapshot) ? bank.id : []))
+  const labels = [{ nodes, text: 'snapshot incomplete', until: run.to }]
+  return { text: `the snapshot needs ${need}, but ${cause}`, labels, missing }
 }
 
 function describeResend(since: Micros, until: Micros, context: Context): string | undefined {
@@ -200,12 +207,14 @@ function reviewLateSnapshot({ request }: Finding, context: Context): Revision | 
       remark: `${context.names(request.client)}’s request had timed out by then`,
     }
   }
+  const labels = [{ text: 'got the snapshot late' }]
   return {
     kind: context.isRepair ? 'recovered' : 'delayed',
     at,
     subject: { type: 'snapshot' },
     nodes: [request.client],
     describe,
+    labels,
   }
 }
 

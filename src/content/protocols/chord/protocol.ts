@@ -609,7 +609,10 @@ const logarithmicHops: Invariant<RingChanges, State> = {
     const maxHops = getMaxHops(peer.context) + (lookup?.way[0] === peer.id ? 1 : 0) + 2 * newcomers.length
     if (suspects.length > 0 || !lookup || countHops(lookup) <= maxHops) return { state }
     const why = `Finding ${peer.id} took ${countHops(lookup)} hops. With ${members.length + newcomers.length} peers, it should take at most ${maxHops}.`
-    return { state, violation: { why, nodes: [peer.id] } }
+    const halves = [
+      { node: peer.id, text: `found in ${countHops(lookup)} hops`, detail: `expected at most ${maxHops}` },
+    ]
+    return { state, violation: { why, nodes: [peer.id], halves } }
   },
 }
 
@@ -624,7 +627,8 @@ const survivesOneFailure: Invariant<Suspects, State> = {
     if (state === suspects || state.length > 1 || context.members.length < 3 || !hasLostAllSuccessors(context))
       return { state }
     const why = `${state.join()} did not respond, and ${id} knew no other successor.`
-    return { state, violation: { why, nodes: [id, ...state] } }
+    const halves = [{ node: id, text: 'had no successor', detail: `${state.join()} did not respond` }]
+    return { state, violation: { why, nodes: [id, ...state], halves } }
   },
 }
 

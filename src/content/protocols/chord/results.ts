@@ -88,11 +88,12 @@ function explainLongLookup(statement: Statement, context: Context): Wording | un
   return text && { text, remark: statement.fact }
 }
 
-function explainFailedLookup(statement: Statement, context: Context): string | undefined {
+function explainFailedLookup(statement: Statement, context: Context): Wording | undefined {
   const note = findNoteBeforeResult(statement, context, 'isStuck')
-  return (
-    note && because(statement.fact, `${context.names(note.node)} has timed out on every peer in its successor list`)
-  )
+  if (!note) return undefined
+
+  const text = because(statement.fact, `${context.names(note.node)} has timed out on every peer in its successor list`)
+  return { text, labels: [{ nodes: [note.node], text: 'reached no successor' }] }
 }
 
 function explainOtherOwner({ fact, what, at }: Statement, context: Context): string | undefined {
@@ -186,7 +187,10 @@ function findSkip({ peer, next }: Link, context: Context): OwnFinding | undefine
     return timeout ? because(`${fact} after a timeout`, describeCause(timeout, context)) : fact
   }
   const subject = { type: 'successor', id: peer }
-  return { kind: 'diverged', at, subject, nodes: [peer, next], events: timeout && [timeout.id], describe }
+  const labels = [
+    { nodes: [peer], text: `${isRepeated ? 'keeps skipping' : 'skips'} ${names(next)}`, detail: 'its true successor' },
+  ]
+  return { kind: 'diverged', at, subject, nodes: [peer, next], events: timeout && [timeout.id], describe, labels }
 }
 
 /** Finds a timeout on a running peer that does not occur without the fault. */

@@ -19,6 +19,7 @@ import {
   type NodeState,
   type ProtocolVisual,
   type StateOf,
+  type ViolationHalf,
 } from '#kit'
 import { coordinator, findAgreeingRange, member } from './berkeley.ts'
 import { cristianClient, findLowestDelaySample, ntpClient, timeServer } from './client-server.ts'
@@ -91,6 +92,9 @@ function trackSkews(history: ClockHistory, { clocks, at, node, wall }: HandledNo
   }
 }
 
+/** The sentence of a violation, and the label of the node that took the step. */
+type Problem = { readonly why: string } & Omit<ViolationHalf, 'node'>
+
 /** Defines an invariant that checks single steps. `check` returns null if it does not apply, or else any violation. */
 function defineStepInvariant(
   id: string,
@@ -102,7 +106,7 @@ function defineStepInvariant(
     after: Node,
     config: Config,
     predatesSkew: (sample: Sample) => boolean,
-  ) => string | false | null,
+  ) => Problem | false | null,
 ) {
   return conditionalInvariant<ClockHistory, State>(
     {
@@ -112,9 +116,12 @@ function defineStepInvariant(
       step(previous, event, before, after, config) {
         const history = trackSkews(previous, event)
         const predatesSkew = ({ origin }: Sample) => origin < (history.skewedAt?.get(after.id) ?? 0)
-        const why = check(event, before, after, config as Config, predatesSkew)
-        const state = why === null || history.wasChecked ? history : { ...history, wasChecked: true }
-        return { state, ...(why && { violation: { why, nodes: [after.id] } }) }
+        const problem = check(event, before, after, config as Config, predatesSkew)
+        const state = problem === null || history.wasChecked ? history : { ...history, wasChecked: true }
+        if (!problem) return { state }
+
+        const { why, ...label } = problem
+        return { state, violation: { why, nodes: [after.id], halves: [{ node: after.id, ...label }] } }
       },
     },
     () => whyVacuous,
@@ -142,8 +149,11 @@ const errorWithinBound = defineStepInvariant(
         ? ` The bound assumes that a request takes at least ${min1} ms and a response at least ${min2} ms.`
         : ''
     return (
-      Math.abs(error) > bound + CLOCK_ROUNDING_US &&
-      `${after.id}’s estimate of ${sample.peer}’s clock is off by ${formatSignedMs(error)} ms, but ${after.id} claims an error of at most ${formatMs(bound)} ms.${assumption}`
+      Math.abs(error) > bound + CLOCK_ROUNDING_US && {
+        why: `${after.id}’s estimate of ${sample.peer}’s clock is off by ${formatSignedMs(error)} ms, but ${after.id} claims an error of at most ${formatMs(bound)} ms.${assumption}`,
+        text: `was off by ${formatSignedMs(error)} ms`,
+        detail: `claimed at most ${formatMs(bound)} ms`,
+      }
     )
   },
 )
@@ -158,8 +168,11 @@ const bestSampleAccuracy = defineStepInvariant(
     const bound = getErrorBound(best, event.mono, config)
     const error = getClientError(event, after)
     return (
-      Math.abs(error) > bound + CLOCK_ROUNDING_US &&
-      `${after.id} chooses a correction that leaves an error of ${formatSignedMs(error)} ms, although one of its last eight samples has an error bound of ${formatMs(bound)} ms.`
+      Math.abs(error) > bound + CLOCK_ROUNDING_US && {
+        why: `${after.id} chooses a correction that leaves an error of ${formatSignedMs(error)} ms, although one of its last eight samples has an error bound of ${formatMs(bound)} ms.`,
+        text: `was off by ${formatSignedMs(error)} ms`,
+        detail: `best bound: ${formatMs(bound)} ms`,
+      }
     )
   },
 )
@@ -181,8 +194,11 @@ const averageNearMajority = defineStepInvariant(
     const moved = readCorrectedClock(event, after.id) - event.wall
     const distance = Math.max(low - moved, moved - high)
     return (
-      distance > tolerance + noise + CLOCK_ROUNDING_US &&
-      `${size} of ${clocks.length} clocks agree, but ${after.id} chooses a time that is ${formatMs(distance)} ms from the nearest of them. The tolerance is ${toleranceMs} ms.`
+      distance > tolerance + noise + CLOCK_ROUNDING_US && {
+        why: `${size} of ${clocks.length} clocks agree, but ${after.id} chooses a time that is ${formatMs(distance)} ms from the nearest of them. The tolerance is ${toleranceMs} ms.`,
+        text: 'chose a wrong time',
+        detail: `${formatMs(distance)} ms from the majority`,
+      }
     )
   },
 )
@@ -194,7 +210,13 @@ const neverBackwards = defineStepInvariant(
   (event, before, after) => {
     if (!getNew('correction', before, after)) return null
     const now = readClock(event, after.id)
-    return now < event.wall && `${after.id}’s clock jumps back from ${formatMs(event.wall)} to ${formatMs(now)}.`
+    return (
+      now < event.wall && {
+        why: `${after.id}’s clock jumps back from ${formatMs(event.wall)} to ${formatMs(now)}.`,
+        text: 'clock jumped back',
+        detail: `from ${formatMs(event.wall)} to ${formatMs(now)}`,
+      }
+    )
   },
 )
 

@@ -21,6 +21,7 @@ import {
   plural,
   type Micros,
   type NodeId,
+  type NodeLabel,
   type Note,
   type OwnFinding,
   type ResultContext,
@@ -105,13 +106,19 @@ const getLinkEnds = ({ action }: Context): readonly NodeId[] =>
 const isSynchronizedAfter = (client: NodeId, at: Micros, { run }: Context): boolean =>
   run.notes(...SAMPLE_NOTES, 'adjusts').some((note) => note.node === client && note.at > at)
 
-const toFinding = (kind: OwnFinding['kind'], { id, at, node }: Note, describe: () => Wording): OwnFinding => ({
+const toFinding = (
+  kind: OwnFinding['kind'],
+  { id, at, node }: Note,
+  describe: () => Wording,
+  label?: NodeLabel,
+): OwnFinding => ({
   kind,
   at,
   subject,
   nodes: [node],
   events: [id],
   describe,
+  labels: label && [label],
 })
 
 /** Finds a synchronization that was under way, and that the changed clock has affected. */
@@ -126,7 +133,7 @@ function findChangedCorrection(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `${names(note.node)} corrects its clock by a different amount, because the changed clock affects the measured offset`
-  return toFinding('different-result', note, describe)
+  return toFinding('different-result', note, describe, { text: 'corrected differently' })
 }
 
 // A clock is not corrected
@@ -139,13 +146,16 @@ function findUncorrectedClock(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `${names(target)}’s clock stays apart from the others, because no new synchronization measures and corrects its offset`
-  return { kind: 'diverged', at: from, subject, nodes: [target], describe }
+  const labels = [{ text: 'clock stays apart' }]
+  return { kind: 'diverged', at: from, subject, nodes: [target], describe, labels }
 }
 
 function describeDrifting(nodes: readonly NodeId[], context: Context): string {
   const missed = isBerkeley(context) ? 'the coordinator’s adjustments' : 'the time server’s responses'
   return `${context.names(...nodes)} ${plural(nodes.length, 'misses', 'miss')} ${missed}, and further drift goes uncorrected`
 }
+
+const DRIFTING = { text: 'cannot synchronize', detail: 'its clock drifts' }
 
 function findStoppedServer(context: Context): OwnFinding | undefined {
   const { run } = context
@@ -156,7 +166,16 @@ function findStoppedServer(context: Context): OwnFinding | undefined {
 
   const at = Math.max(stoppedAt, run.notes(...SAMPLE_NOTES, 'adjusts').at(-1)?.at ?? 0, run.undelivered[0]?.at ?? 0)
   const describe = () => `${describeStopped([server], at, context)}, so ${describeDrifting(running, context)}`
-  return { kind: 'blocked', at, subject, nodes: [server], describe }
+  const labels = [{ ...DRIFTING, nodes: running }]
+  return {
+    kind: 'blocked',
+    at,
+    subject,
+    nodes: [server],
+    describe,
+    labels,
+    missing: run.undelivered.filter(({ to }) => to === server),
+  }
 }
 
 /** Finds the running nodes that never synchronize again after a partition or a cut has stopped one of their messages. */
@@ -189,7 +208,17 @@ function findCutOff(context: Context): OwnFinding | undefined {
     )
     return `${cause ?? describeLossCause(lost, context)}, so ${describeDrifting(peers, context)}`
   }
-  return { kind: 'blocked', at: lost.at, subject, nodes: getClients(losses).toSorted(), events: [lost.send], describe }
+  const labels = [DRIFTING]
+  return {
+    kind: 'blocked',
+    at: lost.at,
+    subject,
+    nodes: getClients(losses).toSorted(),
+    events: [lost.send],
+    describe,
+    labels,
+    missing: losses,
+  }
 }
 
 function findUnusedLink(context: Context): OwnFinding | undefined {
@@ -215,7 +244,8 @@ function findLostMessage(context: Context): OwnFinding | undefined {
     const missed = context.config.algorithm === 'ntp' ? 'sample' : 'correction'
     return `${describeLoss(lost, context)} and is not resent, so ${names(client)} misses one ${missed} and drifts until a later ${isBerkeley(context) ? 'round' : 'request'}`
   }
-  return { kind: 'delayed', at: lost.at, subject, nodes: [client], events: [lost.send], describe }
+  const labels = [{ text: 'missed a sync' }]
+  return { kind: 'delayed', at: lost.at, subject, nodes: [client], events: [lost.send], describe, labels }
 }
 
 // Cristian's algorithm and NTP
@@ -316,10 +346,14 @@ function findChangedClock(sample: Note, context: Context): OwnFinding {
   const isKept = findInStep(sample, context, ...KEEPING_NOTES) !== undefined
 
   if (getTarget(context) === server) {
-    return toFinding('different-result', sample, () =>
-      isKept
-        ? `${describeOffset(sample, context)}, and follows ${names(server)}’s changed clock once its filter has no older sample with less delay`
-        : `${names(sample.node)} ${getCorrection(sample, context)}, because a client trusts the time server even if the server’s clock is wrong`,
+    return toFinding(
+      'different-result',
+      sample,
+      () =>
+        isKept
+          ? `${describeOffset(sample, context)}, and follows ${names(server)}’s changed clock once its filter has no older sample with less delay`
+          : `${names(sample.node)} ${getCorrection(sample, context)}, because a client trusts the time server even if the server’s clock is wrong`,
+      { text: `trusted ${names(server)}’s clock`, detail: 'which was changed' },
     )
   }
   if (isKept)
@@ -328,6 +362,7 @@ function findChangedClock(sample: Note, context: Context): OwnFinding {
       sample,
       () =>
         `${describeOffset(sample, context)}, but does not correct it yet, because its filter prefers an older sample with less delay`,
+      { text: 'kept an older sample' },
     )
   return toFinding(
     'tolerated',
@@ -353,11 +388,13 @@ function findAsymmetry(sample: Note, context: Context): OwnFinding | undefined {
   const usesHalf = min1 === min2 && (config.algorithm === 'ntp' || config.rules['half-round-trip'])
   if (extra === 0 || !usesHalf) return undefined
 
-  return toFinding('different-result', sample, () => {
+  const describe = () => {
     const cause = `the link adds ${formatMs(Math.abs(extra))} ms more to a ${extra > 0 ? 'request' : 'response'}`
     const text = `${names(sample.node)}’s estimate shifts by ${formatSignedMs(extra / 2)} ms, because it assumes equal delays in both directions, but ${cause}`
     return { text, remark: describeSample(sample, context) }
-  })
+  }
+  const label = { text: `estimate shifted ${formatSignedMs(extra / 2)} ms`, detail: 'unequal delays' }
+  return toFinding('different-result', sample, describe, label)
 }
 
 function describeSample(sample: Note, context: Context): string {
@@ -404,6 +441,7 @@ function findRound(context: Context): OwnFinding | undefined {
     return {
       ...toFinding('blocked', end, () => because(`${names(end.node)} does not adjust ${names(...late)}`, limit)),
       nodes: late,
+      labels: [DRIFTING],
     }
 
   const describe = () =>
@@ -433,6 +471,7 @@ function findChangedReading(rounds: readonly Note[], context: Context): OwnFindi
       end,
       () =>
         `${names(reading.node)}’s changed clock is not discarded as an outlier, so it moves the average that the clocks adjust to`,
+      { nodes: [reading.node], text: 'moved the average', detail: 'with its changed clock' },
     )
   return toFinding(
     'tolerated',

@@ -24,7 +24,8 @@ function findPowerOutage({ run, from }: Context): OwnFinding | undefined {
     return `${failures}, but they include no whole copyset, so every chunk still has a replica`
   }
   const kind = isLoss ? 'different-result' : 'recovered'
-  return { kind, at: from, subject: { type: 'copyset' }, nodes: [note.node], events: [note.id], describe }
+  const labels = [{ text: 'data lost', detail: 'a whole copyset failed' }]
+  return { kind, at: from, subject: { type: 'copyset' }, nodes: [note.node], events: [note.id], describe, labels }
 }
 
 function findStopOrResume({ run, from, action }: Context): OwnFinding | undefined {
@@ -38,7 +39,8 @@ function findStopOrResume({ run, from, action }: Context): OwnFinding | undefine
       text: 'the whole cluster has stopped, so no replica is available',
       remark: cluster.up === 'down' ? 'Restart it to see which machines survive the power outage' : undefined,
     })
-    return { ...about, kind: 'blocked', describe }
+    const labels = [{ text: 'no replica available' }]
+    return { ...about, kind: 'blocked', describe, labels }
   }
 
   if (action.do !== 'resume') return undefined

@@ -49,7 +49,8 @@ const monotonicState: Invariant<null, State> = {
     if (forgotten.length === 0) return { state }
     const changes = forgotten.length === 1 ? 'an update' : `${forgotten.length} updates`
     const why = `${after.id} lost ${changes} that it had already applied.`
-    return { state, violation: { why, nodes: [after.id], entries: forgotten } }
+    const halves = [{ node: after.id, text: `lost ${changes}` }]
+    return { state, violation: { why, nodes: [after.id], entries: forgotten, halves } }
   },
 }
 
@@ -76,7 +77,8 @@ const strongConvergence: Invariant<ReplicaSummaries, State> = {
     if (!other) return { state: next }
     const [id, { values }] = other
     const why = `${id} and ${after.id} had applied the same updates, but ${id} had ${values} and ${after.id} had ${summary.values}.`
-    return { state: next, violation: { why, nodes: [id, after.id] } }
+    const halves = [id, after.id].map((node) => ({ node, text: 'diverged', detail: 'after the same updates' }))
+    return { state: next, violation: { why, nodes: [id, after.id], halves } }
   },
   isResolved: ({ nodes: [a = '', b = ''] }, _before, _after, summaries) => !disagree(summaries[a], summaries[b]),
 }

@@ -46,7 +46,8 @@ const noExpiredOrders: Invariant<Readonly<Record<NodeId, Micros>>, State> = {
     if (!isActing || order === null || mono <= order.expiresAt + ROUNDING_TOLERANCE) return { state }
     const ageMs = Math.round(microsToMs(mono - order.receivedAt))
     const why = `${after.id} acted on an order that was ${ageMs} ms old${mono === at ? '' : ' by its own clock'}.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const halves = [{ node: after.id, text: 'obeyed an expired order' }]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
 }
 
@@ -62,7 +63,8 @@ const obeyedTermsIncrease: Invariant<Readonly<Record<NodeId, number>>, State> = 
     if (order === null || order.term === highest) return { state }
     if (order.term > highest) return { state: { ...state, [after.id]: order.term } }
     const why = `${after.id} followed an order from term ${order.term} after an order from term ${highest}.`
-    return { state, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`] } }
+    const halves = [{ node: after.id, text: `obeyed old term ${order.term}`, detail: `after term ${highest}` }]
+    return { state, violation: { why, nodes: [after.id], entries: [`term ${order.term}`, `term ${highest}`], halves } }
   },
 }
 

@@ -57,7 +57,8 @@ function findExpiry(context: Context): OwnFinding | undefined {
   const alike = expiries.filter(({ at }) => at <= first.at + second)
   const nodes = [...new Set(alike.map(({ node }) => node))]
   const { at } = alike.at(-1) ?? first
-  const about = { at, subject: LEASE, nodes, events: alike.map(({ id }) => id) }
+  const labels = [{ text: first.note === 'carriesOn' ? 'went autonomous' : 'stopped', detail: 'its order expired' }]
+  const about = { at, subject: LEASE, nodes, events: alike.map(({ id }) => id), labels }
   const explain = (reaction: string) => {
     const drones = nodes.length > MAX_NAMED_DRONES ? `${nodes.length} drones` : names(...nodes)
     return `${drones} ${reaction}, because an order is a lease that expires, and ${describeMissedOrder(first, context)}`

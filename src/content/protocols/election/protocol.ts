@@ -205,7 +205,16 @@ const electsHighestId = (algorithm: Algorithm) => ({
     const highest = findHighestLive(cluster)
     if (!highest || highest.id <= elected) return undefined
     const why = `${node} elected the node with id ${elected}, but ${highest.node} is running and has the higher id ${highest.id}.`
-    return { why, fact: `${node} had elected id ${elected} instead of id ${highest.id}`, nodes: [node, highest.node] }
+    const halves = [
+      { node, text: `elected id ${elected}` },
+      { node: highest.node, text: `had the higher id ${highest.id}` },
+    ]
+    return {
+      why,
+      fact: `${node} had elected id ${elected} instead of id ${highest.id}`,
+      nodes: [node, highest.node],
+      halves,
+    }
   }),
   isResolved: ({ nodes }: InvariantViolation, before: Node, after: Node) =>
     after.up === 'down' || (after.id === nodes[0] && before.context.elected !== after.context.elected),
@@ -216,7 +225,9 @@ const hasOneLeader = (algorithm: Algorithm, title: string) =>
     const other = id === elected && getLeaders(cluster).find((leader) => leader.node !== node)
     if (!other) return undefined
     const pair = `${other.node} and ${node}`
-    return { why: `${pair} are both the ${title}.`, fact: `${pair} were both the ${title}`, nodes: [other.node, node] }
+    const nodes = [other.node, node]
+    const halves = nodes.map((leader) => ({ node: leader, text: title, isRole: true, noteValues: {} }))
+    return { why: `${pair} are both the ${title}.`, fact: `${pair} were both the ${title}`, nodes, halves }
   })
 
 /** A rejoin excuses two coordinators only until the higher one’s COORDINATOR is overdue, or can no longer arrive. */
@@ -239,7 +250,8 @@ function findOrphanedId({ nodes }: Cluster, sender: NodeId, effects: readonly En
     const owner = nodes.find(({ id }) => id === message.id)
     if (!owner || owner.node === sender || hopsTo(owner.node) >= hopsTo(to)) continue
     const why = `${sender} sent ${message.type.toUpperCase()}(${message.id}) past ${owner.node}. Only ${owner.node} would remove that message, so it circles the ring for as long as ${owner.node} is skipped.`
-    return { why, nodes: [sender, owner.node] }
+    const halves = [{ node: sender, text: `skipped ${owner.node}`, detail: `left id ${message.id} circling` }]
+    return { why, nodes: [sender, owner.node], halves }
   }
   return undefined
 }
@@ -264,7 +276,8 @@ const electionTerminates: Invariant<Cluster, State> = {
   findWaiting(cluster) {
     const nodes = getLive(cluster).flatMap(({ node, isElecting }) => (isElecting ? node : []))
     const why = `${listNodes(nodes)} ${nodes.length > 1 ? 'are' : 'is'} waiting for the result of the election.`
-    return nodes.length > 0 ? { why, nodes } : undefined
+    const halves = nodes.map((node) => ({ node, text: 'waits for a leader', isWaiting: true }))
+    return nodes.length > 0 ? { why, nodes, halves } : undefined
   },
   whyVacuous,
 }
@@ -282,7 +295,8 @@ const nodesAgree: Invariant<Cluster, State> = {
     const other = others.find(({ elected }) => elected !== first?.elected)
     if (!first || !other) return undefined
     const why = `${first.node}’s coordinator has id ${first.elected}, but ${other.node}’s has id ${other.elected}.`
-    return { why, nodes: [first.node, other.node] }
+    const halves = [first, other].map(({ node, elected }) => ({ node, text: `elected id ${elected}` }))
+    return { why, nodes: [first.node, other.node], halves }
   },
   whyNotGuaranteed: ({ detection }) => detection !== 'heartbeat' && 'without heartbeats',
   whyVacuous,

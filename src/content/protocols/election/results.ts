@@ -53,11 +53,16 @@ function clocks(context: Context): string | undefined {
 }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    waiting: { 'standsDown|callsHigher|!accepts|!getsNoAnswer|!acceptsHeartbeat': ['node'] },
+  },
   milestones: Object.fromEntries(
     DECIDING_NOTES.map((note) => [note, { phrase: 'learn the election’s result', isPeriodic: true }]),
   ),
 
   question: (context) => `Do all running nodes agree on one ${getTitle(context)}?`,
+
+  leaderTitle: (context) => getTitle(context),
 
   clocks,
 
@@ -273,7 +278,11 @@ function findMissedAnnouncement(context: Context): OwnFinding | undefined {
       describeLossCause(lost, context),
     )
   }
-  return { kind: 'diverged', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe }
+  const labels = [
+    { text: kept === lost.to ? 'still coordinator' : `still follows ${names(kept)}` },
+    { nodes: [lost.from], text: 'won the election' },
+  ]
+  return { kind: 'diverged', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe, labels }
 }
 
 function reviewDisagreement({ nodes }: Finding, context: Context): Revision | null {
@@ -400,6 +409,7 @@ function findMissingAnnouncement(nodes: readonly NodeId[], context: Context): Ow
     const fact = `${names(node)} ${answer ? 'got an ANSWER and cannot finish the election without a COORDINATOR' : 'does not finish the election'}`
     return answer && lost ? `${fact}, but ${describeLossCause(lost, context)}` : fact
   }
+  const labels = [{ nodes: [node], text: answer ? 'waits for COORDINATOR' : 'election never ends' }]
   return {
     kind: 'blocked',
     at: Math.max(from, answer?.at ?? 0, lost?.at ?? 0),
@@ -407,6 +417,7 @@ function findMissingAnnouncement(nodes: readonly NodeId[], context: Context): Ow
     nodes,
     events: lost && [lost.send],
     describe,
+    labels,
   }
 }
 
@@ -430,7 +441,8 @@ function findStuckRing(nodes: readonly NodeId[], context: Context): OwnFinding {
     text: lost ? describeLost(lost) : `the election does not end for ${names(...nodes)}`,
     remark: 'Chang–Roberts assumes that no node crashes, and that links eventually deliver every message',
   })
-  return { kind: 'blocked', at, subject, nodes, events: lost && [lost.send], describe }
+  const labels = [{ nodes: lost ? [lost.from] : nodes, text: 'election is stuck' }]
+  return { kind: 'blocked', at, subject, nodes, events: lost && [lost.send], describe, labels }
 }
 
 // The highest id wins

@@ -51,7 +51,8 @@ function findTooFewNodes(context: Context): OwnFinding | undefined {
   if (nodes.length > 1) return undefined
 
   const describe = () => `${nodes.length === 0 ? 'no' : 'only one'} node is running, so no rumor can spread`
-  return { kind: 'blocked', at: context.from, subject: { type: 'rumor' }, nodes, describe }
+  const labels = [{ text: 'has no running peer' }]
+  return { kind: 'blocked', at: context.from, subject: { type: 'rumor' }, nodes, describe, labels }
 }
 
 /** Finds a rumor whose last running holder the fault has stopped or wiped. */
@@ -89,7 +90,16 @@ function findGap(rumor: string, context: Context): OwnFinding | undefined {
   // It is the same gap if the fault only stops a node that lacks the rumor anyway.
   const usual = getLacking(rumor, run.to, { ...context, run: baseline })
   const nodes = lacking.every((id) => usual.includes(id)) ? usual : lacking
-  return { kind: 'diverged', at, subject: { type: 'rumor', id: rumor }, nodes, events: lost && [lost.send], describe }
+  const labels = [{ nodes: lacking, text: `lacks ${rumor}` }]
+  return {
+    kind: 'diverged',
+    at,
+    subject: { type: 'rumor', id: rumor },
+    nodes,
+    events: lost && [lost.send],
+    describe,
+    labels,
+  }
 }
 
 function hasDiedOut(rumor: string, at: Micros, context: Context): boolean {
@@ -127,7 +137,10 @@ function findSpread(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `gossip with random peers still spreads ${rumor}, but takes ${context.formatDuration(lateness)} longer than without this fault`
-  return { ...about, kind: 'delayed', describe }
+  const labels = [
+    { nodes: [last.node], text: `got ${rumor} last`, detail: `${context.formatDuration(lateness)} later` },
+  ]
+  return { ...about, kind: 'delayed', describe, labels }
 }
 
 function describeSpread(at: Micros, context: Context): string {

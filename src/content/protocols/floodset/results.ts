@@ -22,6 +22,9 @@ type Context = ResultContext<State, Config>
 type Node = NodeState<State>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    decides: { 'learns|discardsLate': ['node'] },
+  },
   question: () => 'Do all correct nodes still decide the same value?',
 
   clocks: (context) =>

@@ -72,7 +72,12 @@ const oneOwnerPerTask: Invariant<Owners, State> = {
       const isContinued = type === 'workTimeout' && getWork(before.context)[task]?.term === term
       if (!isContinued && term >= last.term) continue
       const why = `${after.id} worked on task ${task} after ${last.node} had taken it over.`
-      return { state, violation: { why, nodes: [after.id, last.node], entries: [`T${task}`] } }
+      const items = [`T${task}`]
+      const halves = [
+        { node: after.id, text: `still ran task ${task}`, items },
+        { node: last.node, text: `took over task ${task}`, items },
+      ]
+      return { state, violation: { why, nodes: [after.id, last.node], entries: items, halves } }
     }
     const updates = workDone.map(([task, term]) => [task, { node: after.id, term }] as const)
     return { state: { ...state, ...Object.fromEntries(updates) } }

@@ -33,6 +33,11 @@ const CLOCK_USE =
 const DECLARATIONS = ['dropped', 'droppedAfterProbe']
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    wrong: { takesTask: ['node'] },
+    takesTask: { handsOver: ['task', 'next=node'] },
+    handsOver: { 'dropped|droppedAfterProbe': ['peer=old'] },
+  },
   question: () => 'Does the failure detector judge every node correctly?',
 
   clocks: (context) => explainNoMonitor(context) ?? (findDeclaration(context) ? undefined : CLOCK_USE),
@@ -175,7 +180,11 @@ function findHandover(context: Context): OwnFinding | undefined {
   // Taking a task from a running worker is no recovery.
   const isOwnerRunning = getRunningServers(note.at, context).some(({ id }) => id === old)
   const needsRepair = isRepair && !isOwnerRunning && previous.notes('handsOver').length === 0
-  return { kind: needsRepair ? 'recovered' : 'failover', ...aboutTask(note), nodes: [next, old], describe }
+  const labels = [
+    { nodes: [next], text: `was given task ${note.values['task']}` },
+    { nodes: [old], text: 'declared dead' },
+  ]
+  return { kind: needsRepair ? 'recovered' : 'failover', ...aboutTask(note), nodes: [next, old], describe, labels }
 }
 
 function findExpiry(context: Context): OwnFinding | undefined {
@@ -200,8 +209,9 @@ function findExpiry(context: Context): OwnFinding | undefined {
   const last = changes.findLast(isOfTask) ?? expiry
   // With a wrong clock, the work can stop and resume without end.
   const isIntermittent = resumption && last.at > (expiry.at + run.to) / 2
-  if (last.note === 'takesTask' || isIntermittent) return { kind: 'delayed', ...aboutTask(expiry), describe }
-  return { kind: 'blocked', ...aboutTask(last), describe }
+  const labels = [{ nodes: [expiry.node], text: 'lease expired', detail: `stopped task ${expiry.values['task']}` }]
+  if (last.note === 'takesTask' || isIntermittent) return { kind: 'delayed', ...aboutTask(expiry), describe, labels }
+  return { kind: 'blocked', ...aboutTask(last), describe, labels }
 }
 
 const describeMissedRenewal = (note: Note, context: Context): string | undefined =>
@@ -213,7 +223,8 @@ function findStoppedMonitor(context: Context): OwnFinding | undefined {
   if (monitor === undefined || getRunningServers(at, context).some(({ id }) => id === monitor)) return undefined
 
   const describe = () => `${describeStopped([monitor], at, context)}, so no node detects failures or renews leases`
-  return { kind: 'blocked', at, subject: { type: 'monitor' }, nodes: [monitor], describe }
+  const labels = [{ text: 'detects no failures' }]
+  return { kind: 'blocked', at, subject: { type: 'monitor' }, nodes: [monitor], describe, labels }
 }
 
 // Repairs

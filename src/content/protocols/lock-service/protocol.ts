@@ -44,7 +44,8 @@ const uniqueTokens: Invariant<OpIdByToken> = {
     if (first === id) return { state }
     const why = `${node} received token ${token}, but that token had already been issued for an earlier request.`
     const nodes = from === undefined ? [node] : [node, from]
-    return { state, violation: { why, nodes, entries: [String(token)] } }
+    const halves = [{ node: from ?? node, text: `token ${token} issued twice` }]
+    return { state, violation: { why, nodes, entries: [String(token)], halves } }
   },
 }
 
@@ -83,7 +84,10 @@ const writesInTokenOrder = createFileInvariant(
   ({ key, before, file, node }) => {
     if (file.lastWriteToken >= before.lastWriteToken) return undefined
     const why = `${node} accepted a write to ${key} with token ${file.lastWriteToken} after a write with token ${before.lastWriteToken}.`
-    return { why, nodes: [node], entries: [String(file.lastWriteToken)] }
+    const halves = [
+      { node, text: `accepted old token ${file.lastWriteToken}`, detail: `after token ${before.lastWriteToken}` },
+    ]
+    return { why, nodes: [node], entries: [String(file.lastWriteToken)], halves }
   },
 )
 
@@ -95,7 +99,8 @@ const noLostUpdate = createFileInvariant(
     const lost = before.entries.filter(({ op }) => !remaining.has(op)).map(({ op }) => op)
     if (lost.length === 0) return undefined
     const why = `The write with token ${file.lastWriteToken} erased ${lost.join(', ')} from ${key} on ${node}.`
-    return { why, nodes: [node], entries: lost }
+    const halves = [{ node, text: 'lost an update', detail: `erased with token ${file.lastWriteToken}` }]
+    return { why, nodes: [node], entries: lost, halves }
   },
 )
 

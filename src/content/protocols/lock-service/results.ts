@@ -31,6 +31,12 @@ import { EXPIRY_NOTES } from './spec.ts'
 type Context = ResultContext<ServerState>
 
 export const results: ResultRules<ServerState> = {
+  premises: {
+    wroteStale: { granted: ['key', 'token'], 'ranOut|ranOutEarly': ['key', 'token'] },
+    wroteLate: { granted: ['key', 'token'], 'ranOut|ranOutEarly': ['key', 'token'] },
+    wroteUnchecked: { granted: ['key', 'token'] },
+    wroteOver: { 'ranOut|ranOutEarly|!granted': ['key', 'client=forgotten'], granted: ['key', 'client'] },
+  },
   question: () => 'Can clients take the lock in turn, without losing a write?',
 
   clocks: describeClocks,
@@ -109,7 +115,8 @@ function findOutage(context: Context): OwnFinding | undefined {
   const nodes = [server.id]
   const describe = () =>
     `no client can acquire the lock, because only one server grants it, and ${describeStopped(nodes, from, context)}`
-  return { kind: 'blocked', at: from, subject: { type: 'lock' }, nodes, describe }
+  const labels = [{ text: 'grants no locks' }]
+  return { kind: 'blocked', at: from, subject: { type: 'lock' }, nodes, describe, labels }
 }
 
 /** After a repair, a wait of more than this many seconds of playback is worth a result. */
@@ -126,7 +133,8 @@ function findLostAcquire(context: Context): OwnFinding | undefined {
   const describe = () =>
     `${client}’s request for the lock was lost before the repair, and ${client} asks again only after ${formatDuration(interval)}`
   const kind = isMadeUpFor(lost, context) ? 'delayed' : 'blocked'
-  return { kind, at: from, subject: { type: 'lock' }, nodes: [lost.from], events: [lost.send], describe }
+  const labels = [{ text: 'waits for the lock', until: lost.sentAt + interval }]
+  return { kind, at: from, subject: { type: 'lock' }, nodes: [lost.from], events: [lost.send], describe, labels }
 }
 
 function findExpiry(context: Context): OwnFinding | undefined {
@@ -167,7 +175,11 @@ function findFencedRequest(context: Context): OwnFinding | undefined {
     text: describeFencing(note, context),
     remark: describeLostCounter(note, context) ?? describeEarlyExpiry(Number(note.values['token']), note.at, context),
   })
-  return { ...locateNote(note), kind: 'rejected', describe }
+  const labels = [
+    { text: `token ${note.values['token']} rejected` },
+    { nodes: [note.node], text: `has seen token ${note.values['seen']}` },
+  ]
+  return { ...locateNote(note), kind: 'rejected', describe, labels }
 }
 
 function describeLostCounter({ at, values }: Note, { run, names }: Context): string | undefined {
@@ -277,12 +289,12 @@ function reviewFailure(finding: Finding, context: Context): Revision | undefined
       text: `${client}’s ${formatRequest(request)} makes no progress: ${need}, but ${describeLossCause(lost, context)}`,
       remark: isFinal ? `${client} asks the storage only once` : undefined,
     })
-    return { kind: 'blocked', at, describe }
+    return { kind: 'blocked', at, describe, missing: [lost] }
   }
 
   const describe = () =>
     `${client} gets no acknowledgement and cannot tell whether the write was stored, because ${describeLossCause(lost, context)}`
-  return { kind: 'outcome-unknown', at, describe }
+  return { kind: 'outcome-unknown', at, describe, missing: [lost] }
 }
 
 /** By the state of the client. */

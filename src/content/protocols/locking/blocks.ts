@@ -25,7 +25,7 @@ import { getHomeSite, getSiteOfKey, type Config } from './spec.ts'
 
 export type Context = ResultContext<State, Config>
 
-export type Block = Pick<OwnFinding, 'subject' | 'nodes' | 'describe'>
+export type Block = Pick<OwnFinding, 'subject' | 'nodes' | 'describe' | 'labels'>
 
 export const getBlocks = (at: Micros, context: Context): readonly Block[] => [
   ...getOrphanedLocks(at, context),
@@ -67,7 +67,7 @@ function withCause(text: string, wait: LockWait, types: readonly string[], conte
   )
   if (lost) {
     const remark = lost.why === 'waiting' ? undefined : `A lost ${context.formatMessage(lost.message)} is not resent`
-    return { text: `${text}, but ${describeLossCause(lost, context)}`, remark }
+    return { text: `${text}, but ${describeLossCause(lost, context)}`, remark, missing: [lost] }
   }
 
   const request = context.history.notes('requests').find(({ values }) => values['txn'] === txn && values['key'] === key)
@@ -89,6 +89,7 @@ function getOrphanedLocks(at: Micros, context: Context): readonly Block[] {
     .map((lock) => ({
       subject: { type: 'lock', id: lock.key },
       nodes: [lock.site],
+      labels: [{ text: `${lock.key} stays locked`, detail: 'waits for RELEASE', items: [getTxnName(lock.txn)] }],
       describe: () => describeOrphanedLock(lock, context),
     }))
 }
@@ -123,6 +124,7 @@ function getUnansweredRequests(at: Micros, context: Context): readonly Block[] {
     .map((request) => ({
       subject: { type: 'transaction', id: getTxnName(request.txn) },
       nodes: [request.site],
+      labels: [{ text: `${getTxnName(request.txn)} waits for ${request.key}` }],
       describe: () => describeUnansweredRequest(request, context),
     }))
 }
@@ -164,7 +166,24 @@ function getDeadlocks(at: Micros, context: Context): readonly Block[] {
   // A deadlock that is about to be resolved is no result.
   const isFinal = config.algorithm === 'none' || (needed.length === 0 && run.worldAt(run.to).idleSince !== undefined)
   if (!lost && !isFinal) return []
-  return [{ subject: { type: 'deadlock' }, nodes: [], describe: () => describeDeadlock(cycle, lost, context) }]
+
+  const describe = () => ({
+    text: describeDeadlock(cycle, lost, context),
+    labels: labelDeadlock(cycle, at, context),
+    missing: lost && [lost],
+  })
+  return [{ subject: { type: 'deadlock' }, nodes: [], describe }]
+}
+
+/** Labels each wait of the cycle at the site where its transaction is queued. */
+function labelDeadlock(cycle: readonly AttemptName[], at: Micros, context: Context) {
+  const sites = getRunningServers(at, context)
+
+  return cycle.map((txn, index) => {
+    const site = sites.find(({ context: { lockTable } }) => lockTable.some((lock) => lock.txn === txn && !lock.isHeld))
+    const text = `${getTxnName(txn)} waits for ${getTxnName(cycle[(index + 1) % cycle.length] ?? txn)}`
+    return { nodes: site ? [site.id] : [], text, detail: 'deadlock', items: [getTxnName(txn)] }
+  })
 }
 
 function describeDeadlock(cycle: readonly AttemptName[], lost: UndeliveredMessage | undefined, context: Context) {

@@ -97,10 +97,11 @@ const defineInvariant = <State>(
   },
 })
 
-const violationAt = ({ site, txn }: Note, why: string): InvariantViolation => ({
+const violationAt = ({ site, txn }: Note, why: string, text: string, detail?: string): InvariantViolation => ({
   why,
   nodes: [site],
   entries: [txn],
+  halves: [{ node: site, text, detail, items: [txn] }],
 })
 
 const isAbort = ({ note }: Note): boolean => note === 'aborts' || note === 'clientAborts'
@@ -135,7 +136,7 @@ const noConflictingLocks = defineInvariant<LockHolders>(
     const next = { locks: updateObservedLockTables(locks, fact), active: trackActiveAttempts(active, fact) }
     if (!rival) return [next]
     const why = `${site} granted ${txn} a lock on ${key} in ${mode} mode while ${rival.txn} held one in ${rival.mode} mode.`
-    return [next, violationAt(fact, why)]
+    return [next, violationAt(fact, why, `${rival.txn} and ${txn} locked ${key}`)]
   },
 )
 
@@ -173,7 +174,7 @@ const conflictSerializable = defineInvariant<readonly Access[]>(
     const cycle = findCycle(edges)
     if (!cycle) return [accesses]
     const why = `After ${fact.txn} committed on ${fact.site}, the precedence graph has the cycle ${formatCycle(cycle)}, so no serial order is conflict-equivalent to the schedule.`
-    return [accesses, violationAt(fact, why)]
+    return [accesses, violationAt(fact, why, 'not serializable', formatCycle(cycle))]
   },
 )
 
@@ -188,7 +189,8 @@ const noDirtyReads = defineInvariant<readonly Access[]>(
     const write = note === 'reads' && accesses.findLast((one) => one.key === key && one.mode === 'exclusive')
     const next = trackAccesses(accesses, fact)
     if (!write || write.isCommitted || write.txn === txn) return [next]
-    return [next, violationAt(fact, `${txn} on ${site} read ${key}, which ${write.txn} had written but not committed.`)]
+    const why = `${txn} on ${site} read ${key}, which ${write.txn} had written but not committed.`
+    return [next, violationAt(fact, why, `${txn} read uncommitted ${key}`, `written by ${write.txn}`)]
   },
 )
 
@@ -220,7 +222,7 @@ const noPhantomDeadlocks = defineInvariant<DeadlockHistory>(
       note === 'detects'
         ? `${site} chose ${txn} as the victim of ${cycle}, but those edges never existed at the same time.`
         : `${site} aborted ${txn} after a timeout, but ${txn} was never in a cycle.`
-    return [history, violationAt(fact, why)]
+    return [history, violationAt(fact, why, `${txn} chosen as victim`, 'without a deadlock')]
   },
 )
 
@@ -237,7 +239,10 @@ const oneVictimPerCycle = defineInvariant<Readonly<Record<string, AttemptName>>>
     const members = [...new Set(cycle.split(' → '))].toSorted().join()
     const first = victims[members] ?? txn
     const why = `${site} chose ${txn} as the victim of ${cycle}, although ${first} had already been chosen for that cycle.`
-    return [{ ...victims, [members]: first }, first !== txn && violationAt(fact, why)]
+    return [
+      { ...victims, [members]: first },
+      first !== txn && violationAt(fact, why, `second victim: ${txn}`, `after ${first}`),
+    ]
   },
 )
 
@@ -253,7 +258,7 @@ const oldestIsNeverAborted = defineInvariant<ObservedLockTables>(
     const isOldest =
       (note === 'dies' || note === 'wounds') && !locks[site]?.some((one) => one.key === key && isOlder(one.txn, txn))
     const why = `${site} aborted ${txn}, although no older transaction held or needed ${key}.`
-    return [updateObservedLockTables(locks, fact), isOldest && violationAt(fact, why)]
+    return [updateObservedLockTables(locks, fact), isOldest && violationAt(fact, why, `aborted the oldest, ${txn}`)]
   },
 )
 
@@ -269,11 +274,23 @@ function describeUnfinished({ locks, unfinished }: UnfinishedTxns): InvariantVio
   if (cycle && homes?.length === cycle.length) {
     const nodes = [...new Set(homes)]
     const why = `The wait-for graph has the cycle ${formatCycle(cycle)}, which is a deadlock.`
-    return { why, nodes, entries: cycle, ...(nodes.length === cycle.length && { isCycle: true }) }
+    const halves = homes.map((node, i) => ({
+      node,
+      text: `${cycle[i]} waits for ${cycle[i + 1] ?? cycle[0]}`,
+      items: cycle.slice(i, i + 1),
+      isWaiting: true,
+    }))
+    return { why, nodes, entries: cycle, ...(nodes.length === cycle.length && { isCycle: true }), halves }
   }
   const entries = unfinished.map(({ number }) => `T${number}`)
   const why = `${entries.join(', ')} ${entries.length > 1 ? 'have' : 'has'} not ended.`
-  return { why, nodes: [...new Set(unfinished.map(({ home }) => home))], entries }
+  const halves = unfinished.map(({ home, number }) => ({
+    node: home,
+    text: `T${number} is stuck`,
+    items: [`T${number}`],
+    isWaiting: true,
+  }))
+  return { why, nodes: [...new Set(unfinished.map(({ home }) => home))], entries, halves }
 }
 
 const everyTransactionEnds = defineInvariant<UnfinishedTxns>(

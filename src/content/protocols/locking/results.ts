@@ -40,6 +40,14 @@ const CLOCK_USES = {
 }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    waiting: { 'waits|!grants|!releasesAll': ['txn=item'] },
+    blocks: { waits: ['txn'] },
+    timesOut: { waits: ['txn'] },
+    detects: { waits: ['txn'] },
+    waits: { grants: ['key', 'txn=blockers'] },
+    grants: {},
+  },
   question: () => 'Does every transaction get its locks and end?',
 
   clocks: ({ config }) => CLOCK_USES[config.algorithm],
@@ -138,15 +146,28 @@ function findLostTransaction(context: Context): OwnFinding | undefined {
     const cause = describeStopped([home.id], from, context) ?? `${names(home.id)} was wiped`
     return `${getTxn(lost)} does not commit: a transaction exists only in the memory of its home site, and ${cause}`
   }
-  return { kind: 'blocked', at: from, subject: { type: 'transaction', id: getTxn(lost) }, nodes: [home.id], describe }
+  const labels = [{ text: `${getTxn(lost)} does not commit`, isNotice: true }]
+  return {
+    kind: 'blocked',
+    at: from,
+    subject: { type: 'transaction', id: getTxn(lost) },
+    nodes: [home.id],
+    describe,
+    labels,
+  }
 }
 
-function explainForgotten({ at }: Statement, { run, names }: Context): string | undefined {
+function explainForgotten({ at }: Statement, { run, names }: Context): Wording | undefined {
   for (const stop of run.actions.filter(({ entry }) => entry.do === 'crash' || entry.do === 'wipe')) {
     const home = run.serversAt(stop.at - 1).find(({ id }) => stop.nodes.includes(id))
     const lost = home?.context.transactions.find(isUnfinished)
-    if (home && lost && stop.at <= at)
-      return `${getTxnName(lost.name)} never ends, because it was lost with the memory of its home site, ${names(home.id)}`
+    if (!home || !lost || stop.at > at) continue
+
+    const txn = getTxnName(lost.name)
+    return {
+      text: `${txn} never ends, because it was lost with the memory of its home site, ${names(home.id)}`,
+      labels: [{ nodes: [home.id], text: `${txn} never ends`, items: [txn], isNotice: true }],
+    }
   }
   return undefined
 }
@@ -205,7 +226,8 @@ function findOtherCommit({ run, previous }: Context): OwnFinding | undefined {
     isMissing
       ? `${getTxn(commit)} has not committed, as it would have without this fault`
       : `${getTxn(commit)} gets its locks and commits, which it does not without this fault`
-  return { ...locateNote(commit), ...(isMissing && { events: [] }), kind: 'different-result', describe }
+  const labels = [{ text: `${getTxn(commit)} ${isMissing ? 'did not commit' : 'committed'}` }]
+  return { ...locateNote(commit), ...(isMissing && { events: [] }), kind: 'different-result', describe, labels }
 }
 
 function findDelayedCommit(context: Context): OwnFinding | undefined {
@@ -222,7 +244,10 @@ function findDelayedCommit(context: Context): OwnFinding | undefined {
     const occursIn = (other: ObservedRun) => getDelay(commit, other) < second
     return because(fact, describeTiming({ nodes: getServerIds(at, context), at, occursIn }, context))
   }
-  return { ...locateNote(commit), kind: 'delayed', describe }
+  const labels = [
+    { text: `${getTxn(commit)} committed late`, detail: `by ${formatDuration(getDelay(commit, previous))}` },
+  ]
+  return { ...locateNote(commit), kind: 'delayed', describe, labels }
 }
 
 const countAborts = (txn: string, run: ObservedRun): number =>

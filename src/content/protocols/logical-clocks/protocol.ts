@@ -80,6 +80,7 @@ function observe(
 
 /** Builds an invariant that compares each new event `b` with every earlier event `a`. */
 const comparePairs = (
+  formatTimestamp: (event: ObservedEvent) => string,
   findProblem: (a: ObservedEvent, b: ObservedEvent, isOrdered: boolean) => string | false,
 ): Pick<Invariant<Observations, State>, 'start' | 'step'> => ({
   start: () => NO_OBSERVATIONS,
@@ -88,7 +89,16 @@ const comparePairs = (
     if (!event) return { state }
     for (const earlier of before.events.toReversed()) {
       const why = findProblem(earlier, event, happenedBefore(earlier.causal, event.causal))
-      if (why) return { state, violation: { why, nodes: [...new Set([earlier.causal.node, step.node])] } }
+      if (!why) continue
+
+      const detail = happenedBefore(earlier.causal, event.causal)
+        ? `but ${earlier.name} → ${event.name}`
+        : 'but concurrent'
+      const halves = [
+        { node: earlier.causal.node, text: formatTimestamp(earlier) },
+        { node: step.node, text: formatTimestamp(event), detail },
+      ]
+      return { state, violation: { why, nodes: [...new Set([earlier.causal.node, step.node])], halves } }
     }
     return { state }
   },
@@ -101,6 +111,7 @@ const clockCondition: Invariant<Observations, State> = {
   title: 'Clock condition: if a → b, then L(a) < L(b)',
   only: ONLY_WITH_LAMPORT_CLOCK,
   ...comparePairs(
+    ({ name, lamport }) => `L(${name}) = ${lamport}`,
     (a, b, isOrdered) =>
       isOrdered &&
       a.lamport >= b.lamport &&
@@ -108,13 +119,15 @@ const clockCondition: Invariant<Observations, State> = {
   ),
 }
 
+const formatVectorOf = ({ name, vector }: ObservedEvent): string => `V(${name}) = ${formatVector(vector)}`
+
 const strongClockCondition: Invariant<Observations, State> = {
   id: 'strong-clock-condition',
   title: 'Strong clock condition: a → b if and only if V(a) < V(b)',
   only: ONLY_WITH_VECTOR_CLOCK,
-  ...comparePairs((a, b, isOrdered) => {
+  ...comparePairs(formatVectorOf, (a, b, isOrdered) => {
     if (isOrdered === isVectorLess(a.vector, b.vector) && !isVectorLess(b.vector, a.vector)) return false
-    const [first, second] = [a, b].map(({ name, vector }) => `V(${name}) = ${formatVector(vector)}`)
+    const [first, second] = [a, b].map(formatVectorOf)
     return isOrdered
       ? `Event ${at(a)} happened before event ${at(b)}, but ${first} is not less than ${second}.`
       : `Events ${at(a)} and ${at(b)} are concurrent, but ${first} and ${second} are ordered.`
@@ -203,7 +216,11 @@ function findOrphan({ histories, undoneSteps }: Recovery): InvariantViolation | 
     const orphan = history.find(({ received }) => undoneSteps.includes(received?.sentInStep ?? -1))?.received
     if (!orphan) continue
     const why = `The recovery is not complete: ${node} has received ${orphan.message}, but ${orphan.from} has undone its send.`
-    return { why, nodes: [node, orphan.from] }
+    const halves = [
+      { node, text: `received ${orphan.message}`, detail: 'an orphan message' },
+      { node: orphan.from, text: `undid sending ${orphan.message}` },
+    ]
+    return { why, nodes: [node, orphan.from], halves }
   }
   return undefined
 }
@@ -247,7 +264,8 @@ const noDominoEffect: Invariant<Restart, State> = {
     if (!rollback || last?.node !== context.self || toNumber(rollback['rollbackTo']) >= toNumber(last.restored))
       return { state }
     const why = `${node} restarted from checkpoint ${last.restored}, but the rollback of ${rollback['from']} forced it back to ${rollback['restored']}.`
-    return { state, violation: { why, nodes: [node, String(rollback['from'])] } }
+    const halves = [{ node, text: `rolled back past ${last.restored}`, detail: `to ${rollback['restored']}` }]
+    return { state, violation: { why, nodes: [node, String(rollback['from'])], halves } }
   },
 }
 

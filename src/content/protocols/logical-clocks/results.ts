@@ -214,7 +214,8 @@ function findDelayedReceipt(context: Context): OwnFinding | undefined {
     text: `${names(receipt.node)} receives ${name} only after its event ${passed}${formatCalculation(receipt)}`,
     remark: 'Timestamps depend on the order of events, and the delay has changed that order',
   })
-  return { ...aboutNote(receipt), kind: 'different-result', describe }
+  const labels = [{ text: `got ${name} after ${passed}` }]
+  return { ...aboutNote(receipt), kind: 'different-result', describe, labels }
 }
 
 // Rollback recovery
@@ -251,6 +252,10 @@ function findOrphan(context: Context): OwnFinding | undefined {
     return because(`${names(id)} keeps the orphan ${message}, whose send ${names(from)} has undone`, cause)
   }
   const nodes = [...new Set(getOrphans(run.to, context).map((orphan) => orphan.id))]
+  const labels = [
+    { nodes: [id], text: `keeps orphan ${message}` },
+    { nodes: [from], text: `undid sending ${message}`, isNotice: true },
+  ]
   return {
     kind: 'blocked',
     at: lasting.at,
@@ -258,6 +263,7 @@ function findOrphan(context: Context): OwnFinding | undefined {
     nodes,
     events: lost && [lost.send],
     describe,
+    labels,
   }
 }
 
@@ -353,7 +359,8 @@ function findLostCheckpoints(id: NodeId, { run, from, names }: Context): OwnFind
       text: `${describeWipe()}, and ${names(orphan.node)} keeps the orphan ${orphan.name}, whose send is now undone`,
       remark: 'Rollback recovery assumes that checkpoints are on stable storage',
     })
-    return { ...aboutRecovery(id, from), kind: 'diverged', describe }
+    const labels = [{ nodes: [orphan.node], text: `keeps orphan ${orphan.name}` }, { text: 'lost its checkpoints' }]
+    return { ...aboutRecovery(id, from), kind: 'diverged', describe, labels }
   }
 
   const rollback = run.notes('rollsBack').find(({ values }) => values['from'] === id)
@@ -381,5 +388,6 @@ function findUnsavedEvents({ run, action, from, names }: Context): OwnFinding | 
       return `${names(crashed.id)} has no event after ${saved}, so its crash undoes no send and creates no orphan`
     return `${names(crashed.id)} loses ${countWithNoun(length, 'event')} after ${saved}, and the search for a recovery line waits for its restart`
   }
-  return { ...aboutRecovery(crashed.id, from), kind: length === 0 ? 'tolerated' : 'blocked', describe }
+  const labels = [{ text: `lost ${countWithNoun(length, 'event')}`, detail: 'recovery needs its restart' }]
+  return { ...aboutRecovery(crashed.id, from), kind: length === 0 ? 'tolerated' : 'blocked', describe, labels }
 }

@@ -35,6 +35,7 @@ const serviceInvariant = (
   title: string,
   isViolated: (service: Service) => boolean,
   why: (rack: string, service: number) => string,
+  text: string,
 ): Invariant<null, State> => ({
   id,
   title,
@@ -43,9 +44,10 @@ const serviceInvariant = (
     if (before.context === after.context) return { state }
     const index = getServices(after.context).findIndex(isViolated)
     const previous = getServices(before.context)[index]
-    return index < 0 || (previous && isViolated(previous))
-      ? { state }
-      : { state, violation: { why: why(after.id, index + 1), nodes: [after.id] } }
+    if (index < 0 || (previous && isViolated(previous))) return { state }
+
+    const halves = [{ node: after.id, text, detail: `service ${index + 1}` }]
+    return { state, violation: { why: why(after.id, index + 1), nodes: [after.id], halves } }
   },
 })
 
@@ -54,6 +56,7 @@ const failuresAreDetected = serviceInvariant(
   'Failure detection: every failed machine is being rebuilt',
   ({ machines }) => machines.some(({ works, dueAt }) => !works && dueAt === null),
   (rack, service) => `A machine for service ${service} in ${rack} had failed and was not being rebuilt.`,
+  'missed a failure',
 )
 
 const noIdleSpare = serviceInvariant(
@@ -61,6 +64,7 @@ const noIdleSpare = serviceInvariant(
   'Failover: a service with a working machine is either up or failing over',
   (service) => !isServiceUp(service) && service.movedAt === null && service.machines.some(({ works }) => works),
   (rack, service) => `Service ${service} in ${rack} was down although it had a working machine.`,
+  'did not fail over',
 )
 
 // Metrics

@@ -40,7 +40,8 @@ function toOutage(rack: Rack, context: Context): OwnFinding {
     const reason = hasSpares ? `the spares are in ${names(rack.id)} too` : 'there is no spare elsewhere'
     return `${describeStopped([rack.id], from, context)}, which takes down its ${countWithNoun(services.length, 'service')} at once, because ${reason}`
   }
-  return { ...about(rack, context), kind: 'blocked', describe }
+  const labels = [{ text: 'its services are down' }]
+  return { ...about(rack, context), kind: 'blocked', describe, labels }
 }
 
 /** Finds a fault or a repair after which its rack is running. */

@@ -176,7 +176,8 @@ const sequentialOutput: Invariant<OutputHistory, State> = {
     if (JSON.stringify(actual) === JSON.stringify(expected)) return { state: next }
     const condition = config['nondeterministic'] && first ? ` with the map output that R${first.reduce} read` : ''
     const why = `${after.id}’s job outputs ${formatWordCounts(actual)}, but a sequential run${condition} gives ${formatWordCounts(expected)}.`
-    return { state: next, violation: { why, nodes: [after.id] } }
+    const halves = [{ node: after.id, text: 'wrong job output' }]
+    return { state: next, violation: { why, nodes: [after.id], halves } }
   },
   whyVacuous: ({ hasFinished }) => (hasFinished ? undefined : 'No job has finished yet.'),
 }
@@ -196,7 +197,9 @@ const oneReducerPerKey: Invariant<Writes, State> = {
     )
     const [word] = write.pairs.find(([key]) => others.has(key)) ?? []
     if (word === undefined) return { state }
-    return { state, violation: { why: `${after.id} has the key “${word}” in two output files.`, nodes: [after.id] } }
+    const why = `${after.id} has the key “${word}” in two output files.`
+    const halves = [{ node: after.id, text: `“${word}” in two files` }]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
   whyVacuous: whyNoOutput,
 }
@@ -209,7 +212,8 @@ const atomicOutput: Invariant<Writes, State> = {
     const reduce = getReduceTask(before)
     if (event.type === 'crash' && reduce?.written && before.leaf.path === 'reducing') {
       const why = `${after.id} crashes after writing only part of its output to the final file of R${reduce.index}.`
-      return { state: writes, violation: { why, nodes: [after.id] } }
+      const halves = [{ node: after.id, text: `wrote only part of R${reduce.index}`, items: [`R${reduce.index}`] }]
+      return { state: writes, violation: { why, nodes: [after.id], halves } }
     }
     const write = getStoredWrite(event, before, after)
     if (!write) return { state: getSurvivingWrites(writes, after) }
@@ -218,7 +222,8 @@ const atomicOutput: Invariant<Writes, State> = {
     if (new Set(file.map(({ execution }) => execution)).size < 2) return { state }
     const lines = formatWordCounts(file.flatMap(({ pairs }) => pairs))
     const why = `The output file of R${write.reduce} on ${after.id} has lines from two executions: ${lines}.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const halves = [{ node: after.id, text: `R${write.reduce} written twice`, items: [`R${write.reduce}`] }]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
   whyVacuous: whyNoOutput,
 }
@@ -286,7 +291,11 @@ function findLostPartition({ running, lost, notReset, copies, committed }: JobPr
     )
     if (reduce < 0) continue
     const why = `R${reduce} waits forever: M${map}’s output was lost with ${worker}, but M${map} still counts as completed.`
-    return { why, nodes: [running.self, worker] }
+    const halves = [
+      { node: running.self, text: `counted M${map} as done` },
+      { node: worker, text: `lost M${map}’s output`, items: [`M${map}`] },
+    ]
+    return { why, nodes: [running.self, worker], halves }
   }
   return undefined
 }
@@ -310,7 +319,11 @@ const jobFinishes: Invariant<JobProgress, State> = {
       ...running.locations.flatMap(({ map, worker }) => (worker ? [] : `M${map}`)),
       ...running.reducedBy.flatMap((by, index) => (by ? [] : `R${index}`)),
     ]
-    return { why: `${running.self} is waiting for ${tasks.join(', ')}.`, nodes: [running.self] }
+    return {
+      why: `${running.self} is waiting for ${tasks.join(', ')}.`,
+      nodes: [running.self],
+      halves: [{ node: running.self, text: `waits for ${tasks.join(', ')}`, items: tasks, isWaiting: true }],
+    }
   },
   whyVacuous(state) {
     if (state.status === 'none') return 'No job has started yet.'

@@ -1,5 +1,6 @@
 import {
   because,
+  countWithNoun,
   describeLoss,
   describeLossCause,
   describeStopped,
@@ -41,6 +42,9 @@ const JOB = { type: 'job' }
 const LONG_WAIT_SECONDS = 11
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    wrong: { 'recordsTwice|writesEarly': [] },
+  },
   question: () => 'Can the job finish with the correct output?',
 
   clocks: () => CLOCK_USE,
@@ -109,6 +113,8 @@ const getTasks = ({ values }: Note): readonly string[] => String(values['tasks']
 /** Losing the coordinator or the last worker is news even if the job was stuck, so only those findings have nodes. */
 const STUCK = { kind: 'blocked', subject: JOB, nodes: [] } as const
 
+const labelStuckJob = (coordinator: NodeId) => ({ nodes: [coordinator], text: 'job cannot finish' })
+
 function findStuckJob(context: Context): OwnFinding | undefined {
   const outage = findStoppedCoordinator(context)
   const job = getRunningJob(context.run.to, context)
@@ -130,10 +136,11 @@ function findStoppedCoordinator(context: Context): OwnFinding | undefined {
   const nodes = [coordinator.id]
   const describe = () =>
     `no job can finish, because only the coordinator assigns tasks, and ${describeStopped(nodes, at, context)}`
-  return { ...STUCK, at, nodes, describe }
+  const labels = [{ text: 'assigns no tasks', detail: 'no job can finish' }]
+  return { ...STUCK, at, nodes, describe, labels }
 }
 
-function findNoWorkers({ workers }: CoordinatorState, context: Context): OwnFinding | undefined {
+function findNoWorkers({ self, workers }: CoordinatorState, context: Context): OwnFinding | undefined {
   const { run, from } = context
   const revivedAt = run.notes('revives').at(-1)?.at ?? from
   const hasNone = (time: Micros) => getRunningJob(time, context)?.workers.every(({ isFailed }) => isFailed) ?? false
@@ -141,10 +148,14 @@ function findNoWorkers({ workers }: CoordinatorState, context: Context): OwnFind
   if (at === undefined || revivedAt > (from + run.to) / 2) return undefined
 
   const describe = () => 'no worker answered its ping in time, so the coordinator cannot assign the remaining tasks'
-  return { ...STUCK, at, nodes: workers.map(({ id }) => id), describe }
+  const labels = [{ nodes: [self], text: 'has no worker left' }]
+  return { ...STUCK, at, nodes: workers.map(({ id }) => id), describe, labels }
 }
 
-function findLostOutput({ workers }: CoordinatorState, { run, history, from, names }: Context): OwnFinding | undefined {
+function findLostOutput(
+  { self, workers }: CoordinatorState,
+  { run, history, from, names }: Context,
+): OwnFinding | undefined {
   const note = history.notes('keepsCompleted', 'startsJob').at(-1)
   const isWaiting = ({ id, leaf }: NodeState<State>) =>
     leaf.path === 'shuffling' && workers.some((worker) => worker.id === id && !worker.isFailed)
@@ -152,7 +163,11 @@ function findLostOutput({ workers }: CoordinatorState, { run, history, from, nam
 
   const describe = () =>
     `the output of ${joinWithAnd(getTasks(note))} is on the failed worker ${names(getWorker(note))}, and completed map tasks do not run again`
-  return { ...STUCK, at: Math.max(from, note.at), events: [note.id], describe }
+  const labels = [
+    labelStuckJob(self),
+    { nodes: [getWorker(note)], text: 'output unavailable', items: getTasks(note), isNotice: true },
+  ]
+  return { ...STUCK, at: Math.max(from, note.at), events: [note.id], describe, labels }
 }
 
 const ASSIGNMENT = 'a task is reassigned only if its worker misses a ping'
@@ -199,7 +214,8 @@ function findStuckTask(job: CoordinatorState, context: Context): OwnFinding | un
 
   const describe = () =>
     `the job cannot finish: ${NEEDS[lost.message.type]?.why}, but ${describeLossCause(lost, context)}`
-  return { ...STUCK, at: Math.max(from, lost.at), events: [lost.send], describe }
+  const labels = [labelStuckJob(job.self)]
+  return { ...STUCK, at: Math.max(from, lost.at), events: [lost.send], describe, labels }
 }
 
 /** Finds a job whose tasks have stayed with the same workers for half of the observed time. */
@@ -210,7 +226,8 @@ function findNoProgress(job: CoordinatorState, { run, from }: Context): OwnFindi
 
   const describe = () =>
     `the coordinator keeps waiting for ${joinWithAnd(tasks.map(formatTask))}, because ${ASSIGNMENT}`
-  return { ...STUCK, at, describe }
+  const labels = [labelStuckJob(job.self)]
+  return { ...STUCK, at, describe, labels }
 }
 
 function findForgottenJob(context: Context): OwnFinding | undefined {
@@ -221,7 +238,8 @@ function findForgottenJob(context: Context): OwnFinding | undefined {
 
   const kind = run.notes('startsJob').length > 0 ? 'delayed' : 'blocked'
   const describe = () => 'the running job is lost, because the coordinator kept its task table only in memory'
-  return { kind, at: from, subject: { type: 'task table' }, nodes: [job.self], events: [restart.id], describe }
+  const labels = [{ text: 'lost the job', isNotice: true }]
+  return { kind, at: from, subject: { type: 'task table' }, nodes: [job.self], events: [restart.id], describe, labels }
 }
 
 function findErasedOutput({ run, action, from, names }: Context): OwnFinding | undefined {
@@ -232,7 +250,8 @@ function findErasedOutput({ run, action, from, names }: Context): OwnFinding | u
 
   const describe = () =>
     `${names(action.node)} loses the committed output, and completed reduce tasks do not run again, because MapReduce assumes a replicated file system`
-  return { kind: 'different-result', at: from, subject: { type: 'output' }, nodes: [action.node], describe }
+  const labels = [{ text: 'lost the output' }]
+  return { kind: 'different-result', at: from, subject: { type: 'output' }, nodes: [action.node], describe, labels }
 }
 
 // A job that goes on
@@ -256,6 +275,14 @@ function findRerun(context: Context): OwnFinding | undefined {
   })
 
   const subject = { type: 'task', id: tasks[0] }
+  const labels = [
+    {
+      nodes: [worker],
+      text: `${countWithNoun(tasks.length, 'task')} taken away`,
+      detail: 'to run again',
+      items: tasks,
+    },
+  ]
   return {
     kind: 'failover',
     at: first.at,
@@ -263,6 +290,7 @@ function findRerun(context: Context): OwnFinding | undefined {
     nodes: [first.node, worker],
     events: resets.map(({ id }) => id),
     describe,
+    labels,
   }
 }
 
@@ -298,7 +326,8 @@ function findWait(rerun: OwnFinding | undefined, context: Context): OwnFinding |
     const cause = lost ? describeLossCause(lost, context) : describeStopped([worker], at, context)
     return `${cause}, which holds up the job until the coordinator’s ping times out`
   }
-  return { kind: 'delayed', at, subject: JOB, nodes: [worker], describe }
+  const labels = [{ text: 'holds up the job', until: rerun.at }]
+  return { kind: 'delayed', at, subject: JOB, nodes: [worker], describe, labels, missing: lost && [lost] }
 }
 
 function findFinishedJob(context: Context): OwnFinding | undefined {
@@ -325,12 +354,18 @@ function findFinishedJob(context: Context): OwnFinding | undefined {
 }
 
 /** A stopped message shows the delay before the job ends. */
-function explainLateEnd({ at }: Note, lateness: Micros, context: Context): Pick<OwnFinding, 'at' | 'describe'> {
+function explainLateEnd(
+  { at }: Note,
+  lateness: Micros,
+  context: Context,
+): Pick<OwnFinding, 'at' | 'describe' | 'labels' | 'missing'> {
   const { from, second, formatDuration } = context
   const lost = findStoppedStep(context)
   if (lost && lost.at <= at)
     return {
       at: lost.at,
+      labels: [{ text: 'job is delayed' }],
+      missing: [lost],
       describe: () => `the job takes longer, because ${STRAGGLER}, and ${describeLossCause(lost, context)}`,
     }
 
@@ -341,7 +376,8 @@ function explainLateEnd({ at }: Note, lateness: Micros, context: Context): Pick<
     const fact = `the job finishes ${formatDuration(lateness)} later`
     return cause ? because(fact, `${STRAGGLER}, and ${cause}`) : `${fact} than without this fault`
   }
-  return { at, describe }
+  const labels = [{ text: `job ${formatDuration(lateness)} late` }]
+  return { at, describe, labels }
 }
 
 function describeTimelyEnd(context: Context): string {

@@ -66,9 +66,9 @@ type DeliveryCheck = (
   after: DeliveryState,
   config: Config,
   numbers: ChunkedList<number>,
-) => string | undefined
+) => { readonly why: string; readonly text: string } | undefined
 
-/** Builds an invariant that calls `check` for each delivered message. `check` returns the violation's text, if any. */
+/** Builds an invariant that calls `check` for each delivered message. `check` returns the violation's sentence and label. */
 const createStreamInvariant = (id: string, title: string, check: DeliveryCheck): Invariant<StreamHistory> => ({
   id,
   title,
@@ -85,8 +85,11 @@ const createStreamInvariant = (id: string, title: string, check: DeliveryCheck):
     let violation: InvariantViolation | undefined
     for (const effect of deliveries) {
       const next = recordDelivery(current, state.positions[effect.id] ?? 0)
-      const why = check(after, effect, current, next, config, state.numbers[stream] ?? emptyChunkedList())
-      if (why !== undefined) violation ??= { why, nodes: [after.id], entries: [formatFlatValue(effect.value)] }
+      const problem = check(after, effect, current, next, config, state.numbers[stream] ?? emptyChunkedList())
+      if (problem) {
+        const halves = [{ node: after.id, text: problem.text }]
+        violation ??= { why: problem.why, nodes: [after.id], entries: [formatFlatValue(effect.value)], halves }
+      }
       current = next
     }
     const updated = { ...state, delivered: { ...state.delivered, [stream]: current } }
@@ -137,7 +140,10 @@ const noSilentGaps = createStreamInvariant(
       (position) => !getKnownGaps(server, from).includes(chunkedListAt(numbers, position - 1) ?? 0),
     )
     if (unnoticed.length === 0) return undefined
-    return `${server.id} delivered ${formatFlatValue(value)} from ${from} without detecting that it had missed ${formatSeqNumbers(unnoticed)}.`
+    return {
+      why: `${server.id} delivered ${formatFlatValue(value)} from ${from} without detecting that it had missed ${formatSeqNumbers(unnoticed)}.`,
+      text: `missed ${formatSeqNumbers(unnoticed)}`,
+    }
   },
 )
 
@@ -147,7 +153,10 @@ const deliveredInOrder = createStreamInvariant(
   (server, { from, value }, { highest }, after, config) => {
     const jumped = after.highest > highest + 1
     if (config['early'] !== 'wait' || !jumped) return undefined
-    return `${server.id} delivered ${formatFlatValue(value)} (number ${after.highest} from ${from}) before number ${highest + 1}.`
+    return {
+      why: `${server.id} delivered ${formatFlatValue(value)} (number ${after.highest} from ${from}) before number ${highest + 1}.`,
+      text: `number ${after.highest} before ${highest + 1}`,
+    }
   },
 )
 

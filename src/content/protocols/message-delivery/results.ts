@@ -106,7 +106,8 @@ function findFinalLoss(context: Context): OwnFinding | undefined {
   const describe = () =>
     `${names(lost.to)} misses a message, because ${describeLossCause(lost, context)}, and ${names(lost.from)} does not wait for an acknowledgement`
   const subject = { type: 'message', id: getId(lost) }
-  return { kind: 'different-result', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe }
+  const labels = [{ text: 'missed a message' }]
+  return { kind: 'different-result', at: lost.at, subject, nodes: [lost.to], events: [lost.send], describe, labels }
 }
 
 function explainViolation(statement: Statement, context: Context): string | undefined {

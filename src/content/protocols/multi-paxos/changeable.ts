@@ -108,7 +108,10 @@ const agreement: Omit<Invariant<ChunkedList<SlotValue | null>, ReplicaState>, 'i
         state = setSparseListItem(state, at, entry.value)
       } else if (first.id !== entry.value.id) {
         const why = `${formatValue(first)} was learned for slot ${at}, but ${id} later learned ${formatValue(entry.value)}.`
-        return { state, violation: { why, nodes: [id], entries: [`slot ${at}`] } }
+        const halves = [
+          { node: id, text: `learned ${formatValue(entry.value)}`, detail: `slot ${at} was ${formatValue(first)}` },
+        ]
+        return { state, violation: { why, nodes: [id], entries: [`slot ${at}`], halves } }
       }
     }
     return { state }

@@ -18,6 +18,7 @@ import {
   type NodeId,
   type NodeState,
   type StateOf,
+  type ViolationHalf,
 } from '#kit'
 import {
   NO_OP,
@@ -81,10 +82,13 @@ export interface AcceptanceHistory {
 function describeConflict(server: State, first: Acceptance, second: Acceptance): InvariantViolation {
   const describe = ({ value, ballot, by }: Acceptance) => `${value} in ballot ${ballot} (accepted by ${by.join(', ')})`
   const { slot } = second
+  const toHalf = (node: NodeId, { value }: Acceptance) => ({ node, text: `${value} chosen`, detail: `slot ${slot}` })
+  const witness = first.by.find((id) => id !== server.self) ?? server.self
 
   return {
     why: `Two values are chosen for slot ${slot}${nameGroup(server)}: ${describe(first)} and ${describe(second)}.`,
     nodes: [...new Set([...first.by, ...second.by])],
+    halves: [toHalf(witness, first), toHalf(server.self, second)],
     entries: [`slot ${slot}`],
   }
 }
@@ -216,7 +220,14 @@ const executedPrefixesAgree: Invariant<ListsByGroup<SlotFact>, State> = {
         state = setListItem(state, context.group, position, { slot, id, value, by: [self] })
       } else if (first.id !== id) {
         const why = `As command number ${position}${nameGroup(context)}, ${first.by.join()} executed ${first.value} (slot ${first.slot}), but ${self} later executed ${value} (slot ${slot}).`
-        return { state, violation: { why, nodes: [...new Set([...first.by, self])], entries: [`slot ${slot}`] } }
+        const halves = [
+          ...first.by.map((node) => ({ node, text: `executed ${first.value}`, detail: `as command ${position}` })),
+          { node: self, text: `executed ${value}`, detail: `as command ${position}` },
+        ]
+        return {
+          state,
+          violation: { why, nodes: [...new Set([...first.by, self])], entries: [`slot ${slot}`], halves },
+        }
       }
     }
 
@@ -254,12 +265,17 @@ const chosenCommandsAreExecuted: Invariant<ExecutionProgress, State> = {
     if (!isStuck) return { state }
 
     const why = `The leader, ${after.id}, proposes nothing for slot ${firstUnchosen}, so it cannot execute any later slot.`
-    return { state, violation: { why, nodes: [after.id], entries: [`slot ${firstUnchosen}`] } }
+    const halves = [{ node: after.id, text: `left slot ${firstUnchosen} empty` }]
+    return { state, violation: { why, nodes: [after.id], entries: [`slot ${firstUnchosen}`], halves } }
   },
   findWaiting({ chosen, by, executed }) {
     const isWaiting = chosen > executed
     if (!isWaiting) return undefined
-    return { why: `Slot ${chosen} is chosen, but no server has executed slot ${executed + 1} yet.`, nodes: [by] }
+    return {
+      why: `Slot ${chosen} is chosen, but no server has executed slot ${executed + 1} yet.`,
+      nodes: [by],
+      halves: [{ node: by, text: `cannot execute slot ${executed + 1}`, isWaiting: true }],
+    }
   },
 }
 
@@ -268,6 +284,7 @@ const oneLeaderPerBallot = electionSafetyInvariant<State>({
   id: 'one-leader-per-ballot',
   title: 'At most one leader per ballot',
   verbPhrase: 'led ballot',
+  termName: 'ballot',
   prefix: 'ballot ',
   getClaimedTerm(before, after) {
     const becameLeader = before.leaf !== after.leaf && isLeader(after) && !isLeader(before)
@@ -372,8 +389,14 @@ const isSameTxn = (a: TxnKey, b: TxnKey): boolean => a.serial === b.serial && a.
 const hasOutcomeAt = ({ outcomes }: TxnHistory, group: number): boolean => outcomes.some((one) => one.group === group)
 
 /** Records a violation, unless the check already has one. */
-function reportViolation(tracker: TxnTracker, id: TxnCheckId, txn: TxnHistory, why: string, by: NodeId[]): TxnTracker {
-  const violation = { why, nodes: [...new Set(by)], entries: [txn.name] }
+function reportViolation(
+  tracker: TxnTracker,
+  id: TxnCheckId,
+  txn: TxnHistory,
+  why: string,
+  halves: readonly ViolationHalf[],
+): TxnTracker {
+  const violation = { why, nodes: [...new Set(halves.map(({ node }) => node))], entries: [txn.name], halves }
   return { ...tracker, violations: { [id]: violation, ...tracker.violations } }
 }
 
@@ -397,7 +420,10 @@ function addAnnouncement(tracker: TxnTracker, txn: TxnHistory, by: NodeId, recor
   if (announced.record === record) return tracker
 
   const why = `${announced.by} announced ${announced.record} for ${txn.name}, but ${by} later announced ${record}.`
-  return reportViolation(tracker, 'decision-never-changes', txn, why, [announced.by, by])
+  return reportViolation(tracker, 'decision-never-changes', txn, why, [
+    { node: announced.by, text: `announced ${announced.record}`, detail: txn.name },
+    { node: by, text: `announced ${record}`, detail: txn.name },
+  ])
 }
 
 /** Reports a commit that did not take place in every group, or that changed the total balance. */
@@ -409,7 +435,10 @@ function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly G
   if (committer && dissenter) {
     const outcome = dissenter.record === 'ABORT' ? 'aborted it' : 'has no record of it'
     const why = `${committer.by} in G${committer.group} committed ${txn.name}, but ${dissenter.by}, the leader of G${dissenter.group}, ${outcome}.`
-    tracker = reportViolation(tracker, 'all-or-nothing', txn, why, [committer.by, dissenter.by])
+    tracker = reportViolation(tracker, 'all-or-nothing', txn, why, [
+      { node: committer.by, text: `committed ${txn.name}` },
+      { node: dissenter.by, text: `${dissenter.record === 'ABORT' ? 'aborted' : 'had no record of'} ${txn.name}` },
+    ])
   }
 
   const totalChange = outcomes.reduce((total, one) => total + one.change, 0)
@@ -417,8 +446,12 @@ function checkOutcomes(before: TxnTracker, txn: TxnHistory, outcomes: readonly G
   if (!isFinished || totalChange === 0) return tracker
 
   const why = `${txn.name} has ${totalChange > 0 ? 'raised' : 'lowered'} the total balance by ${Math.abs(totalChange)}.`
-  const nodes = outcomes.map(({ by }) => by)
-  return reportViolation(tracker, 'total-balance', txn, why, nodes)
+  const halves = outcomes.map(({ by, change }) => ({
+    node: by,
+    text: `balance changed by ${change}`,
+    detail: txn.name,
+  }))
+  return reportViolation(tracker, 'total-balance', txn, why, halves)
 }
 
 function addOutcome(before: TxnTracker, old: TxnHistory, outcome: GroupOutcome, at: Micros): TxnTracker {
@@ -563,6 +596,7 @@ const txnInvariants: readonly Invariant<TxnTracker, GroupMemberState>[] = [
       prepared && {
         why: `${prepared.txn.name} is prepared in G${prepared.group} and has no outcome there.`,
         nodes: [prepared.by],
+        halves: [{ node: prepared.by, text: `${prepared.txn.name} in doubt`, isWaiting: true }],
       },
   },
 ]

@@ -35,6 +35,10 @@ const ATTEMPT_NOTES = ['prepares']
 const SIGNALS = ['heartbeat', 'accept']
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    becameLeader: { 'promises|promisesAndReports': ['ballot', 'from=node'], prepares: ['node', 'ballot'] },
+    prepares: {},
+  },
   question: ({ config }) =>
     config.algorithm === 'multi-paxos'
       ? 'Can a leader get a majority to choose a value for each slot?'
@@ -68,7 +72,7 @@ export const results: ResultRules<State, Config> = {
       explainTransfer(statement, context) ?? explainWithLeader(statement, context, describeMultiPaxos(context))
     const locks = statement.kind === 'blocked' && describeHeldLocks(statement.at, context)
     if (!wording || !locks) return wording
-    return { text: typeof wording === 'string' ? wording : wording.text, remark: locks }
+    return typeof wording === 'string' ? { text: wording, remark: locks } : { ...wording, remark: locks }
   },
 }
 
@@ -93,7 +97,8 @@ function findLateSlot(context: Context): OwnFinding | undefined {
   const wait = `slot ${subject.id} must wait ${formatDuration(chosen.at - usual.at)} for a retransmission`
   const describe = () =>
     because(wait, `${describeLoss(lost, context)} and the majority needs ${names(lastReply.messageId.from)}`)
-  return { kind: 'delayed', at: usual.at, subject, nodes: [chosen.node], events: [lost.send], describe }
+  const labels = [{ text: `slot ${subject.id} delayed`, detail: `by ${formatDuration(chosen.at - usual.at)}` }]
+  return { kind: 'delayed', at: usual.at, subject, nodes: [chosen.node], events: [lost.send], describe, labels }
 }
 
 /** Names the leaders that are in doubt at `at`, unless a lock is released. */

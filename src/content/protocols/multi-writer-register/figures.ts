@@ -39,7 +39,15 @@ function findDiscarded(id: NodeId, stored: readonly CardCell[], input: FigureInp
   const held = toCell('held', 'heldStamp')
   const [winner, loser] = WINS.includes(conflict.note) ? [incoming, held] : [held, incoming]
   const isCurrent = stored.some(({ text, detail }) => text === winner.text && detail === winner.detail)
-  return isCurrent ? [{ ...loser, style: 'out' }] : []
+  return isCurrent ? [{ ...loser, style: 'out', write: findWrite(loser.text, input) }] : []
+}
+
+/** Returns the id of the request that wrote an assignment, unless several did. */
+function findWrite(assignment: string, { world }: FigureInput): string | undefined {
+  const writes = world.operations.filter(
+    ({ op: { key = '', value } }) => value !== undefined && formatAssignment(key, { value }) === assignment,
+  )
+  return writes.length === 1 ? writes[0]?.op.id : undefined
 }
 
 function getClockTitle(id: NodeId, { world }: FigureInput): Card['title'] {
@@ -93,7 +101,7 @@ function getCardsFigure(input: FigureInput): CardsFigure {
     }
   })
   const summary = input.isSandbox && order === 'version vector' ? [getComparisonCard(input)] : []
-  return { shape: 'polygon', servers: getDrawnServerIds(input), cards, summary }
+  return { shape: 'polygon', servers: getDrawnServerIds(input), cards, listsValues: true, summary }
 }
 
 export const figures = { cards: getCardsFigure }

@@ -21,6 +21,7 @@ const isServer = (node: NodeState): node is Server => node.role === 'server'
 const serverInvariant = (
   id: string,
   title: string,
+  text: string,
   check: (event: HandledNodeEvent, before: Server, after: Server, config: Config) => string | undefined,
 ): Invariant<null> => ({
   id,
@@ -29,7 +30,8 @@ const serverInvariant = (
   step(state, event, before, after, config) {
     if (!isServer(before) || !isServer(after) || before.context === after.context) return { state }
     const why = check(event, before, after, config as unknown as Config)
-    return why === undefined ? { state } : { state, violation: { why, nodes: [after.id] } }
+    if (why === undefined) return { state }
+    return { state, violation: { why, nodes: [after.id], halves: [{ node: after.id, text }] } }
   },
 })
 
@@ -48,6 +50,7 @@ const formatVersion = (key: string, version: Version): string =>
 const onlyNewerReplaces = serverInvariant(
   'only-newer-replaces',
   'Monotonic versions: a server never reverts to an older timestamp',
+  'lost its newest version',
   ({ type }, before, after, config) => {
     const isCovered = (old: Version, by: Version): boolean =>
       isSameVersion(old, by) ||
@@ -67,6 +70,7 @@ const onlyNewerReplaces = serverInvariant(
 const siblingsAreConcurrent = serverInvariant(
   'siblings-are-concurrent',
   'Siblings are always concurrent',
+  'kept an old sibling',
   (_event, before, after, config) => {
     for (const { key, newVersions } of changedKeys(before, after)) {
       const [first, second] = newVersions
@@ -99,6 +103,7 @@ function keyOf({ message }: HandledNodeEvent, { context }: Server): string {
 const clockCondition = serverInvariant(
   'causes-come-first',
   'Clock condition: a write gets a higher logical timestamp than every version already stored on the server that accepts it',
+  'timestamp too low',
   (event, before, after, config) => {
     const stamp = usesLogicalClock(config) ? getAssignedTimestamp(event, before, after) : undefined
     if (!stamp) return undefined
@@ -128,7 +133,10 @@ const timestampsIncrease: Invariant<Readonly<Record<NodeId, Timestamp>>> = {
     if (!previous || !current || previous.kind !== current.kind || compareTimestamps(current, previous) > 0)
       return { state }
     const why = `${after.id} issued timestamp ${formatTimestamp(current)} after it had already issued ${formatTimestamp(previous)}.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const halves = [
+      { node: after.id, text: `issued ${formatTimestamp(current)}`, detail: `after ${formatTimestamp(previous)}` },
+    ]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
 }
 

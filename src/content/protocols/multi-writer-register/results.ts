@@ -25,6 +25,11 @@ import { formatAssignment, mergeVersion, type Version } from './versions.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    saysOkAndDrops: { stamps: ['what=held'] },
+    replaces: { stamps: ['what'], 'stamps|asksFirst': ['what=held'] },
+    drops: { stamps: ['what'], 'stamps|asksFirst': ['what=held'] },
+  },
   question: ({ config }) =>
     config.order === 'version vector'
       ? 'Do the replicas converge, and keep every concurrent write?'

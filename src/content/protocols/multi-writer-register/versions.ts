@@ -229,4 +229,5 @@ export const formatCompetingVersions = (key: string, incoming: Version, stored: 
   heldStamp: formatVersionClock(stored),
 })
 
-export const formatAssignment = (key: string, { value }: Version): string => `${key} = ${formatValue(value)}`
+export const formatAssignment = (key: string, { value }: Pick<Version, 'value'>): string =>
+  `${key} = ${formatValue(value)}`

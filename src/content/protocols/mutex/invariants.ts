@@ -125,13 +125,15 @@ function findStarvedRequests(nodes: readonly Node[]): InvariantViolation | undef
       ({ from, voter, to }) =>
         `${from} waits for ${voter === to ? `${to}’s vote` : `${voter}’s vote, which ${to} holds`}`,
     )
-    return { why: `Deadlock: ${steps.join('; ')}.`, nodes: cycle.map(({ from }) => from), isCycle: true }
+    const halves = cycle.map(({ from, to }) => ({ node: from, text: `waits for ${to}`, isWaiting: true }))
+    return { why: `Deadlock: ${steps.join('; ')}.`, nodes: cycle.map(({ from }) => from), isCycle: true, halves }
   }
   const sentences = waiting
     .slice(0, MAX_WAITS_DESCRIBED)
     .map((node) => `${node.id} is waiting for ${describeWait(node)}.`)
   if (waiting.length > MAX_WAITS_DESCRIBED) sentences.push(`In total, ${waiting.length} nodes are waiting.`)
-  return { why: sentences.join(' '), nodes: waiting.map(({ id }) => id) }
+  const halves = waiting.map(({ id }) => ({ node: id, text: 'waits to enter', isWaiting: true }))
+  return { why: sentences.join(' '), nodes: waiting.map(({ id }) => id), halves }
 }
 
 // Invariants
@@ -161,7 +163,11 @@ const mutualExclusion: Guarantee<readonly NodeId[]> = {
     const state = [...inside, node]
     if (other === undefined) return { state }
     const why = `${node} entered the critical section while ${other} was in it.`
-    return { state, violation: { why, nodes: [other, node] } }
+    const halves = [
+      { node: other, text: 'was in critical section', noteValues: {}, noteIds: ['enters'] },
+      { node, text: 'entered it too', detail: `while ${other} was in it` },
+    ]
+    return { state, violation: { why, nodes: [other, node], halves } }
   },
   isResolved: (_violation, _before, _after, inside) => inside.length <= 1,
   whyNotGuaranteed: (config, { servers }) =>
@@ -199,7 +205,11 @@ const happenedBeforeOrder: Guarantee<{
     const earlier = enters && Object.values(previous.waiting).find((other) => happenedBefore(other, request))
     if (!earlier) return { state }
     const why = `${earlier.node}’s request happened before ${node}’s request, but ${node} entered first.`
-    return { state, violation: { why, nodes: [earlier.node, node] } }
+    const halves = [
+      { node: earlier.node, text: 'requested first' },
+      { node, text: 'entered first' },
+    ]
+    return { state, violation: { why, nodes: [earlier.node, node], halves } }
   },
   whyNotGuaranteed: ({ algorithm }) =>
     algorithm !== 'lamport' &&
@@ -223,7 +233,11 @@ const timestampOrder: Guarantee<{ sent: Readonly<Record<NodeId, number>>; last?:
     const state = { sent, last: request }
     if (!last || !isOlder(request, last)) return { state }
     const why = `The request ${formatRequest(last)} was granted before the request ${formatRequest(request)}.`
-    return { state, violation: { why, nodes: [...new Set([last.node, node])] } }
+    const halves = [
+      { node: last.node, text: 'entered first', detail: formatRequest(last) },
+      { node, text: 'had the older request', detail: formatRequest(request) },
+    ]
+    return { state, violation: { why, nodes: [...new Set([last.node, node])], halves } }
   },
 }
 
@@ -244,12 +258,20 @@ const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
     if (type === 'token' && sentInStep !== token.sentInStep) {
       return {
         state,
-        violation: { why: `${node} received a token from ${from} after a second token was created.`, nodes: [node] },
+        violation: {
+          why: `${node} received a token from ${from} after a second token was created.`,
+          nodes: [node],
+          halves: [{ node, text: 'got one of two tokens' }],
+        },
       }
     }
     if (type !== 'tokenTimeout' || token.holder === undefined) return { state }
     const why = `${node} created a token while ${token.holder} held another one.`
-    return { state, violation: { why, nodes: [node, token.holder] } }
+    const halves = [
+      { node: token.holder, text: 'held the token' },
+      { node, text: 'created a second token' },
+    ]
+    return { state, violation: { why, nodes: [node, token.holder], halves } }
   },
   whyNotGuaranteed: (config) => disclaimFencedRing(config as Config),
 }
@@ -265,7 +287,11 @@ const noStaleWrite: Guarantee<{ generation: number; writer?: NodeId }> = {
     const generation = Number(accepted['generation'])
     if (generation >= newest.generation) return { state: { generation, writer: from } }
     const why = `${node} accepted ${from}’s write with token ${generation} after ${newest.writer}’s write with token ${newest.generation}.`
-    return { state: newest, violation: { why, nodes: [node, from] } }
+    const halves = [
+      { node, text: `accepted old token ${generation}`, detail: `after token ${newest.generation}` },
+      { node: from, text: `wrote with token ${generation}` },
+    ]
+    return { state: newest, violation: { why, nodes: [node, from], halves } }
   },
   whyVacuous: ({ writer }) => (writer === undefined ? 'No shared resource has received a write.' : undefined),
 }

@@ -19,7 +19,9 @@ import {
   getObstacle,
   getRunningServers,
   getTarget,
+  illustrateWait,
   isClockFault,
+  type Illustration,
   type Micros,
   type NodeId,
   type NodeState,
@@ -51,6 +53,16 @@ function clocks({ config }: Context): string {
 }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    waiting: { 'asksCoordinator|multicasts|asksVoters|wantsToken|!enters': ['node'] },
+    wrong: { regenerates: [] },
+    queues: { 'grants|grantsNext': ['to=holder'], asksCoordinator: ['node=from'] },
+    grantsNext: { asksCoordinator: ['node=to'] },
+    asksVoters: {},
+    passesToken: {},
+    regenerates: {},
+    queuesCandidate: { 'votes|votesNext': ['node', 'candidate=holder'] },
+  },
   milestones: { enters: { phrase: 'enter the critical section' } },
 
   question: () => 'Does every request enter the critical section, one at a time?',
@@ -203,12 +215,9 @@ function findDeadlocked(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `${context.names(...cycle.fact)} are deadlocked, because each holds a vote that another of them needs`
-  return toBlocked(
-    cycle.at,
-    describe,
-    context,
-    'Without deadlock handling, overlapping requests can deadlock even without a fault',
-  )
+  const remark = 'Without deadlock handling, overlapping requests can deadlock even without a fault'
+  const labels = [{ nodes: cycle.fact, text: 'deadlocked', detail: 'waits for a vote' }]
+  return { ...toBlocked(cycle.at, describe, context, remark), labels }
 }
 
 function getNeededNodes(node: State): readonly NodeId[] {
@@ -236,15 +245,30 @@ function findBlockedNextRequest(context: Context): OwnFinding | undefined {
     const at = Math.max(stoppedAt, run.notes('enters').findLast((note) => note.node === id)?.at ?? 0)
     const describe = () =>
       `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${describeStopped(getNeededNodes(node), at, context)}`
-    return { ...toBlocked(at, describe, context), nodes: [id] }
+    return { ...toBlocked(at, describe, context), nodes: [id], labels: [{ text: 'cannot enter next time' }] }
   }
   return undefined
 }
 
 /** A wait on which a request depends. The node that waits can also be its coordinator or one of its voters. */
 interface Dependency extends Wait {
+  readonly requester: NodeId
+  /** The type of the awaited message. */
+  readonly type: string
   readonly requestedAt: Micros
   readonly describe: () => string
+}
+
+const PERMISSION_TYPES: Partial<Record<State['kind'], string>> = {
+  lamport: 'ack',
+  'ricart-agrawala': 'reply',
+  'token-ring': 'token',
+}
+
+function illustrateDependency(dependency: Dependency, context: Context): Illustration {
+  const { node, requester, type } = dependency
+  const { labels = [], missing } = illustrateWait(dependency, type, context)
+  return { labels: node === requester ? labels : [...labels, { nodes: [requester], text: 'cannot enter' }], missing }
 }
 
 function findBlockedRequest(context: Context): OwnFinding | undefined {
@@ -260,10 +284,13 @@ function findBlockedRequest(context: Context): OwnFinding | undefined {
   if (broken) return broken
 
   const last = dependencies.at(-1)
-  return (
-    last &&
-    toBlocked(Math.max(from, last.requestedAt, last.since), () => `${last.describe()}, and keeps waiting`, context)
-  )
+  if (!last) return undefined
+
+  const at = Math.max(from, last.requestedAt, last.since)
+  return {
+    ...toBlocked(at, () => `${last.describe()}, and keeps waiting`, context),
+    ...illustrateDependency(last, context),
+  }
 }
 
 /** Finds the fault that keeps a wait from ending. */
@@ -271,7 +298,8 @@ function findBroken(dependency: Dependency, context: Context): OwnFinding | unde
   const { peers, since, requestedAt, describe } = dependency
   const blame = (time: Micros, describeCause: (at: Micros) => string | undefined) => {
     const at = Math.max(context.from, requestedAt, since, time)
-    return toBlocked(at, () => `${describe()}, but ${describeCause(at)}`, context)
+    const blocked = toBlocked(at, () => `${describe()}, but ${describeCause(at)}`, context)
+    return { ...blocked, ...illustrateDependency(dependency, context) }
   }
 
   const missing = findMissing(dependency, context)
@@ -309,7 +337,17 @@ function listDependencies({ id, context: node }: Node, context: Context): readon
     const since = getHoldingTime(keeper, holder, context)
     const needs = ({ to, message }: UndeliveredMessage) =>
       (to === keeper ? ['release', 'relinquish'] : ['grant', 'inquire']).includes(message.type)
-    return { node: keeper, peers: [holder], since, until: run.to, needs, requestedAt, describe }
+    return {
+      node: keeper,
+      peers: [holder],
+      since,
+      until: run.to,
+      needs,
+      requester: id,
+      type: 'release',
+      requestedAt,
+      describe,
+    }
   }
 
   const head = node.kind === 'lamport' && awaited.length === 0 ? node.queue[0]?.node : undefined
@@ -333,6 +371,8 @@ function listDependencies({ id, context: node }: Node, context: Context): readon
     since: requestedAt,
     until: run.to,
     needs: ({ from, message }) => (from === id ? ['request'] : ['grant', 'reply', 'ack']).includes(message.type),
+    requester: id,
+    type: PERMISSION_TYPES[node.kind] ?? 'grant',
     requestedAt,
     describe: () => `${names(id)} needs ${describePermissions(node, context)} to enter`,
   }
@@ -375,10 +415,12 @@ function findStoppedToken(context: Context): OwnFinding | undefined {
   const last = moves.findLast(({ message }) => message.type === 'token')
   if (!last) return undefined
 
+  const text = last.kind === 'send' ? 'gets no token' : 'token stopped here'
   const stop = (at: Micros, describe: () => string) => ({
     ...toBlocked(Math.max(from, at), () => `no node can enter without the token, and ${describe()}`, context),
     subject: { type: 'token' },
     events: [last.id],
+    labels: [{ nodes: [last.messageId.to], text, detail: 'no node can enter' }],
   })
   if (last.kind === 'send') {
     const lost = history.undelivered.find(({ send }) => send === last.id)
@@ -415,6 +457,7 @@ function findBrokenRing(context: Context): OwnFinding | undefined {
     ...toBlocked(Math.max(context.from, lost.at), describe, context),
     subject: { type: 'token' },
     events: [lost.send],
+    labels: [{ nodes: [lost.from], text: 'cannot pass a token' }],
   }
 }
 

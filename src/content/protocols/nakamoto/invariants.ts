@@ -9,6 +9,7 @@ import {
   type Micros,
   type NodeId,
   type NodeState,
+  type InvariantViolation,
 } from '#kit'
 import { diffBlockChains, GENESIS_BLOCK_TREE, getChainTip, setValueForCoin } from './block-tree.ts'
 import type { BlockTree, ValuesByCoin } from './block-tree.ts'
@@ -34,19 +35,22 @@ const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, State> = {
     if (!change) return { state }
     const initial = state[node] ?? emptyChunkedList<string>()
     let spentIn = initial
-    let why = ''
+    let violation: InvariantViolation | undefined
     for (const { payments } of change.removed)
       for (const { coin } of payments) spentIn = setValueForCoin(spentIn, coin, null)
     for (const { id, payments } of change.added) {
       for (const { coin } of payments) {
         const earlier = chunkedListAt(spentIn, coin)
         const where = earlier === id ? `block ${id}` : `blocks ${earlier} and ${id}`
-        if (earlier) why ||= `${node}’s chain spends coin ${coin} twice, in ${where}.`
+        if (earlier) {
+          const halves = [{ node, text: `coin ${coin} spent twice`, items: [id] }]
+          violation ??= { why: `${node}’s chain spends coin ${coin} twice, in ${where}.`, nodes: [node], halves }
+        }
         spentIn = setValueForCoin(spentIn, coin, id)
       }
     }
     if (spentIn === initial) return { state }
-    return { state: { ...state, [node]: spentIn }, ...(why && { violation: { why, nodes: [node] } }) }
+    return { state: { ...state, [node]: spentIn }, ...(violation && { violation }) }
   },
 }
 
@@ -76,7 +80,8 @@ const forksResolve: Invariant<Deliveries, State> = {
     const next = { attackers, complete: { ...complete, [node]: [...known.slice(-REMEMBERED_BLOCKS), id] } }
     if (tip.height >= height) return { state: next }
     const why = `${node} has received the whole chain of block ${id}, but stays on the shorter branch of block ${tip.id}.`
-    return { state: next, violation: { why, nodes: [node, from] } }
+    const halves = [{ node, text: 'kept the shorter branch', items: [tip.id] }]
+    return { state: next, violation: { why, nodes: [node, from], halves } }
   },
 }
 
@@ -100,7 +105,15 @@ const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, State> = {
         if (payee === node) continue
         const outcome = payee ? `pays that coin to ${payee}` : 'does not contain the payment'
         const why = `${node} accepted coin ${coin} in block ${id}, but then switched to a chain that ${outcome}.`
-        return { state, violation: { why, nodes: [node, from] } }
+        const halves = [
+          {
+            node,
+            text: 'payment reversed',
+            detail: payee ? `coin ${coin} went to ${payee}` : `coin ${coin}`,
+            items: [id],
+          },
+        ]
+        return { state, violation: { why, nodes: [node, from], halves } }
       }
     }
     return { state }
@@ -141,7 +154,11 @@ const paymentsAreAccepted: Invariant<WaitingPayments, State> = {
     const payment = waiting.find(({ to }) => !faulty.includes(to))
     if (!payment) return undefined
     const { coin, from, to } = payment
-    return { why: `${to} has not accepted ${from}’s payment of coin ${coin} yet.`, nodes: [to, from] }
+    return {
+      why: `${to} has not accepted ${from}’s payment of coin ${coin} yet.`,
+      nodes: [to, from],
+      halves: [{ node: to, text: `waits for coin ${coin}`, isWaiting: true }],
+    }
   },
 }
 

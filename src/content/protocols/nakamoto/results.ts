@@ -38,6 +38,13 @@ const NEW_BLOCKS = ['findsBlock', 'findsBlockWithPayments']
 const CHAIN = { type: 'chain' }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    paymentLost: { acceptsPayment: ['node', 'coin'], reorganizes: ['node'] },
+    paymentUnconfirmed: { acceptsPayment: ['node', 'coin'], reorganizes: ['node'] },
+    acceptsPayment: {},
+    sendsBlock: {},
+    publishesDoubleSpend: { startsSecretBranch: ['node'] },
+  },
   question: () => 'Do the miners still build one chain?',
 
   clocks: () => CLOCK_USE,
@@ -111,7 +118,19 @@ function findFork(context: Context): OwnFinding | undefined {
   const at = Math.max(onset, lost?.at ?? onset)
 
   const describe = () => describeFork(first.id, rival.id, at, context)
-  return { kind: 'diverged', at, subject: CHAIN, nodes: miners.map(({ id }) => id), describe }
+  const labels = [
+    { nodes: [first.id], text: 'on one branch' },
+    { nodes: [rival.id], text: 'on another branch' },
+  ]
+  return {
+    kind: 'diverged',
+    at,
+    subject: CHAIN,
+    nodes: miners.map(({ id }) => id),
+    describe,
+    labels,
+    missing: lost && [lost],
+  }
 }
 
 function describeFork(node: NodeId, rival: NodeId, at: Micros, context: Context): string {
@@ -142,7 +161,8 @@ function findAttack({ run, action, names }: Context): OwnFinding | undefined {
 
     const describe = () =>
       `${names(node)} abandons ${values['removed']}, because ${names(block.miner)} has published a longer branch that it mined in secret`
-    return { kind: 'different-result', ...aboutBlock(note), describe }
+    const labels = [{ text: 'abandoned its branch', detail: `for ${names(block.miner)}’s` }]
+    return { kind: 'different-result', ...aboutBlock(note), describe, labels }
   }
   return undefined
 }

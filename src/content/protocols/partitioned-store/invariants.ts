@@ -140,7 +140,11 @@ const noRowAssignedTwice: Invariant<Sales, State> = {
           earlier.by === after.id
             ? `${after.id} assigned ${name} to ${earlier.value} and then to ${value}.`
             : `${earlier.by} assigned ${name} to ${earlier.value}, and ${after.id} assigned it to ${value}${isSplit ? ' (split brain)' : ''}.`
-        violation ??= { why, nodes: [earlier.by, after.id], entries: [name] }
+        const halves = [
+          { node: earlier.by, text: `gave ${name} to ${earlier.value}` },
+          { node: after.id, text: `gave ${name} to ${value}` },
+        ]
+        violation ??= { why, nodes: [earlier.by, after.id], entries: [name], halves }
       }
       next[name] ??= { op: row.op, value, by: after.id }
     }
@@ -169,7 +173,11 @@ const toViolation = ({ nodes, calls, rows }: ReplicaDivergence, suffix = ''): In
   why: `After executing the same ${calls === 1 ? 'call' : `${calls} calls`}, ${formatRows(rows)}${suffix}.`,
   nodes,
   entries: rows,
+  halves: nodes.map((node) => ({ node, text: describeOwnRow(node, rows), detail: 'after the same calls' })),
 })
+
+const describeOwnRow = (node: NodeId, rows: readonly string[]): string =>
+  rows.find((row) => row.startsWith(`${node} `))?.replace(node, 'had') ?? 'lacked a row'
 
 /** Formats rows as `n1 had ticket 1 = 4 and n2 had ticket 1 = 2`. */
 const formatRows = (rows: readonly string[]): string => rows.map((row) => row.replace(' ', ' had ')).join(' and ')
@@ -314,7 +322,11 @@ const noDirtyReads: Invariant<ReadHistory, State> = {
     const name = `${key} ${row.number} = ${String(row.value)}`
     const next = state.leaders[partition]?.node ?? after.id
     const why = `${client} read ${name} from ${node}, but ${next} continued as the leader without that row.`
-    return { state, violation: { why, nodes: [node, next], entries: [name] } }
+    const halves = [
+      { node: client, text: `read ${name}` },
+      { node: next, text: `lacked ${name}`, detail: 'as the leader' },
+    ]
+    return { state, violation: { why, nodes: [node, next], entries: [name], halves } }
   },
 }
 

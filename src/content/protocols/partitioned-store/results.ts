@@ -141,7 +141,13 @@ function toShutdown(stop: Note, context: Context): OwnFinding {
   if (usual && isDatabaseUp && !isRepair && Math.abs(at - usual.at) >= second)
     return { ...about, kind: 'side-effect', describe: () => describeShiftedStop(stop, at - usual.at, context) }
 
-  return { ...about, kind: isDatabaseUp ? 'declared-dead' : 'blocked', describe: () => describeStop(stop, context) }
+  const labels = [{ text: 'shut itself down', isNotice: true }]
+  return {
+    ...about,
+    labels,
+    kind: isDatabaseUp ? 'declared-dead' : 'blocked',
+    describe: () => describeStop(stop, context),
+  }
 }
 
 const findTimeoutOf = ({ step }: Note, { run }: Context) => run.notes('misses').find((note) => note.step === step)
@@ -188,6 +194,10 @@ function findSeparateClusters(context: Context): OwnFinding | undefined {
 
     const describe = () =>
       `there are two clusters, one with ${names(...other)} and one with ${names(...own)}, and each has a replica of every shard`
+    const labels = [
+      { nodes: other, text: 'in one cluster' },
+      { nodes: own, text: 'in another cluster' },
+    ]
     return {
       kind: 'split-brain',
       at,
@@ -195,6 +205,7 @@ function findSeparateClusters(context: Context): OwnFinding | undefined {
       nodes: [...other, ...own],
       events: [note.id],
       describe,
+      labels,
     }
   }
   return undefined
@@ -308,7 +319,8 @@ function reviewCallAtShutdown(finding: Finding, context: Context): Revision | un
   const isMinority = stop.note === 'stopsAsSmaller' || stop.note === 'stopsAsHalf'
   const purpose = isMinority ? 'to prevent a split brain' : 'because a shard has no replica left'
   const describe = (fact: string) => `${fact}, and its server, ${context.names(stop.node)}, shuts down ${purpose}`
-  return { at: Math.max(finding.at, stop.at), events: [stop.id], describe }
+  const labels = [{ nodes: [stop.node], text: 'shut itself down', isNotice: true }]
+  return { at: Math.max(finding.at, stop.at), events: [stop.id], describe, labels }
 }
 
 function explainNoCluster(statement: Statement, context: Context) {
@@ -356,7 +368,8 @@ const findLostReplication = ({ undelivered }: Statement) =>
 function explainMissingReplica(statement: Statement, context: Context) {
   const lost = findLostReplication(statement)
   if (!lost || findNextArrival(lost, context)) return undefined
-  return because(statement.fact, `a call waits for every replica, and ${describeLossCause(lost, context)}`)
+  const text = because(statement.fact, `a call waits for every replica, and ${describeLossCause(lost, context)}`)
+  return { text, missing: [lost] }
 }
 
 function explainStall(statement: Statement, context: Context) {

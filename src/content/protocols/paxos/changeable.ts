@@ -38,7 +38,10 @@ const facts: readonly Fact<State>[] = [
 interface Claim {
   readonly value: Value
   readonly why: string
+  readonly node: string
 }
+
+const toHalf = ({ node, value }: Claim) => ({ node, text: `decided ${formatFlatValue(value)}` })
 
 /** A change may have other quorums, so a value counts only once a server learns it or responds with it. */
 const agreement: Omit<Invariant<Claim | null, State>, 'id'> = {
@@ -49,15 +52,23 @@ const agreement: Omit<Invariant<Claim | null, State>, 'id'> = {
 
     const claims: Claim[] = []
     if (chosen && chosen !== before.context.chosen)
-      claims.push({ value: chosen.value, why: `${id} concluded that ${formatFlatValue(chosen.value)} was chosen` })
+      claims.push({
+        node: id,
+        value: chosen.value,
+        why: `${id} concluded that ${formatFlatValue(chosen.value)} was chosen`,
+      })
     for (const { to, message } of getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')) {
       const { outcome, value = null } = message
-      if (outcome === 'ok') claims.push({ value, why: `${id} responded to ${to} with ${formatFlatValue(value)}` })
+      if (outcome === 'ok')
+        claims.push({ node: id, value, why: `${id} responded to ${to} with ${formatFlatValue(value)}` })
     }
 
     const state = first ?? claims[0] ?? null
     const other = claims.find(({ value }) => JSON.stringify(value) !== JSON.stringify(state?.value))
-    return other ? { state, violation: { why: `${state?.why}, but ${other.why}.`, nodes: [id] } } : { state }
+    if (!state || !other) return { state }
+
+    const halves = [state, other].map(toHalf)
+    return { state, violation: { why: `${state.why}, but ${other.why}.`, nodes: [id], halves } }
   },
 }
 

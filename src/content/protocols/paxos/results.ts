@@ -16,6 +16,7 @@ import {
   getRunningServers,
   getServerIds,
   ifDecided,
+  illustrateMissingQuorum,
   majorityOf,
   plural,
   type Finding,
@@ -36,6 +37,10 @@ type Context = ResultContext<State>
 const VALUE = { type: 'value' }
 
 export const results: ResultRules<State> = {
+  premises: {
+    chosen: { 'accepts|breaksPromise': ['n', 'value'] },
+    proposes: {},
+  },
   question: () => 'Can a majority still choose one value?',
 
   clocks: () => 'Paxos uses clocks only to time retries, and orders proposals by their numbers',
@@ -177,7 +182,7 @@ function getQuorum(node: NodeId, replies: readonly string[], context: Context): 
 }
 
 /** Explains a request by a server that has received it, and whose proposals get too few replies. */
-function explainBlocked({ request, at }: Finding, context: Context): string | undefined {
+function explainBlocked({ request, at }: Finding, context: Context): Wording | undefined {
   const { run, from } = context
   const running = getRunningServers(Math.max(at, from), context).map(({ id }) => id)
   const proposer = request && getRequestReceivers(request, run.to, context).find((id) => running.includes(id))
@@ -185,7 +190,9 @@ function explainBlocked({ request, at }: Finding, context: Context): string | un
   if (!proposal) return undefined
 
   const quorum = getQuorum(proposal.node, ['promise', 'accepted', 'refuse', 'chosen'], context)
-  return describeMissingQuorum(quorum, 'for its proposal', { since: proposal.at, until: run.to }, context)
+  const period = { since: proposal.at, until: run.to }
+  const text = describeMissingQuorum(quorum, 'for its proposal', period, context)
+  return text && { text, ...illustrateMissingQuorum(quorum, 'gets no quorum', period, context) }
 }
 
 /** Finds a proposer that gets its replies, but keeps starting again. */
@@ -200,7 +207,8 @@ function reviewRetries(finding: Finding, context: Context): Revision | undefined
     text: because(fact, `${context.names(retry.node)} keeps timing out before it gets Accepted from a majority`),
     remark: describeNoteTiming(retry, getServerIds(at, context), context),
   })
-  return { at: Math.max(at, retry.at), events: [retry.id], describe }
+  const labels = [{ nodes: [retry.node], text: 'keeps timing out' }]
+  return { at: Math.max(at, retry.at), events: [retry.id], describe, labels }
 }
 
 /** A proposer that learns nothing from this many proposals is stuck. */
@@ -219,7 +227,8 @@ function findEndlessRetries({ run, names }: Context): OwnFinding | undefined {
 
   const describe = () =>
     `${names(retry.node)} does not learn the chosen value, because it keeps timing out before it gets Accepted from a majority`
-  return { kind: 'blocked', at: retry.at, subject: VALUE, nodes: [retry.node], events: [retry.id], describe }
+  const labels = [{ text: 'keeps timing out', detail: 'learns no value' }]
+  return { kind: 'blocked', at: retry.at, subject: VALUE, nodes: [retry.node], events: [retry.id], describe, labels }
 }
 
 /** Fewer preempted proposals are ordinary contention. */
@@ -243,7 +252,16 @@ function findDuel({ run, history, from, names }: Context): OwnFinding | undefine
 
   const describe = () =>
     `no value is chosen, because ${names(...nodes)} keep preempting each other with higher proposal numbers`
-  return { kind: 'blocked', at: last.at, subject: VALUE, nodes, events: preempted.map(({ id }) => id), describe }
+  const labels = [{ text: 'keeps being preempted', detail: 'no value is chosen' }]
+  return {
+    kind: 'blocked',
+    at: last.at,
+    subject: VALUE,
+    nodes,
+    events: preempted.map(({ id }) => id),
+    describe,
+    labels,
+  }
 }
 
 function explainOtherValue(statement: Statement, context: Context): Wording | undefined {

@@ -57,6 +57,13 @@ interface ExecutionHistory {
   readonly disputedCount: number
 }
 
+const toHalf = ({ replica, request, seq }: Execution) => ({
+  node: replica,
+  text: `executed ${isNullRequest(request) ? 'a null request' : request.operation}`,
+  detail: `as number ${seq}`,
+  noteValues: { seq },
+})
+
 function describeRequest(request: Request, other: Request): string {
   if (isNullRequest(request)) return 'the null request'
   const { client, timestamp, operation } = request
@@ -83,6 +90,7 @@ const agreement = {
       violation ??= {
         why: `${earlier.replica} executed ${describeRequest(earlier.request, request)} as number ${seq}, but ${replica} executed ${describeRequest(request, earlier.request)}.`,
         nodes: [...new Set([earlier.replica, replica])],
+        halves: [earlier, execution].map(toHalf),
       }
     }
     return { state: { first, disputedCount }, ...(violation && { violation }) }
@@ -106,7 +114,8 @@ const validity: Invariant<Readonly<Record<NodeId, ChunkedList<string>>>> = {
     )
     if (!forged) return { state: submitted }
     const why = `${after.id} executed ${forged.request.operation} as number ${forged.seq}, but no client sent that request.`
-    return { state: submitted, violation: { why, nodes: [after.id] } }
+    const halves = [{ ...toHalf(forged), detail: 'a forged request' }]
+    return { state: submitted, violation: { why, nodes: [after.id], halves } }
   },
 }
 
@@ -148,7 +157,10 @@ const correctResults: Invariant<OpenRequests> = {
     const result = request && findAcceptedResult(effects)
     if (!request || result === undefined || request.results.includes(Number(result))) return { state }
     const why = `${after.id} accepted the result ${String(result)} for ${request.operation}, which no correct replica had computed.`
-    return { state, violation: { why, nodes: [after.id] } }
+    const halves = [
+      { node: after.id, text: 'accepted a wrong result', detail: `${String(result)} for ${request.operation}` },
+    ]
+    return { state, violation: { why, nodes: [after.id], halves } }
   },
 }
 
@@ -163,6 +175,7 @@ const requestsComplete: Invariant<OpenRequests> = {
       request && {
         why: `${request.client} is waiting for the result of ${request.operation}.`,
         nodes: [request.client],
+        halves: [{ node: request.client, text: 'waits for a result', detail: request.operation, isWaiting: true }],
       }
     )
   },

@@ -37,6 +37,9 @@ import { getPrimary, getQuorumSize, type Config, type Request } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    startsView: { 'suspects|abandonsViewChange': ['view'] },
+  },
   question: () => 'Can a quorum of replicas agree on the order of requests?',
 
   clocks: ({ config }) =>
@@ -85,10 +88,14 @@ function reviewFutileViewChange({ kind, at }: Finding, context: Context): Revisi
 
   const describe = () =>
     `replicas time out before they execute ${names(request.client)}’s ${formatRequest(request)}, and one view change is not enough`
+  const labels = [
+    { nodes: [request.client], text: 'request waits', detail: 'the view keeps changing', until: request.returnedAt },
+  ]
   return {
     kind: request.outcome === 'ok' ? 'delayed' : 'blocked',
     subject: { type: 'request', id: request.op.id },
     describe,
+    labels,
   }
 }
 
@@ -115,6 +122,9 @@ function findStuckViewChange(context: Context): OwnFinding | undefined {
   const goal = traitor ? `replacing the Byzantine primary, ${names(traitor.id)},` : `starting view ${view}`
   const describe = () =>
     `${goal} needs VIEW-CHANGE from ${quorum.need} of ${quorum.voters.length} replicas, but ${names(replica.id)} collects only ${count}`
+  const labels = [
+    { text: 'waits for VIEW-CHANGE', detail: `only ${count} of ${quorum.voters.length}, needs ${quorum.need}` },
+  ]
   return {
     kind: 'blocked',
     at: Math.max(from, attempt.at),
@@ -122,6 +132,7 @@ function findStuckViewChange(context: Context): OwnFinding | undefined {
     nodes: [replica.id],
     events: [attempt.id],
     describe,
+    labels,
   }
 }
 

@@ -48,7 +48,7 @@ describe('manual failover', () => {
       workload: [workloadWriteOp(100, 1), workloadWriteOp(1400, 2)],
     })
     expect(run.role('n1')).toBe('primary E1')
-    expect(run.notes()).toEqual(['resumed n1@1300'])
+    expect(run.notes()).toEqual(['repliesAlone n1@102', 'resumed n1@1300', 'repliesAlone n1@1402'])
     for (const id of ['n1', 'n2']) expect(run.log(id)).toEqual(['1·1', '2·1'])
   })
 
@@ -95,6 +95,7 @@ describe('automatic failover', () => {
       workload: [workloadWriteOp(100, 1)],
     })
     expect(run.notes()).toEqual([
+      'repliesAlone n1@102',
       'soundsOut n2@1425',
       'stands n2@1445',
       'votes n3@1455',

@@ -52,7 +52,7 @@ function getAcknowledgedRow(
     const entries = logs.flatMap((log) => chunkedListAt(log, index - 1) ?? [])
     return describeOutcomes(entries, outcomes)
   })
-  return { label: 'Client', cells: [...cells, null, null, null] }
+  return { label: 'Client', isForClients: true, cells: [...cells, null, null, null] }
 }
 
 export function getLogTable(input: StateTableInput): StateTable {

@@ -18,6 +18,17 @@ const QUESTIONS: Readonly<Record<Config['manager'], string>> = {
 }
 
 export const results: Rules = {
+  premises: {
+    elected: { 'soundsOut|standsAsTold': ['node', 'epoch'] },
+    repliesAlone: { 'fellBack|!waitsAgain|!elected|!promoted|!tookOver': ['node'] },
+    soundsOut: {},
+    tookOver: {},
+    rolledBack: {},
+    resyncDiscarded: { monitorDemoted: ['node', 'primary'], restartedEmpty: ['node=primary'] },
+    leaseAcquired: { leaseExpired: [] },
+    monitorPromoted: { monitorsAgree: ['node=monitor'] },
+    isrOffline: { isrChanged: ['isr=last'] },
+  },
   question: ({ config }) => QUESTIONS[config.manager],
   clocks: (context) => rulesByManager[context.config.manager].clocks?.(context),
   find: (context) => rulesByManager[context.config.manager].find?.(context) ?? [],

@@ -148,6 +148,9 @@ export class Server extends ProtocolNode<typeof spec> {
     this.commit()
     if (this.shipsImmediately()) this.shipToAll()
     else if (!this.isBatching) this.scheduleBatch()
+
+    const isWaiting = this.unacked.at(-1)?.id === id
+    this.note(isWaiting ? 'waitsForCopies' : 'repliesAlone', { client, key, value: String(value) }, 'routine')
   }
 
   /** Returns the highest local row id plus one (MySQL's AUTO_INCREMENT). May reuse the id of an unreplicated row. */

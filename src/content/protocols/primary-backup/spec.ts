@@ -274,6 +274,9 @@ export const spec = defineSpec({
     nextRow: 'The highest id on {node} is {highest}, so {client}’s new row gets id {id}.',
 
     // Log replication
+    repliesAlone: '{node} replies OK to {client}’s {key} = {value} without waiting for a backup.',
+    waitsForCopies:
+      '{node} stores {client}’s {key} = {value} and waits for enough copies on backups before it replies.',
     rolledBack: '{node} rolls back {writes} that {leader}, the primary of term {epoch}, does not have.',
     goesBack: '{from}’s log differs from {node}’s, so {node} resends its log from entry {next}.',
     fellBack:

@@ -269,7 +269,13 @@ export class Coordinator extends ProtocolNode<typeof spec> {
   /** Not atomic: entries that were added since phase 1 are missing from the list that is written back. */
   private add(task: Task, found: VersionedValue | null) {
     this.line('add', () => `read ${formatCopy(found)}`)
-    this.write(task, appendToList(found, { op: task.id, value: task.value }, this.config.lists))
+    const list = appendToList(found, { op: task.id, value: task.value }, this.config.lists)
+    this.note(
+      'extendsCopy',
+      { key: task.key, item: formatValue(task.value), value: formatValue(list.value) },
+      'routine',
+    )
+    this.write(task, list)
   }
 
   private compareAndSet(task: Task, found: VersionedValue | null) {

@@ -28,6 +28,7 @@ test('reports two different writes with the same version', () => {
   expect(violationOf(server('n1', 'a'), server('n2', 'b'))).toEqual({
     why: 'n2 has stored a write as version 1 of x, but a different write already has that version.',
     nodes: ['n2'],
+    halves: [{ node: 'n2', text: 'version 1 used twice', items: ['x'] }],
     entries: ['x'],
   })
 })

@@ -43,7 +43,8 @@ const monotonicVersions: Invariant<null, State> = {
         type === 'crash'
           ? `${after.id} lost ${entry} when it crashed.`
           : `${after.id} discarded its newest version of ${key}.`
-      return { state, violation: { why, nodes: [after.id], entries: [entry] } }
+      const halves = [{ node: after.id, text: `lost its copy of ${entry}`, items: [key] }]
+      return { state, violation: { why, nodes: [after.id], entries: [entry], halves } }
     }
     return { state }
   },
@@ -80,7 +81,8 @@ const oneWritePerVersion: Invariant<WriteIndex, State> = {
       if (!first) next = next.with(slot, [...bucket, { name, op }])
       else if (first.op !== op) {
         const why = `${after.id} has stored a write as version ${version.number} of ${key}, but a different write already has that version.`
-        violation ??= { why, nodes: [after.id], entries: [key] }
+        const halves = [{ node: after.id, text: `version ${version.number} used twice`, items: [key] }]
+        violation ??= { why, nodes: [after.id], entries: [key], halves }
       }
     }
     return { state: next, ...(violation && { violation }) }
@@ -174,6 +176,7 @@ function recordAck(state: OverlapState, { key, outcome, version, acks }: Complet
 const toViolation = ({ key, readFrom }: CompletedOp, { node }: HandledNodeEvent) => ({
   why: `${node} read ${key} from ${[...new Set(readFrom)].join(', ')} and missed an acknowledged write, although the response counts satisfied R + W > N.`,
   nodes: [...new Set([node, ...readFrom])],
+  halves: [{ node, text: 'read missed a write', items: [key] }],
   entries: [key],
 })
 

@@ -6,6 +6,7 @@ import {
   explainRuleOff,
   explainToleratedMessage,
   explainUnsafeStep,
+  findMissing,
   findReadAt,
   findUsualRequest,
   getArrivals,
@@ -39,6 +40,11 @@ import { isNewer } from './versioned-values.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    keeps: { extendsCopy: ['key', 'value', 'node=from'] },
+    acknowledges: { extendsCopy: ['node', 'key', 'value'], discardsLower: ['key', 'value', 'from=node'] },
+    extendsCopy: {},
+  },
   question: () => 'Do reads and writes get their quorums, and does a read see the latest write?',
 
   clocks: describeClocks,
@@ -263,17 +269,23 @@ function describeTimeout(fact: string, request: OperationRecord, timeout: Note, 
   const replicas = getServerIds(at, context)
   const peers = replicas.filter((id) => !responders.includes(id))
   const needs = ({ message }: UndeliveredMessage) => getField(message, 'task') === request.op.id
-  const obstacles = listObstacles({ node, peers, since: request.calledAt, until: at, needs }, context)
+  const wait = { node, peers, since: request.calledAt, until: at, needs }
+  const obstacles = listObstacles(wait, context)
   const remark = obstacles.length > 0 ? obstacles.join(', and ') : describeNoteTiming(timeout, peers, context)
+
+  const detail = `only ${responders.length} of ${replicas.length}, needs ${values['needed']}`
+  const outcome = note === 'leavesOpen' ? 'partial write: no quorum' : 'failed: no quorum'
+  const labels = [{ nodes: [node], text: outcome, detail, isNotice: true }]
+  const missing = findMissing(wait, context)
 
   const few = responders.length === 0 ? 'no replica' : `only ${names(...responders.toSorted())}`
   if (note === 'leavesOpen') {
     const text = `${few} acknowledged ${formatRequest(request)} in time, but W is ${values['needed']}, and a partial write cannot be undone`
-    return { text, remark }
+    return { text, remark, labels, missing }
   }
 
   const need = `${isStoring ? 'its write-back' : 'a quorum'} needs ${values['needed']} of ${replicas.length} replicas`
-  return { text: because(fact, `${need}, and ${few} responded in time`), remark }
+  return { text: because(fact, `${need}, and ${few} responded in time`), remark, labels, missing }
 }
 
 function explainSlowerQuorum(statement: Statement, context: Context) {

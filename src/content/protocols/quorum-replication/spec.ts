@@ -186,6 +186,7 @@ export const spec = defineSpec({
     // Coordinator notes
     acknowledges:
       '{node} has acknowledgements for {key} = {value} from {copies} of {members} replicas. That is a write quorum, so the write succeeds.',
+    extendsCopy: '{node} adds {item} to the copy of {key} that it has read, and writes back the whole list ({value}).',
     writesBack:
       '{node} found {key} = {value} on too few replicas, so it writes the value back to the replicas before completing the read.',
     asksAgain:

@@ -38,6 +38,14 @@ const ATTEMPT_NOTES = ['electionStarted', 'electionForced', 'preVoteStarted', 'p
 const SIGNALS = ['appendEntries', 'installSnapshot']
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    becameLeader: {
+      'voteGranted|votedTwice|votedForOlderLog': ['term', 'candidate=node'],
+      'electionStarted|electionForced|preVoteWon': ['node', 'term'],
+    },
+    electionStarted: {},
+    preVoteStarted: {},
+  },
   question: ({ isRepair }) =>
     isRepair
       ? 'Do all servers follow one leader and catch up with its log?'

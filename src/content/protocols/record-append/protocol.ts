@@ -329,6 +329,10 @@ const missingRecord = ({ id, value, writer }: AckedRecord, node: NodeId, reason:
     why: `${writer}’s append of ${formatFlatValue(value)} was acknowledged, but ${node} ${reason}.`,
     nodes: [node],
     entries: [id],
+    halves: [
+      { node: writer, text: `got OK for ${formatFlatValue(value)}` },
+      { node, text: `lacked ${formatFlatValue(value)}` },
+    ],
   },
 })
 
@@ -356,7 +360,12 @@ const countedOnce: Invariant<ClientHistory> = {
     const state = updateHistory(previous, event, before, after)
     if (state.lastRead === null || state.lastRead === previous.lastRead || countErrors(state.lastRead) === 0)
       return { state }
-    return { state, violation: { why: `${after.id} ${describeRead(state.lastRead)}`, nodes: [after.id] } }
+
+    const { invalidCount, missed } = state.lastRead
+    const halves = [
+      { node: after.id, text: 'miscounted the records', detail: `${invalidCount} extra, ${missed.length} missing` },
+    ]
+    return { state, violation: { why: `${after.id} ${describeRead(state.lastRead)}`, nodes: [after.id], halves } }
   },
 }
 

@@ -129,7 +129,10 @@ function explainMissingAcks({ fact, request, at }: Statement, context: Context) 
   const wait = { node, peers: members.filter((id) => id !== node), since: request.calledAt, until: at, needs }
   const missing = findMissing(wait, context)
   const lost = missing.at(-1)
-  return lost && because(fact, `an append needs every replica, and ${describeLossCause(lost, context, missing)}`)
+  if (!lost) return undefined
+
+  const text = because(fact, `an append needs every replica, and ${describeLossCause(lost, context, missing)}`)
+  return { text, labels: [{ nodes: [node], text: 'needs every replica' }], missing }
 }
 
 function explainTimeout(statement: Statement, context: Context) {
@@ -148,7 +151,10 @@ function explainTimeout(statement: Statement, context: Context) {
 function explainCopies(statement: Statement, context: Context) {
   const copies = describeCopies(statement, context)
   if (!copies) return undefined
-  return { text: `${statement.fact}, and ${copies}`, remark: 'Each attempt to append gets its own offset' }
+
+  const primary = getPrimary(statement.at, context.run)
+  const labels = primary && [{ nodes: [primary.id], text: 'stored a duplicate' }]
+  return { text: `${statement.fact}, and ${copies}`, remark: 'Each attempt to append gets its own offset', labels }
 }
 
 /** Describes a record that the primary has placed more than once. */

@@ -44,6 +44,7 @@ const aboutCall = ({ id, caller, callee, at, lost }: StalledCall) => ({
   at,
   subject: { type: 'call', id },
   nodes: [caller, callee],
+  labels: [{ nodes: [caller], text: 'a call got no response', isNotice: true }],
   events: lost && [lost.send],
 })
 
@@ -174,5 +175,9 @@ export function findRetry(context: Context): OwnFinding | undefined {
     const timeout = `${call} times out ${cause ? `because ${cause}` : `after ${values['waitedMs']} ms`}`
     return `${timeout}, so ${names(node)} retries with ${next ? names(next) : 'the next free server'}`
   }
-  return { kind: 'delayed', at, subject: { type: 'call' }, nodes: [node, callee], events: [id], describe }
+  const labels = [
+    { nodes: [callee], text: note.note === 'backsOff' ? 'a call failed' : 'a call timed out' },
+    { nodes: [node], text: 'had to retry' },
+  ]
+  return { kind: 'delayed', at, subject: { type: 'call' }, nodes: [node, callee], events: [id], describe, labels }
 }

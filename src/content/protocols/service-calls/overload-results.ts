@@ -95,7 +95,8 @@ export function findLastingOverload(context: Context): OwnFinding | undefined {
   const onset = findFailure(Math.max(1, config.callRetries)) ?? findFailure(1)
   if (!onset) return undefined
 
-  const overload = { kind: 'blocked', at: onset.at, subject: SERVICE, nodes, events: [onset.id] } as const
+  const labels = [{ text: 'overloaded', detail: 'calls time out' }]
+  const overload = { kind: 'blocked', at: onset.at, subject: SERVICE, nodes, events: [onset.id], labels } as const
   // The two counts can differ by the calls that are under way.
   const lacksCapacity = countFinalRequests(context) + pool.length >= answers.length
   if (lacksCapacity) return { ...overload, describe: () => describeShortage(nodes, context) }
@@ -144,6 +145,7 @@ export const toRejection = ({ id, at, node }: Note, describe: () => Wording): Ow
   nodes: [node],
   events: [id],
   describe,
+  labels: [{ text: 'failed a request' }],
 })
 
 /** Finds the first request that fails because of the breaker or the budget. */

@@ -53,7 +53,15 @@ const paidOnce: Invariant<PaymentServers, State> = {
     if (first === undefined) return { state: { ...state, [payment.id]: after.id } }
     const where = first === after.id ? `${first} twice` : `both ${first} and ${after.id}`
     const why = `The same payment of ${payment.amount} from ${payment.account} was charged by ${where}.`
-    return { state, violation: { why, nodes: [...new Set([first, after.id])], ops: [payment.id] } }
+    const charge = `charged ${payment.amount}`
+    const halves =
+      first === after.id
+        ? [{ node: first, text: `${charge} twice` }]
+        : [
+            { node: first, text: charge },
+            { node: after.id, text: `${charge} again` },
+          ]
+    return { state, violation: { why, nodes: [...new Set([first, after.id])], ops: [payment.id], halves } }
   },
 }
 

@@ -151,7 +151,8 @@ function findStoppedFront(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `every request goes through ${names(front.id)}, a single point of failure, and ${describeStopped([front.id], at, context)}`
-  return { kind: 'blocked', at, subject: SERVICE, nodes: [front.id], describe }
+  const labels = [{ text: 'serves no requests', detail: 'single point of failure' }]
+  return { kind: 'blocked', at, subject: SERVICE, nodes: [front.id], describe, labels }
 }
 
 /** Finds that faults stop the calls to every server, and that no response arrives any more. */
@@ -170,7 +171,16 @@ function findSilentPool(context: Context): OwnFinding | undefined {
 
   const describe = () =>
     `${names(front.id)} gets no response from any of its ${pool.length} servers, so no retry can succeed`
-  return { kind: 'blocked', at: first.at, subject: { type: 'pool' }, nodes: pool, describe }
+  const labels = [{ nodes: [front.id], text: 'gets no responses' }]
+  return {
+    kind: 'blocked',
+    at: first.at,
+    subject: { type: 'pool' },
+    nodes: pool,
+    describe,
+    labels,
+    missing: calls.flatMap(({ lost }) => lost ?? []),
+  }
 }
 
 function findFullQueue(context: Context): OwnFinding | undefined {

@@ -18,7 +18,7 @@ const keyLocationInvariant = (
   id: string,
   title: string,
   getKeys: KeySelector,
-  findViolation: (key: string, holders: readonly NodeId[]) => InvariantViolation | undefined,
+  findViolation: (key: string, holders: readonly NodeId[], changedNode: NodeId) => InvariantViolation | undefined,
 ): Invariant<KeyLocations, State> => ({
   id,
   title,
@@ -44,11 +44,11 @@ const keyLocationInvariant = (
         return [key, newKeys.has(key) ? [...others, node] : others] as const
       }),
     )
-    const [violation] = changed.flatMap((key) => findViolation(key, moved[key] ?? []) ?? [])
+    const [violation] = changed.flatMap((key) => findViolation(key, moved[key] ?? [], node) ?? [])
     return { state: { ...state, ...moved }, ...(violation && { violation }) }
   },
-  isResolved: ({ entries: [key = ''] = [] }, _before, _after, state) =>
-    findViolation(key, state[key] ?? []) === undefined,
+  isResolved: ({ entries: [key = ''] = [] }, _before, after, state) =>
+    findViolation(key, state[key] ?? [], after.id) === undefined,
 })
 
 const singleOwner = keyLocationInvariant(
@@ -57,7 +57,12 @@ const singleOwner = keyLocationInvariant(
   getServedKeys,
   (key, holders) =>
     holders.length > 1
-      ? { why: `${holders.join(' and ')} each held their own copy of ${key}.`, nodes: holders, entries: [key] }
+      ? {
+          why: `${holders.join(' and ')} each held their own copy of ${key}.`,
+          nodes: holders,
+          entries: [key],
+          halves: holders.map((node) => ({ node, text: `owned ${key}`, items: [key] })),
+        }
       : undefined,
 )
 
@@ -65,9 +70,14 @@ const noKeyLost = keyLocationInvariant(
   'no-key-lost',
   'Durability: every key is stored on a disk, even during migration',
   getStoredKeys,
-  (key, holders) =>
+  (key, holders, node) =>
     holders.length === 0
-      ? { why: `Key ${key} was no longer stored on any disk.`, nodes: [], entries: [key] }
+      ? {
+          why: `Key ${key} was no longer stored on any disk.`,
+          nodes: [],
+          entries: [key],
+          halves: [{ node, text: `lost key ${key}`, detail: 'the last copy on disk', items: [key] }],
+        }
       : undefined,
 )
 
@@ -94,7 +104,10 @@ const noStaleOverwrite: Invariant<Readonly<Record<string, number>>, State> = {
     if (!replaced) return { state }
     const [key, { value }] = replaced
     const why = `The write ${key} = ${String(value)} on ${after.id} was overwritten by older data migrated from ${from}.`
-    return { state, violation: { why, nodes: [after.id], entries: [key] } }
+    const halves = [
+      { node: after.id, text: `overwrote ${key} = ${String(value)}`, detail: 'with older data', items: [key] },
+    ]
+    return { state, violation: { why, nodes: [after.id], entries: [key], halves } }
   },
 }
 

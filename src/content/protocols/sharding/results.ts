@@ -132,7 +132,7 @@ function explainUnusedServer(context: Context): string | undefined {
 
 const isOfMigration = ({ message }: UndeliveredMessage): boolean => MIGRATION_MESSAGES.includes(message.type)
 
-function explainStuckMigration({ fact, at }: Statement, context: Context): string | undefined {
+function explainStuckMigration({ fact, at }: Statement, context: Context): Wording | undefined {
   const controller = findController(at, context)
   const stopped = controller && describeStopped([controller.id], at, context)
   if (stopped) return because(fact, stopped)
@@ -141,7 +141,10 @@ function explainStuckMigration({ fact, at }: Statement, context: Context): strin
     (lost) => isOfMigration(lost) && lost.at <= getNextActionTime(at, context),
   )
   const lost = losses.find((loss) => !findNextArrival(loss, context))
-  return lost && `${fact}: every shard must confirm that its keys have moved, but ${describeLossCause(lost, context)}`
+  if (!lost) return undefined
+
+  const text = `${fact}: every shard must confirm that its keys have moved, but ${describeLossCause(lost, context)}`
+  return { text, missing: [lost] }
 }
 
 function explainResend({ kind, fact, note, at }: Statement, context: Context): string | undefined {
@@ -186,6 +189,8 @@ function explainUnavailableKey(statement: Statement, context: Context): Wording 
   return {
     text: `${fact}: ${request?.op.key} belongs to ${context.names(lost.to)} alone, and ${describeLossCause(lost, context)}`,
     remark: 'Sharding spreads the keys over the servers, but does not replicate them',
+    labels: [{ nodes: [lost.to], text: `only owner of ${request?.op.key}`, isNotice: true }],
+    missing: [lost],
   }
 }
 

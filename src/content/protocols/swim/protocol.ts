@@ -39,7 +39,12 @@ const suspectedBeforeDead: Invariant<readonly NodeId[], State> = {
     const unsuspected = getNewlyDead(before, after).find((id) => getEntry(before.context, id)?.is !== 'suspect')
     if (unsuspected === undefined) return { state }
     const why = `${after.id} declared ${unsuspected} dead without suspecting it first, so ${unsuspected} had no chance to refute the claim.`
-    return { state, violation: { why, nodes: [after.id, ...(state.includes(unsuspected) ? [] : [unsuspected])] } }
+    const alive = state.includes(unsuspected) ? [] : [unsuspected]
+    const halves = [
+      { node: after.id, text: `declared ${unsuspected} dead`, detail: 'without suspicion' },
+      ...alive.map((node) => ({ node, text: 'was alive' })),
+    ]
+    return { state, violation: { why, nodes: [after.id, ...alive], halves } }
   },
   isResolved: ({ nodes: [accuser, accused = ''] }, _before, after) =>
     after.id === accuser ? getEntry(after.context, accused)?.is !== 'dead' : after.up === 'down',

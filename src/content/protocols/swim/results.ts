@@ -28,6 +28,9 @@ import { getEntry, type Config, type State } from './member.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    gaveUp: { 'suspects|heardSuspicion': ['node', 'peer'] },
+  },
   question: () => 'Do the members find out correctly which of them are alive?',
 
   clocks: describeClocks,
@@ -80,7 +83,8 @@ function findTooFewMembers(context: Context): OwnFinding | undefined {
     first
       ? `${names(first.id)} is the only running member, so no other member answers its probes`
       : 'no member is running, so none is left to probe the others or declare them dead'
-  return { kind: 'blocked', at, subject: GROUP, nodes: first ? [first.id] : [], describe }
+  const labels = [{ text: 'has no running peer' }]
+  return { kind: 'blocked', at, subject: GROUP, nodes: first ? [first.id] : [], describe, labels }
 }
 
 // Suspicions and declarations

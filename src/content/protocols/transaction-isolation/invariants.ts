@@ -23,11 +23,23 @@ const noDirtyWrites: Invariant<null, State> = {
       const [first, second] = row.filter(({ committedAt }) => committedAt === null)
       if (!first || !second) continue
       const why = `T${second.txn} overwrote T${first.txn}’s uncommitted write to ${key}.`
-      return { state, violation: { why, nodes: [after.id], entries: [key] } }
+      const halves = [
+        {
+          node: after.id,
+          text: `dirty write to ${key}`,
+          detail: `T${second.txn} overwrote T${first.txn}`,
+          items: [`T${second.txn}`],
+        },
+      ]
+      return { state, violation: { why, nodes: [after.id], entries: [key], halves } }
     }
     return { state }
   },
 }
+
+/** Returns the requests that wrote a row's newest version, if they came after the first `commits` commits. */
+const listWritersAfter = (commits: number, { versions }: State): readonly string[] =>
+  Object.values(versions).flatMap((row) => row.findLast(({ committedAt }) => (committedAt ?? 0) > commits)?.op ?? [])
 
 type CommitCounts = Readonly<Record<NodeId, number>>
 
@@ -35,14 +47,16 @@ const commitsAreDurable: Invariant<CommitCounts, State> = {
   id: 'commits-stay',
   title: 'Durability: committed transactions are never lost',
   start: () => ({}),
-  step(state, _event, _before, after) {
+  step(state, _event, before, after) {
     const { commits } = after.context
     const known = state[after.id] ?? 0
     if (commits === known) return { state }
     const next = { ...state, [after.id]: commits }
     if (commits > known) return { state: next }
     const why = `${after.id} lost committed transactions: its commit count fell from ${known} to ${commits}.`
-    return { state: next, violation: { why, nodes: [after.id] } }
+    const lostRequests = listWritersAfter(commits, before.context)
+    const halves = [{ node: after.id, text: `lost ${known - commits} of ${known} commits`, lostRequests }]
+    return { state: next, violation: { why, nodes: [after.id], halves } }
   },
 }
 

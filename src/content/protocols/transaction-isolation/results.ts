@@ -28,6 +28,10 @@ import type { Config, IsolationLevel } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    commits: { looks: ['txn'] },
+    looks: {},
+  },
   question: () => 'Do the transactions commit, and are they isolated?',
 
   clocks: () =>
@@ -115,6 +119,9 @@ function findLongWait(timeout: Note, context: Context): OwnFinding | undefined {
       : `${client}’s transaction cannot continue without the result of its last statement, but ${cause}`
     return { text, remark: 'A client resends nothing, and gives up when it times out' }
   }
+  const labels = [
+    isCommit ? { text: 'outcome unknown', detail: 'of the commit' } : { text: 'waits for a result', until: timeout.at },
+  ]
   return {
     kind: isCommit ? 'outcome-unknown' : 'blocked',
     at: Math.max(from, lost.at),
@@ -122,6 +129,7 @@ function findLongWait(timeout: Note, context: Context): OwnFinding | undefined {
     nodes: [timeout.node],
     events: [lost.send],
     describe,
+    labels,
   }
 }
 

@@ -251,7 +251,15 @@ const checkAtDawn = (explainViolation: (night: Night) => string | false): Omit<I
     if (previous.traitor || !isDecidedBy(previous.night, night)) return { state: { ...previous, night } }
     const state = { night, hasDecided: true }
     const why = explainViolation(night)
-    return why ? { state, violation: { why, nodes: [...night.attackers, ...night.nonAttackers] } } : { state }
+    if (!why) return { state }
+
+    const nodes = [...night.attackers, ...night.nonAttackers]
+    const halves = nodes.map((general) => ({
+      node: general,
+      text: night.attackers.includes(general) ? 'attacked' : 'did not attack',
+      noteValues: {},
+    }))
+    return { state, violation: { why, nodes, halves } }
   },
   // A violation is over when the next night begins.
   isResolved: (_violation, _before, _after, { night }) => countDecisions(night) < 2,

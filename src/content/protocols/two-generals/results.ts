@@ -29,6 +29,11 @@ const DAWN_NOTES = ['attacks', 'attacksUnconfirmed', 'staysInCamp']
 const subject = { type: 'decision' }
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    staysInCamp: { acknowledges: ['reply=name'] },
+    attacks: {},
+    acknowledges: {},
+  },
   question: () => 'Do both generals attack at dawn?',
 
   clocks: (context) => (hasUsualDecisions(context) ? `${CLOCK_USE}, and here that changes no decision` : undefined),
@@ -135,14 +140,23 @@ function findDawn(context: Context): OwnFinding | undefined {
   if (ally) return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => explainAttack(context) }
 
   const stayer = findStayer(at, context)
-  if (!attacker) return stayer && { ...about, kind: 'blocked', describe: () => explainStaying(stayer, at, context) }
+  if (!attacker)
+    return (
+      stayer && {
+        ...about,
+        kind: 'blocked',
+        labels: [{ text: 'did not attack', isNotice: true }],
+        describe: () => explainStaying(stayer, at, context),
+      }
+    )
   if (about.nodes.length > 1) return undefined
 
   const describe = () => {
     const stop = describeStopped([attacker.context.other], at, context)
     return `${names(attacker.id)} attacks alone, because all expected messages arrived and none says that ${stop}`
   }
-  return { ...about, kind: 'different-result', describe }
+  const labels = [{ text: 'attacked alone' }]
+  return { ...about, kind: 'different-result', describe, labels }
 }
 
 const explainAttack = (context: Context): string =>

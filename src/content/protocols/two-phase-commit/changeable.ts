@@ -13,7 +13,7 @@ import {
   type Invariant,
   type StateOf,
 } from '#kit'
-import { trackTransfers, type Transfers } from './invariants.ts'
+import { toDissentHalf, toTxnHalf, trackTransfers, type Transfers } from './invariants.ts'
 import { getVoting, type Coordinator, type Participant, type State } from './two-phase.ts'
 import * as source from './two-phase.ts?editable'
 
@@ -97,7 +97,11 @@ function findLostTransfer(state: Acknowledgements) {
 
     const bank = (last.lost[0] ?? last.aborted[0]) as string
     const failure = last.lost.length > 0 ? 'lost its part of the transfer' : 'aborted it'
-    return { why: `${server} acknowledged T${last.txn}, but ${bank} ${failure}.`, nodes: [server, bank] }
+    return {
+      why: `${server} acknowledged T${last.txn}, but ${bank} ${failure}.`,
+      nodes: [server, bank],
+      halves: [toTxnHalf(server, 'acknowledged', last.txn), toDissentHalf(bank, last, request)],
+    }
   }
   return undefined
 }

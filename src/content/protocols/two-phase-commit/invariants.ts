@@ -14,6 +14,7 @@ import {
   type Metric,
   type Micros,
   type NodeId,
+  type ViolationHalf,
 } from '#kit'
 import { findAddedRecords, findRecord } from './disk.ts'
 import { onlyThreePhase, type On } from './spec.ts'
@@ -25,6 +26,8 @@ export interface TransferState {
   readonly banks: readonly NodeId[]
   /** The coordinator's id, set once it has committed the transfer and acknowledged it to the client. */
   readonly ackedBy?: NodeId
+  /** The id of the request that it acknowledged. */
+  readonly request?: string
   readonly committed: readonly NodeId[]
   readonly aborted: readonly NodeId[]
   /** Banks that committed their part and then lost it with their disk. */
@@ -52,7 +55,8 @@ export function trackTransfers(state: Transfers, before: State, after: State, is
       return
     }
   }
-  for (const { txn } of findAddedRecords(oldDisk.commits, disk.commits)) update(txn, () => ({ ackedBy: self }))
+  for (const { txn, id } of findAddedRecords(oldDisk.commits, disk.commits))
+    update(txn, () => ({ ackedBy: self, request: id }))
   for (const { txn, committed } of findAddedRecords(oldDisk.outcomes, disk.outcomes)) {
     const outcome = committed ? 'committed' : 'aborted'
     update(txn, (transfer) => ({ [outcome]: [...transfer[outcome], self] }), 'banks')
@@ -72,6 +76,18 @@ export function trackTransfers(state: Transfers, before: State, after: State, is
     transfers = chunkedListPush(transfers, { txn: voting.txn, banks, committed: [], aborted: [], lost: [] })
   }
   return { transfers, changed }
+}
+
+export const toTxnHalf = (node: NodeId, verb: string, txn: number): ViolationHalf => ({
+  node,
+  text: `${verb} T${txn}`,
+  noteValues: { txn },
+})
+
+/** Describes a bank that has aborted a committed transfer, or has lost its part of it. */
+export function toDissentHalf(bank: NodeId, { txn, lost }: TransferState, ackedRequest?: string): ViolationHalf {
+  const half = lost.includes(bank) ? { node: bank, text: `lost T${txn}` } : toTxnHalf(bank, 'aborted', txn)
+  return ackedRequest === undefined ? half : { ...half, lostRequests: [ackedRequest] }
 }
 
 /**
@@ -97,7 +113,9 @@ const atomicityInvariant = (
       const dissenter = lost[0] ?? aborted[0]
       if (committer === undefined || dissenter === undefined) continue
       const why = `${committer} ${verb} T${txn}, but ${dissenter} ${lost.length > 0 ? 'lost its part of the transfer' : 'aborted it'}.`
-      return { state, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`] } }
+      const ackedRequest = committer === transfer.ackedBy ? transfer.request : undefined
+      const halves = [toTxnHalf(committer, verb, txn), toDissentHalf(dissenter, transfer, ackedRequest)]
+      return { state, violation: { why, nodes: [committer, dissenter], entries: [`T${txn}`], halves } }
     }
     return { state }
   },
@@ -136,7 +154,8 @@ const noCommitWhileUncertain: Invariant<TxnByBank, State> = {
       const bank = message.commit && Object.keys(state).find((other) => state[other] === message.txn)
       if (!bank) continue
       const why = `${id} committed T${message.txn} while ${bank} was uncertain.`
-      return { state, violation: { why, nodes: [id, bank], entries: [`T${message.txn}`] } }
+      const halves = [toTxnHalf(id, 'committed', message.txn), toTxnHalf(bank, 'was uncertain of', message.txn)]
+      return { state, violation: { why, nodes: [id, bank], entries: [`T${message.txn}`], halves } }
     }
     return { state }
   },
@@ -153,7 +172,14 @@ const participantsDecide: Invariant<TxnByBank, State> = {
   }),
   findWaiting(state) {
     const [bank] = Object.keys(state)
-    return bank === undefined ? undefined : { why: `${bank} has not decided T${state[bank]}.`, nodes: [bank] }
+    if (bank === undefined) return undefined
+
+    const halves = Object.entries(state).map(([node, txn]) => ({
+      node,
+      text: `cannot decide T${txn}`,
+      isWaiting: true,
+    }))
+    return { why: `${bank} has not decided T${state[bank]}.`, nodes: [bank], halves }
   },
 }
 

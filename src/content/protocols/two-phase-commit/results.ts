@@ -37,6 +37,15 @@ import {
 import type { State } from './two-phase.ts'
 
 export const results: ResultRules<State, Config> = {
+  premises: {
+    commits: { 'promises|promisesLightly': ['txn'] },
+    preCommits: { 'promises|promisesLightly': ['txn'] },
+    wonders: { 'promises|promisesLightly': ['node', 'txn'] },
+    forgotten: { 'promises|promisesLightly': ['node', 'txn'] },
+    terminates: { entersPreDecision: ['node', 'txn'] },
+    terminatesUncertain: {},
+    promisesLightly: {},
+  },
   question: () => 'Do all participants reach the same decision?',
 
   clocks({ run, previous, config }) {
@@ -57,7 +66,11 @@ export const results: ResultRules<State, Config> = {
     if (kind === 'recovered' && isReadAnyway(finding, context)) return null
 
     const decision = findDecision(finding, context)
-    return decision && { subject: toTransaction(decision.values['txn']), events: [decision.id] }
+    if (!decision) return undefined
+
+    const subject = toTransaction(decision.values['txn'])
+    const labels = kind === 'rejected' ? [{ nodes: [decision.node], text: `${subject.id} aborted` }] : []
+    return { subject, events: [decision.id], labels }
   },
 
   explain(statement, context) {
@@ -114,7 +127,10 @@ function findUnreportedDecision(context: Context): OwnFinding | undefined {
   const isCommittedIn = (other: ObservedRun<State>, { values }: Note) =>
     getCommitters(Number(values['txn']), other).length > 0
   const abort = run.notes('abortsUnanswered').find((note) => isCommittedIn(previous, note))
-  if (abort) return { ...locateNote(abort), kind: 'rejected', describe: () => describeVoteTimeout(abort, context) }
+  if (abort) {
+    const labels = [{ text: `aborted T${abort.values['txn']}`, detail: 'a vote was missing' }]
+    return { ...locateNote(abort), kind: 'rejected', describe: () => describeVoteTimeout(abort, context), labels }
+  }
 
   const commit = run.notes('commits', 'commitsAcked').find((note) => !isCommittedIn(previous, note))
   if (!commit || !isRepair) return undefined
@@ -224,12 +240,12 @@ function explainUnansweredTransfer(statement: Statement, context: Context): Word
   const fact = `${client}’s ${context.formatRequest(what.request)} gets no response`
   const doubt = `${client} cannot tell whether it took effect`
   if (!getRequestReceivers(what.request, context.run.to, context).includes(coordinator)) {
-    const text = explainUnmetNeed(
+    const lost = explainUnmetNeed(
       { ...statement, fact },
       { request: 'only the coordinator can start a transaction' },
       context,
     )
-    return text && { text, remark: `This transfer blocks no participant, but ${doubt}` }
+    return lost && { ...lost, remark: `This transfer blocks no participant, but ${doubt}` }
   }
 
   const stopped = describeStopped([coordinator], at, context)

@@ -2,11 +2,13 @@ import {
   because,
   describeObstacle,
   describeStopped,
+  findAwaited,
   findNewHarm,
   findNextArrival,
   findNoteAtArrival,
   findOnset,
   getDropped,
+  getEvents,
   getField,
   getNewNotes,
   getNextActionTime,
@@ -86,6 +88,7 @@ export function findInDoubt(context: Context): OwnFinding | undefined {
     subject: toTransaction(txn),
     nodes: banks,
     events: notes.map(({ id }) => id),
+    labels: [{ text: 'waits for the decision', detail: `keeps its lock for T${txn}` }],
     describe: () => describeDoubt({ txn, banks, at, minority }, context),
   }
 }
@@ -111,7 +114,20 @@ function describeDoubt({ txn, banks, at, minority }: Doubt, context: Context): W
     describeStopped(peers, at, context) ??
     describeObstacle({ node, peers, since: from, until: getNextActionTime(at, context), needs }, context)
   const wait = `${state} until the coordinator’s decision arrives`
-  return { text: obstacle ? `${wait}, but ${obstacle}` : wait, remark: describeDoubtRule(node, at, context) }
+  const missing = banks.flatMap((bank) => findMissingDecision(bank, peers, txn, at, context))
+  return { text: obstacle ? `${wait}, but ${obstacle}` : wait, remark: describeDoubtRule(node, at, context), missing }
+}
+
+function findMissingDecision(node: NodeId, peers: readonly NodeId[], txn: number, at: Micros, context: Context) {
+  const start = getEvents({ since: 0, until: at }, context).findLast(
+    (event) => event.kind === 'note' && event.note === 'asks' && event.values['txn'] === txn,
+  )
+  const period = { since: start?.at ?? 0, until: getNextActionTime(at, context) - 1 }
+  const find = (type: string) =>
+    findAwaited({ ...period, node, peers, needs: isOfTransaction(txn, type) }, 'verdict', context)
+
+  const decisions = find('verdict')
+  return decisions.length > 0 ? decisions : find('inquiry')
 }
 
 function describeDoubtRule(bank: NodeId, at: Micros, { run, config }: Context): string | undefined {
@@ -132,7 +148,9 @@ function findTakeover(context: Context): OwnFinding | undefined {
   if (!note) return undefined
 
   const kind = isRepair ? 'recovered' : 'failover'
-  return { ...locateNote(note), kind, describe: () => describeTakeover(note, context) }
+  const { txn, outcome = 'aborted' } = note.values
+  const labels = [{ text: 'took over', detail: `${outcome} T${txn}` }]
+  return { ...locateNote(note), kind, labels, describe: () => describeTakeover(note, context) }
 }
 
 function describeTakeover({ node, note, values }: Note, { names }: Context): string {
@@ -144,6 +162,8 @@ function describeTakeover({ node, note, values }: Note, { names }: Context): str
   }[note]
   return because(`${names(node)} timed out, ran the termination protocol and ${outcome} T${txn}`, reason)
 }
+
+const LATE_DECISION = { text: 'got the decision late', detail: 'kept its lock until then' }
 
 // A decision or an acknowledgement that arrives late
 
@@ -160,7 +180,7 @@ function findLateDecision(context: Context): OwnFinding | undefined {
   if (!note) return undefined
 
   const kind = isRepair ? 'recovered' : 'delayed'
-  return { ...locateNote(note), kind, describe: () => describeLateDecision(note, context) }
+  return { ...locateNote(note), kind, labels: [LATE_DECISION], describe: () => describeLateDecision(note, context) }
 }
 
 function describeLateDecision(note: Note, context: Context): Wording {
@@ -184,7 +204,7 @@ function findDelayedDecision(context: Context): OwnFinding | undefined {
     text: `${names(note.node)} stays in doubt about T${note.values['txn']} and keeps its lock until ${names(delayed.from)}’s delayed decision arrives`,
     remark: `${names(note.node)} releases its lock ${lateness.later}`,
   })
-  return { ...locateNote(note), kind: lateness.kind, describe }
+  return { ...locateNote(note), kind: lateness.kind, describe, labels: [LATE_DECISION] }
 }
 
 /** Finds an acknowledgement of a commit that is delayed, or that is dropped and then repeated. */
@@ -244,13 +264,18 @@ function findCommitWithoutVoter(
   const about = { at, subject: toTransaction(txn), nodes: [bank] }
   if (!hasKeptVote) {
     const describe = () => `T${txn} is committed, but ${names(bank)} lost its yes vote in the crash and cannot apply it`
-    return { ...about, kind: 'diverged', describe }
+    const labels = [
+      { text: `cannot apply T${txn}`, detail: 'lost its vote' },
+      { nodes: [coordinator], text: `committed T${txn}` },
+    ]
+    return { ...about, kind: 'diverged', describe, labels }
   }
   // A crash that makes a later request fail is not tolerated.
   if (getLaterRequests(context).some(({ outcome }) => outcome !== 'ok')) {
     const describe = () =>
       `T${txn} stays committed, but ${names(bank)} crashed after voting yes and can apply it only after a restart`
-    return { ...about, kind: 'delayed', describe }
+    const labels = [{ text: `cannot apply T${txn} yet` }]
+    return { ...about, kind: 'delayed', describe, labels }
   }
 
   const describe = () => ({

@@ -30,6 +30,10 @@ import { getStatus, type State } from './server.ts'
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  premises: {
+    waiting: { 'startsRecovery|!recovers': ['node'] },
+    startsView: { 'suspectsPrimary|abandonsView': ['view'] },
+  },
   question: ({ isRepair }) =>
     isRepair
       ? 'Do all replicas reach the same view and the same log?'
@@ -187,7 +191,9 @@ function findStuckRecovery(context: Context): OwnFinding | undefined {
 
   const describe = () => {
     const count = intact === 0 ? 'none is' : `only ${intact} ${plural(intact, 'is', 'are')}`
-    return `${names(...stuck)} cannot recover ${plural(stuck.length, 'its log', 'their logs')}, because that needs ${need} replicas that kept their state, and ${count} running`
+    const text = `${names(...stuck)} cannot recover ${plural(stuck.length, 'its log', 'their logs')}, because that needs ${need} replicas that kept their state, and ${count} running`
+    const detail = `${intact} intact, needs ${need}`
+    return { text, labels: [{ nodes: stuck, text: 'cannot recover its log', detail, until: run.to }] }
   }
   return { kind: 'blocked', at: from, subject: { type: 'recovery' }, nodes: stuck, describe }
 }

@@ -66,6 +66,16 @@ const byCompletion = (a: OperationRecord, b: OperationRecord): number => (a.retu
 const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   JSON.stringify(a ?? null) === JSON.stringify(b ?? null)
 
+const toReuseHalves = ({ id, first, second }: IdReuse) => [
+  { node: first.client, text: `got ID ${id}` },
+  { node: second.client, text: `also got ID ${id}` },
+]
+
+const toLeakHalves = ({ read, insert }: CrossUserRead) => [
+  { node: insert.client, text: `inserted row ${read.op.key}` },
+  { node: read.client, text: `read ${insert.client}’s row`, detail: `also got ID ${read.op.key}` },
+]
+
 export const uniqueRowIdsChecker: Checker = {
   id: 'ids-name-one-row',
   title: 'Unique row IDs',
@@ -82,6 +92,7 @@ export const uniqueRowIdsChecker: Checker = {
       at: returnedAt,
       why: leak ? describeCrossUserRead(leak) : describeReuse(first, returnedAt),
       evidence: { operations, ...(returnId !== undefined && { trace: returnId }) },
+      halves: leak ? toLeakHalves(leak) : toReuseHalves(first),
     }
   },
   appliesTo: hasRows,

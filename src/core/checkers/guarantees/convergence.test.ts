@@ -33,6 +33,10 @@ describe('replicas-converge', () => {
     expect(getVerdict(run)).toEqual({
       check: CHECK,
       title: 'Replica convergence',
+      halves: [
+        { node: 'n1', text: 'had an update', request: 'w2', items: ['k'] },
+        { node: 'n2', text: 'lacked an update', request: 'w2', items: ['k'] },
+      ],
       holds: false,
       at: END * 1000,
       why: 'n2 is missing c1’s append of 2 to k, which n1 and n3 have.',

@@ -37,13 +37,14 @@ export function createConvergenceChecker(changeReducer: RunStepReducer<StoredWri
           return { holds: null, why: `${why} All servers have shut down, so a replica that is behind cannot catch up.` }
         if (convergesLater(input))
           return { holds: null, why: `${why} The replicas converge if the run continues without faults.` }
-        return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog) }
+        return { holds: false, at, why, evidence: evidenceOf(gaps, input, changeLog), halves: toHalves(first, input) }
       }
       const unordered = findOrderMismatch(replicas)
       if (unordered !== undefined) {
         const { key, nodes } = unordered
         const why = `${joinWithAnd(nodes)} store the same writes to ${key}, but in different orders.`
-        return { holds: false, at, why, evidence: { nodes, entries: [key] } }
+        const halves = nodes.map((node) => ({ node, text: 'had its own order', detail: `of the writes to ${key}` }))
+        return { holds: false, at, why, evidence: { nodes, entries: [key] }, halves }
       }
       return {
         holds: true,
@@ -169,16 +170,31 @@ function findGaps(replicas: readonly Replica[], protocol: Protocol): readonly Ga
   })
 }
 
-function describeGap({ copy, holders, lacking }: Gap, count: number, input: CheckerInput): string {
+const lacksOnlyDuplicates = ({ copy, lacking }: Gap, input: CheckerInput): boolean =>
+  runningReplicas(input).some(
+    ({ node, copies }) => lacking.includes(node.id) && copies.some((other) => isSame(other, copy)),
+  )
+
+function toHalves(gap: Gap, input: CheckerInput) {
+  const { copy, holders, lacking } = gap
+  const isAssignment = input.operations.some(({ op }) => op.id === copy.op && op.op === 'write')
+  const entry = isAssignment ? `${copy.key} = ${formatValueForVerdict(copy.value)}` : 'an update'
+  const request = isAssignment ? undefined : copy.op
+  const [held, lacked] = lacksOnlyDuplicates(gap, input) ? ['duplicated', 'lacked a copy of'] : ['had', 'lacked']
+
+  const toHalf = (verb: string) => (node: NodeId) => ({ node, text: `${verb} ${entry}`, request, items: [copy.key] })
+  return [...holders.slice(0, 1).map(toHalf(held)), ...lacking.map(toHalf(lacked))]
+}
+
+function describeGap(gap: Gap, count: number, input: CheckerInput): string {
+  const { copy, holders, lacking } = gap
   const record = input.operations.find(({ op }) => op.id === copy.op)
   const subject = record ? describeOperationRecord(record) : `${copy.key} = ${formatValueForVerdict(copy.value)}`
   const others = count > 1 ? ` (plus ${countWithNoun(count - 1, 'other difference')})` : ''
   const lack = lacking.length === 1 ? 'is missing' : 'are missing'
   const hold = holders.length === 1 ? 'has' : 'have'
 
-  const hasCopy = ({ node, copies }: Replica) =>
-    lacking.includes(node.id) && copies.some((other) => isSame(other, copy))
-  if (runningReplicas(input).some(hasCopy))
+  if (lacksOnlyDuplicates(gap, input))
     return `${joinWithAnd(holders)} ${hold} more copies of ${subject} than ${joinWithAnd(lacking)}${others}.`
   return `${joinWithAnd(lacking)} ${lack} ${subject}, which ${joinWithAnd(holders)} ${hold}${others}.`
 }

@@ -45,17 +45,19 @@ function findGarbageCopy(input: CheckerInput, initialData: readonly ReplicaEntry
       if (copy.op === undefined || initialOps.has(copy.op) || !isEntryLiveOnReplica(node, copy)) continue
       const record = recordsById.get(copy.op)
       if (record !== undefined && record.outcome !== 'failed') continue
-      const held = `${node.id} stores ${copy.key} = ${formatValueForVerdict(copy.value)}`
+      const entry = `${copy.key} = ${formatValueForVerdict(copy.value)}`
+      const held = `${node.id} stores ${entry}`
       const why = record
         ? `${held} at the end of the run, although ${describeOperationRecord(record)} failed.`
         : `${held} at the end of the run, but no client requested that write.`
       const evidence = {
         ...(record && { operations: [copy.op] }),
         nodes: [node.id],
-        entries: [`${copy.key} = ${formatValueForVerdict(copy.value)}`],
+        entries: [entry],
         ...(record && { trace: record.returnId ?? record.callId }),
       }
-      return { holds: false, at: input.endsAt, why, evidence }
+      const halves = [{ node: node.id, text: `stored ${entry}`, detail: record ? 'a failed write' : 'never requested' }]
+      return { holds: false, at: input.endsAt, why, evidence, halves }
     }
   }
   return undefined

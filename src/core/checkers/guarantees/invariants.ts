@@ -41,12 +41,21 @@ const toEvidence = ({ nodes, entries, isCycle }: InvariantViolation) => ({
   ...(isCycle && { isCycle }),
 })
 
+const pickHalves = ({ halves }: InvariantViolation) => halves && { halves }
+
 function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): CheckerFinding {
   const { state, violation, unresolved, until } = input.stateOf(invariant.monitor)
   const overdue = invariant.findOverdue?.(state, input.at, input.idleSince)
   if (violation === undefined && overdue) {
     const { why, at, until: endedAt } = overdue
-    return { holds: false, at, ...(endedAt !== undefined && { until: endedAt }), why, evidence: toEvidence(overdue) }
+    return {
+      holds: false,
+      at,
+      ...(endedAt !== undefined && { until: endedAt }),
+      why,
+      evidence: toEvidence(overdue),
+      ...pickHalves(overdue),
+    }
   }
   if (violation === undefined) {
     const waiting = invariant.findWaiting?.(state)
@@ -73,6 +82,7 @@ function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): Che
     ...(again && { again: { at: again.at, nodes: again.nodes, why: again.why } }),
     why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
     evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
+    ...pickHalves(again ?? violation),
   }
 }
 
@@ -85,4 +95,5 @@ const checkProgress = (waiting: InvariantViolation, { idleSince }: CheckerInput)
         at: idleSince,
         why: `${waiting.why} No message is in flight and no timer is running, so the system is stuck.`,
         evidence: toEvidence(waiting),
+        ...pickHalves(waiting),
       }

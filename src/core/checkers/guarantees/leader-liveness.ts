@@ -46,7 +46,8 @@ export const createEventualLeaderChecker = (roles: RoleChangeReducer, stable: Li
           ? `were running and connected, but ${detail}`
           : `was running but did not stay leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
       const why = `From ${formatMicrosAsMs(interval.from)} to ${formatMicrosAsMs(end)}, ${joinWithAnd(group.toSorted())} ${problem}.`
-      return { holds: false, at: end, why, evidence: { nodes: group } }
+      const halves = group.map((node) => ({ node, text: 'had no stable leader', isWaiting: true }))
+      return { holds: false, at: end, why, evidence: { nodes: group }, halves }
     }
     return {
       holds: true,
@@ -85,7 +86,8 @@ export const createIsolatedElectionChecker = (
         !changes.some((change) => change.node !== node && change.epoch === epoch && change.event < event)
       if ((before?.epoch ?? 0) >= epoch && !isPrivateTerm) continue
       const why = `${node} became leader of term ${epoch}, although it had been isolated since ${formatMicrosAsMs(since)}.`
-      return { holds: false, at, why, evidence: { nodes: [node], trace: event } }
+      const halves = [{ node, text: 'became leader alone', detail: `term ${epoch}` }]
+      return { holds: false, at, why, evidence: { nodes: [node], trace: event }, halves }
     }
     return { holds: true, why: 'No isolated server became leader of a new term.' }
   },

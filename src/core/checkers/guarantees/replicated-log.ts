@@ -46,6 +46,10 @@ export const stateMachineSafetyChecker = (logs: RunStepReducer<ReplicatedLogChan
           at: snapshot.at,
           why,
           evidence: { operations: [other, op], nodes: [first.node, snapshot.node], trace: snapshot.trace },
+          halves: [
+            { node: first.node, text: `committed write ${index + 1}`, request: other },
+            { node: snapshot.node, text: 'committed another', request: op },
+          ],
         }
       }
     }
@@ -81,6 +85,7 @@ export const logCatchUpChecker = (logs: RunStepReducer<ReplicatedLogChanges>, st
           holds: false,
           at,
           why: `${why}, although all servers had been running and connected for at least ${formatMicrosAsMs(stable.gracePeriod)}.`,
+          halves: replicas.map((node) => ({ node, text: 'logs differed', isWaiting: true })),
         }
     }
     return {

@@ -14,6 +14,7 @@ describe('one-writer-at-once', () => {
     expect(run.verdict(CHECK, run.inputAt(50))).toEqual({
       check: CHECK,
       title: 'Single writer: no split brain',
+      halves: ['n1', 'n2'].map((node) => ({ node, text: 'could accept writes' })),
       holds: false,
       at: 20_000,
       until: 30_000,

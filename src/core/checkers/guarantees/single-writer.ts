@@ -1,6 +1,6 @@
 import { joinWithAnd } from '#lib/format-text.ts'
-import type { RunStepReducer } from '#core/engine/protocol.ts'
-import type { Checker } from '../checker.ts'
+import type { NodeId, RunStepReducer, ViolationHalf } from '#core/engine/protocol.ts'
+import type { Checker, CheckerInput } from '../checker.ts'
 import type { SplitBrainConflict, NodesAcceptingWrites } from '../reducers/split-brain-writers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 
@@ -20,6 +20,7 @@ export function createSingleWriterChecker(writers: RunStepReducer<NodesAccepting
       const { until } = again ?? firstConflict
       const role = input.protocol.leaderTitle ?? 'able to accept writes'
       const conflicts = again ? [firstConflict, again] : [firstConflict]
+      const writerIds = again && until === undefined ? again.nodes : nodes
       return {
         holds: false,
         at,
@@ -27,9 +28,17 @@ export function createSingleWriterChecker(writers: RunStepReducer<NodesAccepting
         ...(again && until === undefined && { again: { at: again.at, nodes: again.nodes } }),
         why: conflicts.map((conflict) => describeConflict(conflict, role)).join(' '),
         evidence: { nodes, trace },
+        halves: writerIds.map((node) => toHalf(node, input)),
       }
     },
   }
+}
+
+function toHalf(node: NodeId, { protocol, plan }: CheckerInput): ViolationHalf {
+  if (protocol.leaderTitle) return { node, text: protocol.leaderTitle, isRole: true }
+
+  const isClient = plan.nodes.some(({ id, client }) => id === node && client)
+  return { node, text: isClient ? 'acted as lock holder' : 'could accept writes' }
 }
 
 /** Describes two nodes that could both accept writes, whether or not either received one. */

@@ -105,6 +105,7 @@ describe('garbage in replicas at the end of a run', () => {
     expect(getVerdict(run)).toEqual({
       check: 'no-ghosts',
       title: 'Validity: no failed or invented write appears',
+      halves: [{ node: 'n2', text: 'stored k = w1', detail: 'a failed write' }],
       holds: false,
       at: 5_000_000,
       why: 'n2 stores k = w1 at the end of the run, although c1’s append of 1 to k failed.',

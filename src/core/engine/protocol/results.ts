@@ -1,5 +1,6 @@
 import type { Intervention } from '../faults/interventions.ts'
 import type { Config, Message, Micros, NodeId, NodeState, Value } from './base-types.ts'
+import type { ReplicaEntry } from '../protocol.ts'
 import type { MessageLossReason, TraceEvent, TraceEventOf } from '../trace.ts'
 import type { OperationRecord, WorldSnapshot } from '../world.ts'
 
@@ -33,11 +34,15 @@ export type ResultKind = keyof typeof resultLabels
 export interface ResultRules<S = unknown, C = Config> {
   /** The notes that are the algorithm's output, by name. Responses to clients need not be listed. */
   readonly milestones?: Readonly<Record<string, Milestone>>
+  /** The earlier notes that Why? gives for a note. Default: the note whose message or timer has led to it. */
+  readonly premises?: Premises
   /**
    * Returns the question that the caption shows until there is a result: `Can a majority still choose a value?` It may
    * depend on the action and on the servers at that time, but not on requests, which a sandbox adds a moment later.
    */
   question?(context: ResultContext<S, C>): string
+  /** Returns the word for the leader in the figures’ labels, if it depends on the settings. */
+  leaderTitle?(context: ResultContext<S, C>): string
   /** Returns what the comparison of requests, milestones, leaders, replicas, states and verdicts cannot see. */
   find?(context: ResultContext<S, C>): readonly (OwnFinding | undefined)[]
   /** Revises a finding of that comparison before it is ranked. Returns `null` if it is no result of this algorithm. */
@@ -53,6 +58,14 @@ export interface ResultRules<S = unknown, C = Config> {
    */
   clocks?(context: ResultContext<S, C>): string | undefined
 }
+
+/**
+ * For each note, the earlier notes that it rests on, and the values that they share with it.
+ * `becameLeader: { voteGranted: ['term', 'candidate=node'] }` finds each node's latest vote in this term for this node.
+ * `a|b` is the later of two notes, and `a|!b` is `a` unless `b` has followed it. The keys `waiting` and `wrong` stand for
+ * a result's label of that look, with the values `node` and `item`.
+ */
+export type Premises = Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>
 
 /** An output of an algorithm. The phrases can use the note's placeholders. */
 export interface Milestone {
@@ -78,10 +91,43 @@ export interface Subject {
  * One sentence of about 20 words that follows the result's name, without a capital or a final period. It must be true
  * from the finding's time until the next fault or repair, and tell of no later event. A `remark` is a further sentence.
  */
-export type Wording = string | { readonly text: string; readonly remark?: string | undefined }
+export type Wording = string | Sentence
+
+export interface Sentence extends Illustration {
+  readonly text: string
+  readonly remark?: string | undefined
+}
+
+/** The marks for a sentence that the figures cannot derive from the finding's fact. */
+export interface Illustration {
+  /** The client of a request gets its label anyway. */
+  readonly labels?: readonly NodeLabel[] | undefined
+  /** The messages that the sentence blames. Default: the undelivered ones in `events`, or else in `undelivered`. */
+  readonly missing?: readonly MissingMessage[] | undefined
+}
+
+/** A few words at some nodes. They must be true for as long as the sentence, so an event is in the past tense. */
+export interface NodeLabel {
+  /** About 20 characters: `waits for REPLY`. */
+  readonly text: string
+  /** A second line, which a small figure leaves out: `from S4`. */
+  readonly detail?: string | undefined
+  /** Default: the nodes of the finding. */
+  readonly nodes?: readonly NodeId[]
+  /** The transactions, keys, tasks or blocks that it is about. Default: the subject. */
+  readonly items?: readonly string[]
+  /** Set if the result is `blocked`, but the label is not about a wait. */
+  readonly isNotice?: boolean
+  /** The end of the wait. Default: the end of the blocked request, if there is one. */
+  readonly until?: Micros | undefined
+}
+
+export type MissingMessage =
+  | UndeliveredMessage
+  | (Pick<UndeliveredMessage, 'from' | 'to' | 'message'> & { readonly why: 'unsent' })
 
 /** Something that a run shows, before it has any words. */
-export interface Finding {
+export interface Finding extends Illustration {
   readonly kind: ResultKind
   /** The time from which the run shows it. */
   readonly at: Micros
@@ -108,11 +154,13 @@ export interface Finding {
 }
 
 /** A protocol's own finding. Two of them are the same if their kinds, subjects and nodes are. */
-export interface OwnFinding extends Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'request'> {
+export interface OwnFinding
+  extends Illustration, Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'request'> {
   readonly describe: () => Wording
 }
 
-export type Revision = Partial<Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'describe'>>
+export type Revision = Illustration &
+  Partial<Pick<Finding, 'kind' | 'at' | 'subject' | 'nodes' | 'events' | 'describe'>>
 
 /** A chosen finding of the general comparison. */
 export interface Statement extends Finding {
@@ -148,7 +196,12 @@ type ReplicaFact =
       readonly holders: readonly NodeId[]
       readonly leader: NodeId | undefined
     }
-  | { readonly is: 'divergence'; readonly sides: readonly [readonly NodeId[], readonly NodeId[]] }
+  /** Each side stores one of `copies`, and lacks the other. */
+  | {
+      readonly is: 'divergence'
+      readonly sides: readonly [readonly NodeId[], readonly NodeId[]]
+      readonly copies: readonly ReplicaEntry[]
+    }
   /** The replicas agree again. The finding's nodes were only behind, or there are none. `changed` were the last to adapt. */
   | { readonly is: 'convergence'; readonly changed: readonly NodeId[] }
 

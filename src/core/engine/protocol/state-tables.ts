@@ -102,6 +102,8 @@ export interface StateTableRow {
   /** One cell per column. `null` is an empty cell. */
   readonly cells: readonly (StateTableCell | string | null)[]
   readonly marks?: readonly LogMark[]
+  /** True for the row that says which of a log's writes were acknowledged. It also shows those that are lost. */
+  readonly isForClients?: boolean
 }
 
 /** A position in a log: a `bar` after `index`, an `arrow` that points at it, or a `block` that covers the log up to it. */

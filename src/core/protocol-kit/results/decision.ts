@@ -1,6 +1,6 @@
 import { plural } from '#lib/format-text.ts'
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { ObservedRun, OwnFinding } from '#core/engine/protocol/results.ts'
+import type { ObservedRun, OwnFinding, Wording } from '#core/engine/protocol/results.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
 import { because } from './causes.ts'
 import type { Context } from './context.ts'
@@ -32,7 +32,7 @@ export interface DecisionRules<S> {
   /** Returns what an undecided node waits for, as a small JSON value. It is blocked from the last change of that. */
   readonly getWait?: (node: NodeState<S>, at: Micros) => unknown
   /** Returns the sentence for a node that never decides. Default: a fault of timing. */
-  readonly explainWaiting?: (node: NodeState<S>, at: Micros) => string
+  readonly explainWaiting?: (node: NodeState<S>, at: Micros) => Wording
 }
 
 /** A sentence counts the nodes that decide if there are more than this, and otherwise names them. */
@@ -60,7 +60,7 @@ export function findDecisionResult<S extends Decider>(
 
   const agrees = getDecisions(rules, run).length === 1
   const last = findLastDecision(rules, nodes, run)
-  if (!last) return findFinishedRun(agrees, nodes, context)
+  if (!last) return { ...findFinishedRun(agrees, nodes, context), labels: labelDecisions(rules, run) }
   return agrees ? findAgreement(rules, last, context) : undefined
 }
 
@@ -76,6 +76,14 @@ const getUndecided = <S extends Decider>(rules: DecisionRules<S>, run: ObservedR
 const getDecisions = <S extends Decider>(rules: DecisionRules<S>, run: ObservedRun<S>): readonly string[] => [
   ...new Set(getCorrect(rules, run).flatMap(({ context }) => rules.getDecision(context) ?? [])),
 ]
+
+/** Returns one label for each value that the correct nodes decide. */
+function labelDecisions<S extends Decider>(rules: DecisionRules<S>, run: ObservedRun<S>) {
+  return getDecisions(rules, run).map((decision) => ({
+    nodes: getCorrect(rules, run).flatMap(({ id, context }) => (rules.getDecision(context) === decision ? id : [])),
+    text: `decided ${decision}`,
+  }))
+}
 
 const findLastDecision = <S>({ notes }: DecisionRules<S>, nodes: readonly NodeId[], run: ObservedRun<S>) =>
   run.notes(...notes).findLast(({ node }) => nodes.includes(node))
@@ -110,7 +118,8 @@ function findUndecided<S extends Decider>(rules: DecisionRules<S>, context: Cont
       `${names(node.id)} does not reach the end of its last round`,
       describeSlowness(rules, node.id, run.to, context),
     )
-  return { kind: 'blocked', at: lasting.at, subject, nodes, describe }
+  const labels = [{ text: 'cannot decide' }]
+  return { kind: 'blocked', at: lasting.at, subject, nodes, describe, labels }
 }
 
 /** Finds a decision that needs the action, although other nodes stay undecided. */
@@ -132,7 +141,8 @@ function findFutileRestart({ run, from, isRepair, names }: Context): OwnFinding 
     text: `${names(restart.node)} cannot rejoin, because it lost its state and the algorithm has no recovery`,
     remark: 'It still counts as a crashed node',
   })
-  return { kind: 'blocked', at: from, subject, nodes: [restart.node], events: [restart.id], describe }
+  const labels = [{ text: 'cannot rejoin', detail: 'lost its state' }]
+  return { kind: 'blocked', at: from, subject, nodes: [restart.node], events: [restart.id], describe, labels }
 }
 
 function findFinishedRun(agrees: boolean, nodes: readonly NodeId[], { from, isRepair }: Context): OwnFinding {
@@ -165,7 +175,8 @@ function findAgreement<S extends Decider>(rules: DecisionRules<S>, last: Note, c
   const usual = getDecisions(rules, baseline)
   if (usual.some((value) => value !== decision)) {
     const contrast = usual.length > 1 ? 'the nodes disagree' : `the decision is ${usual[0]}`
-    return { ...about, kind: 'different-result', describe: () => describe(`Without the fault, ${contrast}`) }
+    const labels = [{ text: `decided ${decision}`, detail: usual.length > 1 ? undefined : `instead of ${usual[0]}` }]
+    return { ...about, kind: 'different-result', labels, describe: () => describe(`Without the fault, ${contrast}`) }
   }
   if (isRepair) return { ...about, kind: 'recovered', describe: () => describe() }
 
@@ -178,5 +189,6 @@ function findAgreement<S extends Decider>(rules: DecisionRules<S>, last: Note, c
     if (!reason) return describe(`The last decision is ${later} than without this fault`)
     return because(`${describeFact()}, but the last decision is ${later}`, reason)
   }
-  return { ...about, kind: 'delayed', describe: describeDelay }
+  const labels = [{ nodes: [last.node], text: `decided ${formatDuration(lateness)} late` }]
+  return { ...about, kind: 'delayed', describe: describeDelay, labels }
 }

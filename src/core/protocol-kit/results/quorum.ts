@@ -24,7 +24,7 @@ export function getRepliers({ node, voters, isReply }: Quorum, period: Period, c
   return voters.filter((id) => id !== node && senders.has(id))
 }
 
-const countVotes = ({ node, voters }: Quorum, repliers: readonly NodeId[]): number =>
+export const countVotes = ({ node, voters }: Quorum, repliers: readonly NodeId[]): number =>
   repliers.length + Number(voters.includes(node))
 
 const hasAsked = ({ node, voters }: Quorum, period: Period, context: Context): boolean =>

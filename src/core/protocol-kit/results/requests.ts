@@ -1,5 +1,5 @@
 import type { Message, Micros, NodeId } from '#core/engine/protocol.ts'
-import type { Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { Sentence, Statement, Wording } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { because, describeLossCause } from './causes.ts'
 import { getNextActionTime, type Context } from './context.ts'
@@ -27,7 +27,7 @@ export function explainLostRequest(
   { fact, request, undelivered, at }: Statement,
   context: Context,
   getRole?: (server: NodeId, at: Micros) => string | undefined,
-): string | undefined {
+): Sentence | undefined {
   const lost = undelivered.findLast(({ from, message }) => from === request?.client && carries(message, request))
   if (!request || !lost) return undefined
 
@@ -35,7 +35,7 @@ export function explainLostRequest(
   if (countArrivals(getNextActionTime(at, context)) > countArrivals(lost.sentAt)) return undefined
 
   const server = [getRole?.(lost.to, lost.sentAt), context.names(lost.to)].filter(Boolean).join(', ')
-  return because(fact, `it went to ${server}, and ${describeLossCause(lost, context)}`)
+  return { text: because(fact, `it went to ${server}, and ${describeLossCause(lost, context)}`), missing: [lost] }
 }
 
 /** Explains a request that a server has answered, but whose response does not reach the client. */
@@ -50,6 +50,7 @@ export function explainLostResponse({ request, undelivered }: Statement, context
   return {
     text: `${names(lost.from)} has answered ${client}’s ${formatRequest(request)}, but ${describeLossCause(lost, context)}`,
     remark: `To ${client}, that looks like a lost request`,
+    missing: [lost],
   }
 }
 
@@ -83,7 +84,10 @@ export function explainUnmetNeed(
   { fact, undelivered }: Statement,
   needs: Readonly<Record<string, string>>,
   context: Context,
-): string | undefined {
+): Sentence | undefined {
   const lost = undelivered.findLast(({ message }) => message.type in needs)
-  return lost && `${fact}: ${needs[lost.message.type]}, but ${describeLossCause(lost, context, undelivered)}`
+  if (!lost) return undefined
+
+  const text = `${fact}: ${needs[lost.message.type]}, but ${describeLossCause(lost, context, undelivered)}`
+  return { text, missing: [lost] }
 }

@@ -14,8 +14,8 @@ export function LimitsButton() {
   if (!sandbox || isChanged || showsLimits || hasQuestion) return null
 
   return (
-    <Button variant="bare" className="caption-link limits-button" onClick={() => openLimits(player)}>
-      <span>{LIMITS_TITLE}</span>
+    <Button variant="link" className="caption-link limits-button" onClick={() => openLimits(player)}>
+      {LIMITS_TITLE}
     </Button>
   )
 }

@@ -13,7 +13,10 @@ import { getLimits, getTaskSteps } from '#runtime/tasks/steps.ts'
 import { metricAt, verdictsAt } from '#runtime/verdicts.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/result.ts'
+import { formatMarks, getFirstMarks } from '#view-model/results/testing/format-marks.ts'
 import { formatResult, SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { findViolationResult } from '#view-model/results/violation-result.ts'
+import { listSteps } from '#view-model/results/why/steps.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { showTask } from './task-actions.ts'
@@ -33,15 +36,19 @@ async function play(slug: string, sandbox: AlgorithmSandbox, limit: Limit) {
 
   const captions = Array.from({ length: READING_SECONDS }, () => {
     const caption = getPlayerCaption(player)
+    const { moment } = player.getState()
     player.tick(1000)
-    return caption
+    return { ...caption, moment }
   })
   const violation = captions.find(({ heading }) => heading.includes('violated'))
   const lastAnswer = findTaskAnswer(player, sandbox, limit, isTaskSelected)
 
   const run = player.run()
   const result = run.plan.script.some(isFault) ? user.answer.results.at(-1) : undefined
-  return { answer, run, result, doneAt, violation, lastAnswer }
+  const drawn =
+    result ?? findViolationResult(run, (violation ?? player.getState()).moment, violation && (() => violation))
+  const why = drawn ? listSteps(drawn, run, user.rules) : []
+  return { answer, run, result, drawn, why, doneAt, violation, lastAnswer }
 }
 
 /** Returns true if `run` has the failure that the demonstration `shown` has at `doneAt`. Ignores how it came about. */
@@ -73,13 +80,16 @@ const withoutFaults = (run: Run): Run =>
 const withRulesOn = (run: Run): Run =>
   change(run, { rulesOff: [], script: run.plan.script.filter((entry) => entry.do !== 'set') })
 
-function formatLimit(limit: Limit, { answer, run, result, violation }: Awaited<ReturnType<typeof play>>): string {
+function formatLimit(limit: Limit, played: Awaited<ReturnType<typeof play>>): string {
+  const { answer, run, result, drawn, why, violation } = played
   const { title, text, size, knobs, rulesOff, remedy } = limit
   const lines = {
     Task: text,
     Setup: (size ?? knobs ?? rulesOff) && JSON.stringify({ size, ...knobs, rulesOff }),
     Steps: run.plan.script.map((entry) => describeIntervention(entry, run.plan)).join('; '),
     Result: result ? formatResult(result) : violation?.text,
+    Marks: drawn && formatMarks(getFirstMarks(drawn), run.plan),
+    Why: why.map((step, index) => `${index + 1}. ${step.text}`).join('\n       '),
     Answer: answer,
     Remedy: remedy,
   }

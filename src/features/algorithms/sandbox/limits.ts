@@ -4,6 +4,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { closeExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
+import { dismissWhy } from '#ui/state/why.ts'
 
 export const LIMITS_TITLE = 'What would break it?'
 
@@ -13,6 +14,7 @@ const useLimitsStore = create<{ readonly player: Player | null }>()(() => ({ pla
 /** Also closes the panels that would hide the list. */
 export function openLimits(player: Player): void {
   closeExplore()
+  dismissWhy()
   useUiStore.setState({ isInspectorOpen: false })
   useLimitsStore.setState({ player })
 }

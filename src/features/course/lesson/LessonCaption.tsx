@@ -19,6 +19,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getLecturePosition } from '#ui/state/lecture-position.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { getShownResult } from '#ui/state/highlight.ts'
+import { WhyButton } from './why/WhyButton.tsx'
 
 interface LessonCaptionProps {
   /** The pause point that playback has reached. `undefined` at the end, or for an on-demand question. */
@@ -129,7 +131,9 @@ function AnswerFeedback({ stop, heading }: { stop: ShownPausePoint; heading: str
 }
 
 function Principle() {
-  const { principle = '', textbook } = usePlayer().run().plan.scenario.lesson ?? {}
+  const player = usePlayer()
+  const { lesson, beats } = player.run().plan.scenario
+  const { principle = '', textbook } = lesson ?? {}
   const heading = textbook === undefined ? 'Takeaway' : `Takeaway · *${textbook}*`
   const [before, name = '', after] = heading.split('*')
   return (
@@ -145,6 +149,7 @@ function Principle() {
         </>
       }
       text={principle}
+      action={beats && <WhyButton getResult={() => getShownResult(player)} />}
     >
       <GoalStatusBar />
     </CaptionBox>

@@ -13,6 +13,8 @@ import type { FigureBlock } from '#view-model/notes/parser.ts'
 import { FigureShapeView } from '#features/practice/figure/FigureShapeView.tsx'
 import { getWorksheetUrlPath } from '#features/practice/worksheet/case-link.ts'
 import { LogFigure } from '#features/simulator/state-table/LogFigure.tsx'
+import { findRunHighlight } from '#view-model/results/highlight.ts'
+import { highlightTable } from '#features/simulator/state-table/table-highlight.ts'
 import { buildStateTableModels } from '#features/simulator/state-table/table-model.ts'
 import { StillImage } from '#features/course/essays/components/StillImage.tsx'
 import { resolveRun } from './links.ts'
@@ -84,19 +86,26 @@ async function drawRun(block: Extract<FigureBlock, { kind: 'figure' }>, id: stri
 function fitDiagram(run: Run, at: Micros, { width, height }: typeof sizes.wide) {
   const box = diagramZooms
     .map((zoom) => ({ width: Math.round(width / zoom), height: Math.round(height / zoom), scale: zoom }))
-    .find((candidate) => layOutSvgDiagram(run, run.timeline.momentAt(at), candidate, true).coords.left === 0)
+    .find(
+      (candidate) =>
+        layOutSvgDiagram(run, run.timeline.momentAt(at), candidate, { fitsMoment: true }).coords.left === 0,
+    )
   if (!box)
     throw new Error('The start of the diagram does not fit the figure. Choose an earlier time or a shorter run.')
   return box
 }
 
 /** Returns the servers' logs, if they are a part of the run's figure. */
-async function drawLogs({ plan, timeline }: Run, at: Micros) {
+async function drawLogs(run: Run, at: Micros) {
+  const { plan, timeline } = run
   if ((plan.scenario.stage?.table ?? 'closed') === 'closed') return undefined
   const definition = await loadStateTables(plan.protocol.id)
-  const world = timeline.worldAt(timeline.momentAt(at))
+  const moment = timeline.momentAt(at)
+  const world = timeline.worldAt(moment)
   const [table] = buildStateTableModels({ definition, world, plan, spoilers: new Set(), selected: undefined })
-  return table?.isLog && <LogFigure table={table} size={sizes.logs} />
+  return (
+    table?.isLog && <LogFigure table={highlightTable(table, findRunHighlight(run, moment), run)} size={sizes.logs} />
+  )
 }
 
 /** Returns a function that draws a case. The caption gives the answer, so the figure has no verdicts or timestamps. */

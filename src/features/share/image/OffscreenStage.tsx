@@ -18,21 +18,21 @@ import { getFigure, loadFigure } from '#ui/stage/figure-registry.ts'
 import { serializeSvg } from './svg-serializer.ts'
 import './offscreen-stage.css'
 import { formatTime } from '#view-model/scene/text/format.ts'
-import { getStageCaption, type StageCaption } from '#view-model/narration/caption.ts'
 import { truncateToWidth, textWidth } from '#ui/stage/draw/svg/text-width.ts'
 import { wrapText } from '#view-model/scene/text/text-wrapping.ts'
 import { mediaExportSizes, type MediaExportOptions } from './settings.ts'
-import type { MediaExportSubject } from './subject.ts'
+import { getExportCaption, getExportHighlight, type MediaExportSubject } from './subject.ts'
 import { loadStateTables } from '#content/protocol-displays.ts'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { SideOutcome, summarizeSides } from '#features/simulator/runs/compare/RunPanes.tsx'
+import { highlightTable } from '#features/simulator/state-table/table-highlight.ts'
 import { buildStateTableModels, replacesLogsInGraph } from '#features/simulator/state-table/table-model.ts'
 import { getCorrespondingMoment } from '#runtime/player/run-list.ts'
 import { getDefaultStateTableSize } from '#ui/state/selectors/state-table-size.ts'
 import { WorkspaceContext } from '#ui/state/workspace-context.ts'
 import { ExportedTables } from './ExportedTables.tsx'
 import { OffscreenHtml } from './OffscreenHtml.ts'
-import { drawStaticViolationLine } from '#ui/stage/draw/annotations/violation-line.ts'
+import { HighlightLayer } from '#ui/stage/draw/highlight/highlight-layer.ts'
 import { getRulesLabel } from '#view-model/narration/rules-label.ts'
 import { getRunTitle } from '#view-model/narration/run-title.ts'
 
@@ -179,7 +179,8 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
       selected,
       getRisks: () => this.getRisks(frame),
     }
-    const tables = buildStateTableModels(source)
+    const highlight = this.getHighlight(frame)
+    const tables = buildStateTableModels(source).map((table) => highlightTable(table, highlight, frame.run))
     const hasLogs = tables[0] && replacesLogsInGraph(tables[0], getDefaultStateTableSize(plan) !== 'closed')
 
     const maxHeight = area.height - TABLE_PADDING_PX
@@ -199,7 +200,7 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
     if (options.keepsGraph || !hasMainDiagram(run.plan.scenario)) return this.drawGraph(frame, area, options)
 
     const style = { palette: this.palette, hidesOutcome: this.subject.hidesOutcome, isPlaying: !isPaused }
-    return place(drawDiagram(run, moment, toViewport(area), style), area)
+    return place(drawDiagram(run, moment, toViewport(area), { ...style, highlight: this.getHighlight(frame) }), area)
   }
 
   private async drawGraph(frame: Frame, area: Area, options: GraphOptions = {}): Promise<string> {
@@ -214,7 +215,6 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
     const { svg, renderer } = this.getGraph(area)
     svg.toggleAttribute('data-resting', isPaused)
     renderer.hideRows(hidesLogs)
-    if (isPaused && !hidesOutcome) drawStaticViolationLine(renderer, run, moment)
     renderer.draw({
       ...buildStageFrame(run, moment, moment.at),
       risks: this.getRisks(frame),
@@ -224,6 +224,7 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
       movedNodes,
       isPlaying: !isPaused,
     })
+    renderer.setHighlight(this.getHighlight(frame))
 
     await renderer.layoutController.loading
     return place(serializeSvg(svg), area)
@@ -240,6 +241,7 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
 
     const renderer = new StageRenderer(svg, () => false, this.clock)
     renderer.faultEffects = new FaultAnimations(renderer)
+    renderer.highlightLayer = new HighlightLayer(renderer)
     addResponseCards(renderer)
     renderer.resize(toViewport(area))
     this.graphs.set(key, { svg, renderer })
@@ -248,6 +250,10 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
 
   private getHiddenNodes({ run, moment }: Frame): ReadonlySet<NodeId> {
     return this.subject.hidesOutcome ? getQuestionHiddenNodes(run.plan, moment.at) : new Set()
+  }
+
+  private getHighlight({ run, moment }: Frame) {
+    return getExportHighlight(this.subject, run, moment)
   }
 
   private getRisks({ run, moment }: Frame): ReturnType<typeof getLostOrAtRiskWrites> {
@@ -296,18 +302,9 @@ interface LegendLayout {
   readonly palette: DiagramPalette
 }
 
-/** Compared runs have their verdicts in the figure, so their caption is only the cost of a fix. */
-function getCaption(
-  { run, sides, fixCost }: MediaExportSubject,
-  moment: RunMoment,
-): Pick<StageCaption, 'tone' | 'text'> {
-  if (sides.length === 0) return getStageCaption(run, moment)
-  return { tone: 'plain', text: fixCost === undefined ? '' : `Cost of the fix: ${fixCost}` }
-}
-
 function renderLegend(subject: MediaExportSubject, moment: RunMoment, { width, y, palette }: LegendLayout): string {
   const { plan } = subject.run
-  const { tone, text } = getCaption(subject, moment)
+  const { tone, text } = getExportCaption(subject, moment)
   const maxWidth = width - 2 * MARGIN_PX
   const time = formatTime(moment.at, plan)
   const title = truncateToWidth(getRunTitle(plan), TITLE_PX, maxWidth - textWidth(time, TITLE_PX) - MARGIN_PX)

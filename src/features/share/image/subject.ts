@@ -1,14 +1,22 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import { getComparedRunTitle } from '#features/simulator/runs/compare/ComparedRunPane.tsx'
 import { getComparedRuns } from '#features/simulator/runs/compare/compared-runs.ts'
 import { getKnownFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
 import { getUnnamedRules, isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import type { Run } from '#runtime/run.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { getHighlight, getShownResult } from '#ui/state/highlight.ts'
 import { getShownView } from '#ui/state/link-view.ts'
 import { getDefaultStateTableSize } from '#ui/state/selectors/state-table-size.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
+import { toHighlight } from '#view-model/results/highlight.ts'
+import { UNSAFE_KINDS, type Result } from '#view-model/results/result.ts'
+import { findViolationResult } from '#view-model/results/violation-result.ts'
+import { NO_HIGHLIGHT, type Highlight } from '#view-model/scene/highlight.ts'
+import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
+import { getStageCaption, type StageCaption } from '#view-model/narration/caption.ts'
 
 /** The content of an exported image. It is a snapshot, because the user can go on while a GIF is recorded. */
 export interface MediaExportSubject {
@@ -16,6 +24,8 @@ export interface MediaExportSubject {
   readonly run: Run
   /** Omits whatever would give away the answer to an open question. */
   readonly hidesOutcome: boolean
+  /** The page's playhead, with its result and highlight. */
+  readonly shown: RunMoment & { readonly result: Result | undefined; readonly highlight: Highlight }
   readonly unnamedRules: readonly string[]
   readonly movedNodes: readonly DraggedNodePosition[]
   readonly selected: NodeId | undefined
@@ -38,6 +48,7 @@ export function getExportSubject(workspace: Workspace): MediaExportSubject {
     workspace,
     run,
     hidesOutcome: isOutcomeHidden(player),
+    shown: { ...state.moment, result: getShownResult(player), highlight: getHighlight(player) },
     unnamedRules: getUnnamedRules(player),
     movedNodes: player.session().movedNodes,
     selected: node,
@@ -45,5 +56,32 @@ export function getExportSubject(workspace: Workspace): MediaExportSubject {
     hasTable: !pair && table !== 'closed',
     sides: pair?.map((entry) => ({ run: entry.run, title: getComparedRunTitle(entry, workspace) })) ?? [],
     fixCost: showsCost ? getKnownFixCost(pair[1].run)?.text : undefined,
+  }
+}
+
+/** Returns the result of one frame. In a GIF, the page's result lasts from its own time until the next violation. */
+function findFrameResult(subject: MediaExportSubject, run: Run, moment: RunMoment): Result | undefined {
+  const { result, at } = subject.shown
+  const violation = subject.hidesOutcome ? undefined : findViolationResult(run, moment)
+  if (run !== subject.run || !result || moment.at < result.at) return violation
+  return violation && violation.at > at ? violation : result
+}
+
+export function getExportHighlight(subject: MediaExportSubject, run: Run, moment: RunMoment): Highlight {
+  const { highlight, step, at } = subject.shown
+  if (run === subject.run && moment.step === step && moment.at >= at) return highlight
+  return subject.hidesOutcome ? NO_HIGHLIGHT : toHighlight(findFrameResult(subject, run, moment), run, moment)
+}
+
+/** Returns the author's caption, or else the marked result. Compared runs have only the cost of their fix. */
+export function getExportCaption(subject: MediaExportSubject, moment: RunMoment): Pick<StageCaption, 'tone' | 'text'> {
+  const { run, sides, fixCost } = subject
+  if (sides.length > 0) return { tone: 'plain', text: fixCost === undefined ? '' : `Cost of the fix: ${fixCost}` }
+
+  const result = getCaptionCues(run.plan).length > 0 ? undefined : findFrameResult(subject, run, moment)
+  if (!result || result.kind === 'pending' || moment.at > result.until) return getStageCaption(run, moment)
+  return {
+    tone: UNSAFE_KINDS.has(result.kind) ? 'broken' : 'plain',
+    text: result.isEnding ? result.sentence : result.text,
   }
 }

@@ -10,7 +10,7 @@ import {
 import { twoAlgorithmProtocol } from '#core/engine/testing/two-algorithm-protocol.ts'
 import { Run } from '#runtime/run.ts'
 import { metricsAt } from '#runtime/verdicts.ts'
-import { findViolationNodePath } from '#ui/stage/draw/annotations/violation-line.ts'
+import { findRunHighlight } from '#view-model/results/highlight.ts'
 import { buildInterventionFromForm } from '#ui/stage/input/actions/menu-action.ts'
 import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
 import { advanceTestRunToMs } from '#ui/stage/testing/run.ts'
@@ -120,13 +120,13 @@ describe('a deadlock', () => {
       tone,
       heading,
       violated: getRunVerdictSummary(run, moment).violated.length,
-      path: findViolationNodePath(run, moment),
+      path: findRunHighlight(run, moment).marks.find((mark) => mark.is === 'conflict')?.nodes,
     }
   }
 
   test('is shown with its wait-for cycle as soon as the run is idle', () => {
     expect(present(19)).toMatchObject({ tone: 'plain', violated: 0, path: undefined })
-    expect(present(20)).toMatchObject({ tone: 'broken', violated: 1, path: ['n1', 'n3', 'n2', 'n1'] })
+    expect(present(20)).toMatchObject({ tone: 'broken', violated: 1, path: ['n1', 'n3', 'n2'] })
   })
 
   test('is no broken guarantee if the algorithm does not guarantee progress', () => {
@@ -134,7 +134,7 @@ describe('a deadlock', () => {
       tone: 'plain',
       heading: 'Progress (not guaranteed) · violated at 0.020 s',
       violated: 0,
-      path: ['n1', 'n3', 'n2', 'n1'],
+      path: ['n1', 'n3', 'n2'],
     })
   })
 })

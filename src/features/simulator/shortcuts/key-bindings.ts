@@ -21,6 +21,7 @@ import { stepToSignificantEvent } from '#ui/timeline/stepping/next-violation.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
 import { isRecordingShown, showReadOnlyToast } from '#ui/state/selectors/read-only-recording.ts'
+import { closeWhy, useWhyStore } from '#ui/state/why.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
 type Navigate = (direction: 1 | -1) => void
@@ -142,6 +143,8 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
   if (answer && !isTextField(focused)) return () => answer.click()
   if (tool && name === 'Escape') return deactivateFaultTool
+  const { why } = useWhyStore.getState()
+  if (why && name === 'Escape' && isInStageArea(focused)) return () => closeWhy(why)
   // Escape ends the presentation, as in slide software.
   if (isPresenting && name === 'Escape' && isInStageArea(focused)) return () => setPresenting(false)
   const playbackHandler = playbackKeys[name]
@@ -154,7 +157,7 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
 
 /** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */
 const STAGE_AREA_SELECTOR =
-  '.page-header, .page-stage, .page-tools, .page-caption, .page-task, .page-timeline, .page-step, .page-verdict, .slide-controls, .presentation-menu, .voting-status button'
+  '.page-header, .page-stage, .page-tools, .page-caption, .why, .page-task, .page-timeline, .page-step, .page-verdict, .slide-controls, .presentation-menu, .voting-status button'
 
 const isInStageArea = (focused: Element) => focused === document.body || focused.closest(STAGE_AREA_SELECTOR) !== null
 

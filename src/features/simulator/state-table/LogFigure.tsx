@@ -1,9 +1,11 @@
-import { useId, useRef, type CSSProperties } from 'react'
+import { Fragment, useId, useRef, type CSSProperties } from 'react'
 import { durabilityLabels } from '#lib/durability-status.ts'
 import { NodeName } from '#ui/components/NodeName.tsx'
 import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { fitBlockName, layOutLogs, type LogColumn, type LogLayout } from './log-layout.ts'
-import type { StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
+import { fitLosses, getLossesHeight, LOSS_ROW_EM, placeLoss } from './loss-layout.ts'
+import { LossPlate } from './LossPlate.tsx'
+import type { RowLoss, StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
 import { useAreaSize, type AreaSize } from './useAreaSize.ts'
 import './log-figure.css'
 
@@ -32,8 +34,10 @@ export function LogFigure({ table, size, minFontPx }: LogFigureProps) {
   const titleId = useId()
   const area = useRef<HTMLDivElement>(null)
   const { width, height, smallPx } = useAreaSize(area, size)
-  const hasTitle = height > MIN_HEIGHT_FOR_TITLE_EM * smallPx
-  const tableHeight = height - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0))
+  const lossFonts = fitLosses(table, height - smallPx * LEGEND_EM, smallPx)
+  const rest = height - getLossesHeight(lossFonts)
+  const hasTitle = rest > MIN_HEIGHT_FOR_TITLE_EM * smallPx
+  const tableHeight = rest - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0))
   const layout = layOutLogs(table, width, tableHeight, smallPx, minFontPx)
   return (
     <div ref={area} className="log-figure">
@@ -56,7 +60,18 @@ export function LogFigure({ table, size, minFontPx }: LogFigureProps) {
           </thead>
           <tbody>
             {table.rows.map((row) => (
-              <LogRow key={row.node?.id ?? row.label} row={row} layout={layout} legend={table.legend} />
+              <Fragment key={row.node?.id ?? row.label}>
+                <LogRow row={row} layout={layout} legend={table.legend} />
+                {row.losses?.map((loss) => (
+                  <LossRow
+                    key={loss.entries[0]?.write}
+                    loss={loss}
+                    server={row.node && row.label}
+                    layout={layout}
+                    fontPx={lossFonts.get(loss)}
+                  />
+                ))}
+              </Fragment>
             ))}
           </tbody>
         </table>
@@ -72,7 +87,8 @@ interface LogRowProps extends Pick<StateTableModel, 'legend'> {
 }
 
 function LogRow({ row, layout, legend }: LogRowProps) {
-  const { label, node, cells, marks = [] } = row
+  const { label, node, cells, look, isForClients, marks = [] } = row
+  const heightPx = isForClients ? layout.clientRowHeightPx : layout.rowHeightPx
   const block = marks.find(({ as }) => as === 'block')
   const covered = layout.columns.filter((column) => Number(column.label) <= (block?.index ?? 0))
   const renderMarks = (column: LogColumn | undefined) =>
@@ -84,7 +100,7 @@ function LogRow({ row, layout, legend }: LogRowProps) {
         </span>
       ))
   return (
-    <tr data-up={node?.up} data-kind={node?.kind} style={{ height: toLength(layout.rowHeightPx) }}>
+    <tr data-up={node?.up} data-kind={node?.kind} data-label={look} style={{ height: toLength(heightPx) }}>
       <th scope="row">
         <NodeName name={label} look={getNodeLook(node)} />
         {node?.up === 'down' && <small className={layout.hasDetails ? '' : 'sr-only'}> {nodeLooks.crashed.word}</small>}
@@ -98,7 +114,7 @@ function LogRow({ row, layout, legend }: LogRowProps) {
         </td>
       )}
       {layout.columns.slice(covered.length).map((column) => {
-        const cell = cells[column.position]
+        const cell = isForClients && column.isNarrow ? null : cells[column.position]
         const meaning = legend.find(([status]) => status === cell?.status)?.[1]
         return (
           <td key={column.label} data-gap={column.followsGap || undefined}>
@@ -111,6 +127,30 @@ function LogRow({ row, layout, legend }: LogRowProps) {
           </td>
         )
       })}
+    </tr>
+  )
+}
+
+interface LossRowProps {
+  readonly loss: RowLoss
+  readonly server: string | undefined
+  readonly layout: LogLayout
+  /** Undefined if the loss has no room. */
+  readonly fontPx: number | undefined
+}
+
+function LossRow({ loss, server, layout, fontPx }: LossRowProps) {
+  if (fontPx === undefined) return null
+
+  const { leftPx, widthsPx } = placeLoss(loss, layout, fontPx)
+  return (
+    <tr style={{ height: toLength(LOSS_ROW_EM * fontPx), fontSize: toLength(fontPx) }}>
+      <td colSpan={layout.columns.length + 1}>
+        <div className="log-loss">
+          <span style={{ width: toLength(leftPx) }}>{server && <small>{`on ${server}`}</small>}</span>
+          <LossPlate loss={loss} widths={widthsPx?.map(toLength)} />
+        </div>
+      </td>
     </tr>
   )
 }

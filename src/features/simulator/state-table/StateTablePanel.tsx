@@ -3,6 +3,7 @@ import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useIsTableInFigure, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { useHighlight } from '#ui/state/useHighlight.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LogFigure } from './LogFigure.tsx'
 import { createStateTableSelector } from './selector.ts'
@@ -12,6 +13,7 @@ import { useTableDefinition } from './useTableDefinition.ts'
 import './state-table.css'
 import { buildMessageCountTables } from './message-counts.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
+import { highlightTable } from './table-highlight.ts'
 import { replacesLogsInGraph } from './table-model.ts'
 
 const StateGraphsView = lazyComponent(() => import('./StateGraphsView.tsx'), 'StateGraphsView')
@@ -56,7 +58,9 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   const { tables } = usePlayerSelector(
     useMemo(() => createStateTableSelector(definition, selected), [definition, selected]),
   )
-  const { nodes, protocol } = usePlayer().run().plan
+  const player = usePlayer()
+  const highlight = useHighlight(player)
+  const { nodes, protocol } = player.run().plan
   const isAboutTable = useIsTableInFigure()
   const maxServers = protocol.figure ? MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM : MAX_SERVERS_WITH_CELLS
   const isCrowded = isSpaceTight && nodes.filter(({ client }) => !client).length > maxServers
@@ -67,7 +71,7 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
     useUiStore.setState({ isLogInTable })
     return () => useUiStore.setState({ isLogInTable: false })
   }, [isLogInTable])
-  return { tables, selected }
+  return { tables: tables.map((table) => highlightTable(table, highlight, player.run())), selected }
 }
 
 interface MessageCountsProps {

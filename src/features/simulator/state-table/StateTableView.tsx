@@ -1,4 +1,4 @@
-import { memo, useId, useRef, useLayoutEffect, type RefObject } from 'react'
+import { Fragment, memo, useId, useRef, useLayoutEffect, type RefObject } from 'react'
 import { NodeName } from '#ui/components/NodeName.tsx'
 import { formatNodeStatus, getNodeLook } from '#view-model/scene/nodes/node-look.ts'
 import type { StateTableCell } from '#core/engine/protocol/state-tables.ts'
@@ -7,6 +7,7 @@ import { useLazyRows } from '#ui/hooks/useLazyRows.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState } from '#ui/state/usePlayer.ts'
 import { countNarrowColumns } from './log-layout.ts'
+import { LossPlate } from './LossPlate.tsx'
 import { useAreaSize } from './useAreaSize.ts'
 import { dropOldestColumns, type StateTableModel, type StateTableRowModel } from './table-model.ts'
 import { useColumnScroll } from './useColumnScroll.ts'
@@ -38,6 +39,7 @@ export function StateTableView({ table, selected, isWhole = false }: StateTableV
   const hasSentence =
     columns.length === 1 && rows.some(({ cells }) => cells.some((cell) => (cell?.text.length ?? 0) > MAX_VALUE_CHARS))
   const width = fixedCount === 0 ? (hasSentence ? '100%' : `min(100%, ${6 + columns.length * 8}em)`) : undefined
+  const rowCount = 1 + rows.length + rows.flatMap(({ losses = [] }) => losses).length
   useChangedCellHighlights(scroller, `${rowLimit} ${seriesLimit} ${narrowCount}`)
   return (
     <div
@@ -49,7 +51,7 @@ export function StateTableView({ table, selected, isWhole = false }: StateTableV
       <h2 id={titleId}>{title}</h2>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users must be able to scroll it */}
       <figure ref={scroller} tabIndex={0} aria-labelledby={titleId} className="state-scroller" onScroll={onScroll}>
-        <table translate="no" aria-labelledby={titleId} aria-rowcount={rows.length + 1} style={{ width }}>
+        <table translate="no" aria-labelledby={titleId} aria-rowcount={rowCount} style={{ width }}>
           <thead>
             <tr>
               <td {...getFixedProps(0, fixedCount)} />
@@ -64,7 +66,12 @@ export function StateTableView({ table, selected, isWhole = false }: StateTableV
             {getUniqueKeys(rows.slice(0, rowLimit)).map((key, index) => {
               const row = rows[index] as StateTableRowModel
               const isSelected = selected !== undefined && row.node?.id === selected
-              return <Row key={key} {...{ row, columns, legend, fixedCount, narrowCount, isSelected }} />
+              return (
+                <Fragment key={key}>
+                  <Row {...{ row, columns, legend, fixedCount, narrowCount, isSelected }} />
+                  <LossRows row={row} />
+                </Fragment>
+              )
             })}
           </tbody>
         </table>
@@ -117,10 +124,10 @@ interface RowProps extends Pick<StateTableModel, 'columns' | 'legend'> {
 }
 
 const Row = memo(
-  function Row({ row: { label, node, cells }, columns, legend, fixedCount, narrowCount, isSelected }: RowProps) {
+  function Row({ row: { label, node, cells, look }, columns, legend, fixedCount, narrowCount, isSelected }: RowProps) {
     const select = useUiStore((ui) => ui.select)
     return (
-      <tr data-up={node?.up} data-kind={node?.kind}>
+      <tr data-up={node?.up} data-kind={node?.kind} data-label={look}>
         <th scope="row" {...getFixedProps(0, fixedCount)}>
           {node ? (
             <button
@@ -157,6 +164,15 @@ const Row = memo(
   },
   (before, after) => JSON.stringify(before) === JSON.stringify(after),
 )
+
+const LossRows = ({ row: { losses, cells } }: Pick<RowProps, 'row'>) =>
+  losses?.map((loss) => (
+    <tr key={loss.entries[0]?.write}>
+      <td colSpan={cells.length + 1}>
+        <LossPlate loss={loss} />
+      </td>
+    </tr>
+  ))
 
 const CellValue = memo(function CellValue({ text, detail, status, description }: StateTableCell) {
   const ref = useHighlightOnChange([text, detail, status].join())

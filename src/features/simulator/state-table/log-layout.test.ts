@@ -39,7 +39,7 @@ test.each([...sandboxes, ...scenarios])(
         const { columns, headerWidthPx, rowHeightPx, fontPx } = layOutLogs(logs, width, height, 13)
         expect(columns.map(({ label }) => label)).toEqual(expect.arrayContaining(named))
         expect(headerWidthPx + sum(columns.map(({ widthPx }) => widthPx))).toBeCloseTo(width)
-        expect(rowHeightPx * logs.rows.length).toBeLessThan(height)
+        expect(rowHeightPx * logs.rows.filter(({ node }) => node).length).toBeLessThan(height)
         expect(fontPx).toBeGreaterThan(10)
       }
 

@@ -5,6 +5,7 @@ import type { StateTableModel, StateTableRowModel } from './table-model.ts'
 export interface LogLayout {
   readonly fontPx: number
   readonly rowHeightPx: number
+  readonly clientRowHeightPx: number
   /** True if the cells have room for a second line, such as their term. */
   readonly hasDetails: boolean
   readonly headerWidthPx: number
@@ -29,15 +30,25 @@ const NEWEST_COLUMNS = 6
 const MIN_WIDE_COLUMNS = 2
 /** Longer texts are cut off. */
 const MAX_CHARS = 12
-const CHAR_EM = 0.63
+export const CHAR_EM = 0.63
 const DETAIL_CHAR_EM = 0.42
 const LARGE_DETAIL_CHAR_EM = 0.5
-/** The width of “crashed” in a presentation, where details are as large as names. */
-const LARGE_STATUS_EM = 3.7
+/** The width of “crashed”. In a presentation, details are as large as names. */
+const STATUS_EM = { usual: 3.1, large: 3.7 }
 const PADDING_EM = 1
 const HEIGHTS_EM = { header: 1.4, flat: 1.5, tall: 2.9, most: 3.9 }
 /** The font sizes, relative to the page's small text. Below `readable`, the oldest columns become narrow instead. */
 const FONT_SCALES = { largest: 1.35, readable: 0.92 }
+
+/** Returns the height of the logs without their details. */
+export const getFlatHeight = ({ rows }: StateTableModel, fontPx: number): number =>
+  (HEIGHTS_EM.header + rows.length * HEIGHTS_EM.flat) * fontPx
+
+/** Returns the indexes of a row's marks, and the first index of each loss in the result. */
+const listMarkedIndexes = ({ marks = [], losses = [] }: StateTableRowModel): readonly number[] => [
+  ...marks.map(({ index }) => index),
+  ...losses.filter(({ isEarlier }) => !isEarlier).flatMap(({ entries }) => entries[0]?.index ?? []),
+]
 
 /** Chooses the columns to show. If they do not fit, those far from a mark and from the end of a log go first. */
 function listShownPositions(
@@ -47,9 +58,11 @@ function listShownPositions(
   const all = columns.flatMap(({ isSeries }, position) => (isSeries ? position : []))
   if (all.length <= MAX_COMPLETE_COLUMNS && fit(all)) return all
 
-  const anchors = rows.flatMap(({ cells, marks = [] }) => [
-    all.findLast((position) => cells[position]) ?? Infinity,
-    ...marks.map(({ index }) => all.find((position) => columns[position]?.label === String(index)) ?? Infinity),
+  const anchors = rows.flatMap((row) => [
+    all.findLast((position) => row.cells[position]) ?? Infinity,
+    ...listMarkedIndexes(row).map(
+      (index) => all.find((position) => columns[position]?.label === String(index)) ?? Infinity,
+    ),
   ])
   const getDistance = (position: number) => Math.min(...anchors.map((anchor) => Math.abs(anchor - position)))
   const isWanted = (position: number, i: number) => i >= all.length - NEWEST_COLUMNS || getDistance(position) <= 1
@@ -104,7 +117,7 @@ export function layOutLogs(
 ): LogLayout {
   const { rows } = table
   const nameEm = Math.max(...rows.map(({ label }) => Math.min(label.length, MAX_CHARS))) * CHAR_EM + 1.6
-  const headerEm = Math.max(nameEm, minPx ? LARGE_STATUS_EM : 0)
+  const headerEm = Math.max(nameEm, minPx ? STATUS_EM.large : STATUS_EM.usual)
   const getColumnEm = (position: number) => getContentEm(rows, position, minPx ? LARGE_DETAIL_CHAR_EM : DETAIL_CHAR_EM)
   const getNarrowEm = (position: number) => Math.max(1.5, (table.columns[position]?.label.length ?? 0) * 0.5 + 0.3)
 
@@ -125,14 +138,18 @@ export function layOutLogs(
   for (; narrowCount < positions.length && getFittingPx() < readablePx; narrowCount++)
     widthsEm[narrowCount] = getNarrowEm(positions[narrowCount] ?? 0)
 
-  const getHighestPx = (rowEm: number) => height / (HEIGHTS_EM.header + rows.length * rowEm)
+  // The clients' row has no details.
+  const logCount = rows.filter(({ isForClients }) => !isForClients).length
+  const fixedEm = HEIGHTS_EM.header + (rows.length - logCount) * HEIGHTS_EM.flat
+  const getHighestPx = (rowEm: number) => height / (fixedEm + logCount * rowEm)
   const hasDetails = getHighestPx(HEIGHTS_EM.tall) >= smallPx
   const highestPx = getHighestPx(hasDetails ? HEIGHTS_EM.tall : HEIGHTS_EM.flat)
   const fontPx = Math.min(smallPx * FONT_SCALES.largest, getFittingPx(), highestPx, hasDetails ? Infinity : smallPx)
   const pxPerEm = (width - headerEm * fontPx) / sum(widthsEm)
   return {
     fontPx,
-    rowHeightPx: Math.min(HEIGHTS_EM.most * fontPx, (height - HEIGHTS_EM.header * fontPx) / rows.length),
+    rowHeightPx: Math.min(HEIGHTS_EM.most * fontPx, (height - fixedEm * fontPx) / logCount),
+    clientRowHeightPx: HEIGHTS_EM.flat * fontPx,
     hasDetails,
     headerWidthPx: headerEm * fontPx,
     columns: positions.map((position, i) => ({

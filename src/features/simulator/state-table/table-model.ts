@@ -17,6 +17,7 @@ import {
   getCachedNodeCollections,
 } from '#view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
+import type { LabelLook, LossMark } from '#view-model/scene/highlight.ts'
 import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
 import { compareNatural } from '#ui/browser/natural-sort.ts'
 
@@ -30,10 +31,21 @@ export interface StateTableModel {
   readonly footnote: string
 }
 
-export interface StateTableRowModel extends Pick<StateTableRow, 'marks'> {
+export interface StateTableRowModel extends Pick<StateTableRow, 'marks' | 'isForClients'> {
   readonly label: string
   readonly node?: Pick<NodeState, 'id' | 'up'> & Pick<NodeRoleDisplay, 'kind'> & { readonly isByzantine?: boolean }
   readonly cells: readonly (StateTableCellModel | null)[]
+  /** The look of the node's label in the highlight. */
+  readonly look?: LabelLook | undefined
+  readonly losses?: readonly RowLoss[]
+}
+
+/** Acknowledged writes that no running server has. They are shown below a row of a log. */
+export interface RowLoss extends Pick<LossMark, 'status'> {
+  /** In the order of their indexes. Those whose index is not known come first. */
+  readonly entries: readonly (Pick<LossMark, 'write' | 'text'> & { readonly index: number | undefined })[]
+  readonly isEarlier: boolean
+  readonly isForClients: boolean
 }
 
 export interface StateTableCellModel extends StateTableCell {
@@ -82,12 +94,13 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   return tables.flatMap(({ title, isLog, columns, rows: allRows, legend = {}, footnote = '' }) => {
     const rows = allRows
       .filter(({ label }) => !names.has(label) || (shown.has(label) && !secret.has(label)))
-      .map(({ label, cells, marks }): StateTableRowModel => {
+      .map(({ label, cells, marks, isForClients }): StateTableRowModel => {
         const state = shown.get(label)
         const risks = state && isLog ? getRisksByIndex(plan.protocol, state, source.getRisks?.()) : undefined
         return {
           label: format(label),
           ...(marks && { marks }),
+          ...(isForClients && { isForClients }),
           ...(state && {
             node: {
               id: state.id,

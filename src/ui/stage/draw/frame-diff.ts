@@ -9,7 +9,7 @@ import { getLostLeaderCrownAt, type LostLeaderCrown } from '#view-model/scene/no
 import type { StageSceneInput } from '#view-model/scene/stage-scene.ts'
 import { withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
 
-export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'layout' | 'positions' | 'motion'> {
+export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'marks' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined
   readonly figure?: Figure | undefined
   /** True if the graph is drawn although the run has a figure that would replace it. */

@@ -1,6 +1,9 @@
 import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { MessageId } from '#core/engine/trace.ts'
+import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
+import { NO_HIGHLIGHT, type Highlight } from '#view-model/scene/highlight.ts'
+import { getCrackAreas, listCracks } from '#view-model/scene/layout/partition/crack-areas.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
@@ -14,13 +17,7 @@ import { getTextSlotRect } from '#view-model/scene/layout/nodes/reserved-space.t
 import type { StageViewport, StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
-import {
-  buildStageScene,
-  type StageSpotlight,
-  type StageScene,
-  type SceneNode,
-  type ScenePacket,
-} from '#view-model/scene/stage-scene.ts'
+import { buildStageScene, type StageScene, type SceneNode, type ScenePacket } from '#view-model/scene/stage-scene.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 import { NodeLayoutController } from './layout-controller.ts'
 import { CachedSvgElement } from './svg/cached-element.ts'
@@ -28,6 +25,7 @@ import { PartitionLayer, addHatchPatterns } from './network/partition-layer.ts'
 import { StageMenuButton } from '../input/menu-button.ts'
 import { LinkLayer } from './network/link-layer.ts'
 import type { FaultAnimations } from './animations/faults.ts'
+import type { HighlightLayer } from './highlight/highlight-layer.ts'
 import { LostMessageLayer } from './network/lost-message-layer.ts'
 import { textWidth } from './svg/text-width.ts'
 import { Animator, type AnimationFrameClock } from './animations/animator.ts'
@@ -61,6 +59,9 @@ export class StageRenderer {
   readonly stroke: CachedSvgElement<'polyline'>
   /** Animations for crashes and cuts. Loaded after the first paint. */
   faultEffects: FaultAnimations | undefined
+  /** Draws the `highlight` on the graph. Loaded after the first paint. */
+  highlightLayer: HighlightLayer | undefined
+  highlight = NO_HIGHLIGHT
   /** The queues of manual delivery. Loaded when a run first needs them. */
   waitingMessages: WaitingMessageLayer | undefined
   /** Draws the messages of a large cluster in bulk, and returns those that need an element. Set by a later module. */
@@ -92,8 +93,8 @@ export class StageRenderer {
   private frame: StageFrame | undefined
   /** Simulated time between the last two frames during playback. */
   private elapsedUs: Micros = 0
-  private captionFocus: StageSpotlight | undefined
-  private hoverFocus: StageSpotlight | undefined
+  private captionFocus: CaptionFocus | undefined
+  private hoverFocus: CaptionFocus | undefined
   private hidesRows = false
   private sizes: StageElementSizes | undefined
   private readonly drawHooks: DrawHook[] = []
@@ -120,7 +121,7 @@ export class StageRenderer {
     const labels = layer('partition-labels')
     this.partition = new PartitionLayer({ sides, cracks, labels }, addHatchPatterns(svg), this.createAnimator())
     this.receiptLayer = layer('receipts')
-    this.receipts = new WriteReceiptLayer(this.receiptLayer, this.createAnimator)
+    this.receipts = new WriteReceiptLayer(this.receiptLayer)
     this.undelivered = new LostMessageLayer(layer('lost-markers'))
     this.requestCounter = new RequestCountLayer(layer('request-counts'))
     this.calloutLayer = layer('callouts')
@@ -184,7 +185,7 @@ export class StageRenderer {
     const { world, plan, figure, movedNodes, keepsGraph, at } = this.frame
     const { stageBox } = this.layoutController
     if (isSeparateFigure(plan.scenario.stage?.figure) && !keepsGraph) {
-      if (stageBox) this.figure.draw(figure, { ...getSeparateCanvas(stageBox), at })
+      if (stageBox) this.figure.draw(figure, { ...getSeparateCanvas(stageBox), at, highlight: this.highlight })
       return
     }
     const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
@@ -203,9 +204,15 @@ export class StageRenderer {
     this.packets.fling = { key: messageIdToKey(messageId), from, velocity: { x: x * scale, y: y * scale } }
   }
 
-  /** Sets the elements that the caption refers to, and dims everything else. */
-  setFocus(focus: StageSpotlight | undefined): void {
-    if (JSON.stringify(focus) === JSON.stringify(this.captionFocus)) return
+  setHighlight(highlight: Highlight): void {
+    if (highlight === this.highlight) return
+    this.highlight = highlight
+    this.updateLayout()
+  }
+
+  /** Sets the elements that the caption refers to. Everything else is dimmed, unless a result is highlighted. */
+  setFocus(focus: CaptionFocus | undefined): void {
+    if (focus === this.captionFocus) return
     this.captionFocus = focus
     this.paint()
   }
@@ -223,8 +230,8 @@ export class StageRenderer {
     this.paint()
   }
 
-  private get focus(): StageSpotlight | undefined {
-    return this.hoverFocus ?? this.captionFocus
+  private get focus(): CaptionFocus | undefined {
+    return this.hoverFocus ?? (this.highlight.marks.length > 0 ? undefined : this.captionFocus)
   }
 
   /** Adds a drawing step that runs in every paint, after the nodes and links. */
@@ -235,7 +242,7 @@ export class StageRenderer {
 
   /** Repaints the current frame. `diff` is given only for a new frame. */
   paint(diff?: StageFrameDiff): void {
-    const { frame } = this
+    const { frame, highlight } = this
     const { layout, positions, zoomedBox } = this.layoutController
     if (!frame || !layout || !zoomedBox) return
     const { sizes } = layout
@@ -247,24 +254,23 @@ export class StageRenderer {
       hidesData: frame.figure?.hidesData,
       hidesLinks: frame.figure?.hidesLinks,
       focus: this.focus,
+      marks: highlight.marks,
       layout,
       positions,
       motion: !this.isMotionReduced(),
     })
     const nodeAreas = this.nodes.draw(scene.nodes, layout, diff)
     const graph = { box: layout.box, zoom: this.layoutZoom }
-    const canvas = { box: zoomedBox, graph, sizes, positions, nodeAreas, at: frame.at }
+    const cracks = listCracks(layout)
+    const canvas = { box: zoomedBox, graph, sizes, positions, nodeAreas, cracks, highlight, at: frame.at }
     const occupied: OccupiedStageArea[] = [
       ...this.figure.draw(frame.figure, canvas, this.focus),
       ...layout.regionLabels.map(({ rect }) => rect),
       ...nodeAreas,
     ]
-    const { partitionLabel, partitionLabelSlots } = scene
-    const partitionLabelSlot = partitionLabelSlots.find((slot) =>
-      isStageRectUnoccupied(getTextSlotRect(slot, sizes), occupied, layout.box),
-    )
-    if (partitionLabelSlot && partitionLabel) occupied.push(getTextSlotRect(partitionLabelSlot, sizes))
-    occupied.push(...this.nodes.drawLabels(layout, occupied, scene.links))
+    const plateAreas = this.highlightLayer?.getHeldAreas(highlight, layout) ?? []
+    occupied.push(...this.nodes.drawLabels(layout, [...occupied, ...plateAreas], scene.links), ...getCrackAreas(layout))
+    occupied.push(...this.drawHighlight(scene, frame, layout, occupied))
     occupied.push(
       ...(this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false, occupied) ?? []),
     )
@@ -272,11 +278,33 @@ export class StageRenderer {
     occupied.push(...this.receipts.draw(scene, occupied, layout))
     // Links and messages are frozen until the crack has crossed the stage.
     const isCrackDone = !this.partition.isSpreading
+    if (isCrackDone) occupied.push(...this.drawPartitionLabel(scene, layout, occupied))
     if (isCrackDone) occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
     for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
     if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
-    if (isCrackDone) this.partition.drawLabel(partitionLabel, partitionLabelSlot)
     this.highlighter.updateMenuButton()
+  }
+
+  private drawHighlight(
+    { nodes }: StageScene,
+    frame: StageFrame,
+    layout: StageLayout,
+    reserved: readonly OccupiedStageArea[],
+  ): readonly OccupiedStageArea[] {
+    const { highlight, hidesRows: isLogInTable } = this
+    const hasMarks = highlight.marks.length + highlight.earlier.length > 0
+    const occupied = [...reserved, ...(hasMarks && layout.sizes.crowded ? this.nodes.getCrowdedAreas(layout) : [])]
+    return this.highlightLayer?.draw({ highlight, frame, nodes, layout, occupied, isLogInTable }) ?? []
+  }
+
+  private drawPartitionLabel(
+    { partitionLabel, partitionLabelSlots }: StageScene,
+    { sizes, box }: StageLayout,
+    occupied: readonly OccupiedStageArea[],
+  ): readonly OccupiedStageArea[] {
+    const slot = partitionLabelSlots.find((free) => isStageRectUnoccupied(getTextSlotRect(free, sizes), occupied, box))
+    this.partition.drawLabel(partitionLabel, slot)
+    return slot && partitionLabel ? [getTextSlotRect(slot, sizes)] : []
   }
 
   private drawTraffic(

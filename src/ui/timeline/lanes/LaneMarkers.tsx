@@ -5,6 +5,7 @@ import type { TimelineLanesModel } from '#view-model/lanes/lanes.ts'
 import { interventionIcons } from './intervention-icons.ts'
 import { partitionZigzagPath } from './svg-paths.ts'
 import type { LaneAnnotationProps } from './layout.ts'
+import { ResultMarker } from './ResultMarker.tsx'
 
 interface LaneMarkersProps extends LaneAnnotationProps {
   readonly model: TimelineLanesModel
@@ -65,6 +66,10 @@ export function LaneMarkers({ plan, model, rowOf, x, layout, sizes, width, heigh
           <ViolationIcon size={diameter} />
         </span>
       ))}
+      <ResultMarker
+        size={diameter}
+        place={({ since, subject }) => ({ left: x(since), top: yOf(Math.max(0, rowOf(subject.nodes[0]))) })}
+      />
     </>
   )
 }

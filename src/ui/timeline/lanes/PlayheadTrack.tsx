@@ -6,12 +6,13 @@ import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
 import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { interventionIcons } from './intervention-icons.ts'
 import { useLanes } from './useLanes.ts'
+import { ResultMarker } from './ResultMarker.tsx'
 import './lanes.css'
 
 /** With more faults than this, only the latest are marked. */
 const MAX_FAULT_MARKS = 12
 
-/** The timeline as a slider, with marks for the faults and the first violation that have been played. */
+/** The timeline as a slider, with marks for the faults and the first violation that have been played, and the result. */
 export function PlayheadTrack() {
   const { run, lanes } = useLanes()
   const handle = useRef<HTMLSpanElement>(null)
@@ -57,6 +58,7 @@ export function PlayheadTrack() {
           <ViolationIcon size={20} />
         </span>
       )}
+      <ResultMarker size={22} place={({ since }) => place(since).style} />
       <span ref={handle} className="lanes-playhead" />
     </div>
   )

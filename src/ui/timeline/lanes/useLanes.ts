@@ -36,7 +36,7 @@ export function useLanes(): LanesSnapshot {
 function getSnapshot(player: Player, previous?: LanesSnapshot): LanesSnapshot {
   const run = player.run()
   const frontier = getFurthestPlayedMoment(player)
-  const hideOutcome = isOutcomeHidden(player)
+  const hideOutcome = isOutcomeHidden(player, frontier.at)
   const isSame =
     previous?.run === run &&
     previous.isOutcomeHidden === hideOutcome &&

@@ -1,16 +1,13 @@
-import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { memo, useEffect, useLayoutEffect, useRef } from 'react'
 import type { Micros } from '#core/engine/protocol.ts'
 import { captionCueAt } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import type { Highlight } from '#view-model/scene/highlight.ts'
+import type { Rect } from '#view-model/scene/layout/geometry.ts'
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { findViolationNodePath } from '#ui/stage/draw/annotations/violation-line.ts'
-import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
-import { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { createPaintInput, SpaceTimePainter } from './paint/canvas-painter.ts'
@@ -24,33 +21,41 @@ interface DiagramCanvasProps {
   readonly fontSize: number
   readonly preview: SpaceTimeDiagramModel | undefined
   readonly mapHeight: number
+  readonly highlight: Highlight
+  readonly handles: readonly Rect[]
   /** The furthest time that playback has reached. Passed, like the next two, only to trigger a repaint. */
   readonly frontierAt: Micros
   readonly modelStep: number
   readonly version: number
 }
 
-const findShownViolation = (player: Player) =>
-  isOutcomeHidden(player) ? undefined : findViolationNodePath(player.run(), player.getState().moment)
-
 /** Minimum time between paints during playback. The playhead still moves on every frame. */
 const PAINT_INTERVAL_MS = 45
 
 /** The diagram's canvas. It is painted after a render and during playback, if the picture has changed. */
 export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasProps) {
-  const { player, model, cone, coords, fontSize, preview, mapHeight } = props
+  const { player, model, cone, coords, fontSize, preview, mapHeight, highlight, handles } = props
   const canvas = useRef<HTMLCanvasElement>(null)
   const painter = useRef<SpaceTimePainter>(null)
   const paintedAt = useRef(0)
-  const [atRisk] = useState(() => new AtRiskWritesCache(player, (source) => getDrawnMoment(source, coords.isFigure)))
-  const violation = usePlayerSelector(() => (coords.isFigure && findShownViolation(player)) || [])
   const palette = useDiagramPalette()
   const getInput = () => {
     const { status, at } = player.getState()
     const focus = coords.isFigure && status === 'playing' ? captionCueAt(model.plan, at)?.focus?.nodes : undefined
     return (
       palette &&
-      createPaintInput(player, atRisk, { model, coords, palette, fontSize, cone, preview, focus, violation, mapHeight })
+      createPaintInput(player, {
+        model,
+        coords,
+        palette,
+        fontSize,
+        cone,
+        preview,
+        focus,
+        highlight,
+        handles,
+        mapHeight,
+      })
     )
   }
   useLayoutEffect(() => {
@@ -69,7 +74,6 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
     if (input) painter.current?.update(input)
   })
   useEffect(() => player.onFrame(onFrame), [player, onFrame])
-  useEffect(() => subscribeThrottled(player, () => atRisk.refresh()), [player, atRisk])
   const { left, right, height } = coords
   return (
     <>

@@ -1,6 +1,7 @@
 import { useDeferredValue, useImperativeHandle, type Ref } from 'react'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
+import type { Highlight } from '#view-model/scene/highlight.ts'
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
@@ -9,6 +10,7 @@ import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { DiagramCanvas } from './DiagramCanvas.tsx'
 import { EventButtons } from './EventButtons.tsx'
 import { FaultLayer } from './faults/FaultLayer.tsx'
+import { useHandles } from './faults/handles.ts'
 import type { ShownFaultMap } from './faults/useFaultMapSwitch.tsx'
 
 const FaultMap = lazyComponent(() => import('./faults/FaultMap.tsx'), 'FaultMap')
@@ -29,6 +31,7 @@ export interface ChartProps {
   readonly modelStep: number
   readonly model: SpaceTimeDiagramModel
   readonly cone: CausalCone | undefined
+  readonly highlight: Highlight
   /** `strip` is in the timeline or beside the graph, `full` is in the graph's place, and `main` is the main figure. */
   readonly size: 'strip' | 'full' | 'main'
   readonly hidesRoutine: boolean
@@ -50,17 +53,20 @@ export function DiagramLayers(props: ChartProps & DiagramView & { readonly revea
   // Deferred so that content for screen readers does not slow down scrubbing.
   const deferredVersion = useDeferredValue(version)
   const mapHeight = props.faultMap?.fault === 'crash' ? getMapHeight(props) : 0
+  const handles = useHandles(props)
   return (
     <>
       {props.faultMap && <FaultMap {...props.faultMap} {...{ model, preview, coords }} />}
       <DiagramCanvas
         {...{ player, model, cone, coords, fontSize, preview, mapHeight, frontierAt, modelStep }}
+        highlight={props.highlight}
+        handles={handles.map(({ area }) => area)}
         version={coords.isFigure ? version : 0}
       />
       {!player.getState().isPreview && (
         <EventButtons {...{ player, model, cone, coords, reveal, onSelect }} version={deferredVersion} />
       )}
-      <FaultLayer {...{ model, preview, coords }} size={props.size} selected={cone?.id} />
+      <FaultLayer {...{ model, preview, coords, handles }} size={props.size} />
     </>
   )
 }

@@ -3,7 +3,7 @@ import { formatClockSpeed } from '#lib/clock-speed.ts'
 import type { NodeId } from '#core/engine/protocol.ts'
 import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getLaneY, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import { getLaneY, getLastLaneY, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import { formatNodeStatus, nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
 import { getLaneLookAt } from '#view-model/scene/spacetime/role-spans.ts'
@@ -81,16 +81,25 @@ function describeLane(player: Player, { model, coords, room = Infinity }: LaneNa
   const { laneSpacing, minFontPx } = coords
   if (!state || client || laneSpacing < MIN_ROLE_SPACING_PX) return ''
 
-  // In a presentation, the details are as large as the name.
-  const maxLines = minFontPx && laneSpacing < minFontPx * 4 ? 1 : 2
   const { kind, label, detail = '' } = protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
   const parts = [...role.split(', '), detail].filter(
     (part) => part !== '' && textWidth(part, minFontPx ? 0.9 : 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
   )
-  return parts.slice(0, maxLines).join('\n')
+  return parts.slice(0, countDetailLines(coords, node)).join('\n')
 }
 
+function countDetailLines(coords: SpaceTimeCoordinates, node: NodeId): number {
+  const { lanes, laneSpacing, height, minFontPx, fullFontPx = 0 } = coords
+  // In a presentation, the details are as large as the name.
+  if (minFontPx) return laneSpacing < minFontPx * 4 ? 1 : 2
+
+  // The next name or the legend is below the details.
+  const room = node === lanes.at(-1) ? height - getLastLaneY(coords) : laneSpacing
+  return room < fullFontPx * TWO_LINES_EM ? 1 : 2
+}
+
+const TWO_LINES_EM = 3.4
 const MIN_ROLE_SPACING_PX = 56
 /** Room for “coordinator”. Beside narrow names, it reaches under the start of the lane. */
 const MIN_ROLE_EM = 4.7

@@ -12,6 +12,7 @@ import { describeCausalOrder, findNamedEvent, getNamedEvents } from '#view-model
 import { hasQuestionAhead } from '#runtime/player/spoilers.ts'
 import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { useUiStore, type UiSelection } from '#ui/state/ui-store.ts'
+import { useHighlight } from '#ui/state/useHighlight.ts'
 import { usePlayer, usePreviewState } from '#ui/state/usePlayer.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
@@ -55,6 +56,7 @@ function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCaus
 export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
   const { version } = usePreviewState()
+  const highlight = useHighlight(player)
   const { timeline, plan } = player.run()
   const { diagram, cut, legend } = plan.scenario.stage ?? {}
   const [isCausal, setCausal] = useState(diagram === 'causal')
@@ -119,6 +121,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     player,
     model,
     cone,
+    highlight,
     size,
     hidesRoutine,
     faultMap,

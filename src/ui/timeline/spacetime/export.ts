@@ -4,6 +4,7 @@ import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import { getHighlight } from '#ui/state/highlight.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import type { DiagramView } from './DiagramLayers.tsx'
 import { lightPalette } from '#view-model/spacetime/paint/light-palette.ts'
@@ -39,7 +40,7 @@ export function downloadDiagram(
   const lines = label === '' ? [] : wrapToFit(label, fits)
   const linePx = fontSize * LABEL_LINE_EM
   const paint = (pen: DrawingBackend) => {
-    paintWithNames(pen, { ...input, isDense: false, cone: undefined, writeRisks: new Map() }, namesWidth)
+    paintWithNames(pen, { ...input, isDense: false, cone: undefined, highlight: getHighlight(player) }, namesWidth)
     for (const [row, line] of lines.entries())
       pen.text(
         line,

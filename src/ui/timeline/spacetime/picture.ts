@@ -3,10 +3,9 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import { findViolationNodePath } from '#ui/stage/draw/annotations/violation-line.ts'
+import { findRunHighlight } from '#view-model/results/highlight.ts'
 import type { MountedEssayFigure } from '#ui/stage/essay-figure.ts'
 import type { StaticStageMarkup } from '#ui/stage/static-stage.ts'
-import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
 import { bindDiagramToPlayer, drawSvgDiagram, type SvgDiagramOptions } from './svg-diagram.ts'
 
 /** Pictures of the diagram as SVG, for essays, thumbnails and exported images. They need no DOM. */
@@ -16,16 +15,16 @@ interface PictureOptions extends SvgDiagramOptions {
   readonly hidesOutcome?: boolean
 }
 
-/** Returns the markup of the diagram at one moment. A still picture also shows lost writes and violations. */
+/** Returns the markup of the diagram at one moment. A still picture without a `highlight` shows the run's own. */
 export function drawDiagram(
   run: Run,
   moment: RunMoment,
   box: StageViewport,
   { hidesOutcome, ...options }: PictureOptions,
 ): string {
-  if (hidesOutcome || options.isPlaying) return drawSvgDiagram(run, moment, box, options)
-  const outcome = { writeRisks: getLostOrAtRiskWrites(run, moment), violation: findViolationNodePath(run, moment) }
-  return drawSvgDiagram(run, moment, box, { ...options, ...outcome })
+  if (hidesOutcome) return drawSvgDiagram(run, moment, box, { ...options, highlight: undefined })
+  if (options.highlight || options.isPlaying) return drawSvgDiagram(run, moment, box, options)
+  return drawSvgDiagram(run, moment, box, { ...options, highlight: findRunHighlight(run, moment) })
 }
 
 export function renderStaticDiagram(

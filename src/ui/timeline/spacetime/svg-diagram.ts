@@ -10,7 +10,9 @@ import {
   layOutDiagram,
   measureDiagram,
   scrollDiagram,
+  type DiagramExtent,
 } from '#view-model/scene/spacetime/figure-layout.ts'
+import { fitMarks, revealMarks } from '#view-model/scene/spacetime/mark-framing.ts'
 import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
 import { paintWithNames } from '#view-model/spacetime/paint/lane-names.ts'
 import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
@@ -22,29 +24,48 @@ import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
 const themedPalette = new Proxy({}, { get: (_, token) => `var(--${String(token)})` }) as DiagramPalette
 
 export interface SvgDiagramOptions extends Partial<
-  Pick<PaintInput, 'palette' | 'focus' | 'preview' | 'writeRisks' | 'violation' | 'drawsCut'>
+  Pick<PaintInput, 'palette' | 'focus' | 'preview' | 'highlight' | 'drawsCut'>
 > {
   readonly isPlaying?: boolean
   /** Scales the picture to the events so far, instead of the whole run. */
   readonly fitsMoment?: boolean
 }
 
-/** Lays out the diagram at one moment, scrolled to its latest events if they do not all fit `box`. */
-export function layOutSvgDiagram({ timeline, plan }: Run, moment: RunMoment, box: StageViewport, fitsMoment = false) {
+/** Lays out the diagram at one moment, scrolled to its marks or its latest events if it does not fit `box`. */
+export function layOutSvgDiagram(
+  { timeline, plan }: Run,
+  moment: RunMoment,
+  box: StageViewport,
+  options: SvgDiagramOptions = {},
+) {
+  const { fitsMoment, highlight, isPlaying } = options
   const model = getSpaceTimeDiagram(timeline, moment, 'figure')
   while (!model.advance(moment));
   const view = { ...box, isCausal: plan.scenario.stage?.diagram === 'causal', hidesRoutine: false }
-  const layout = layOutDiagram(model, measureDiagram(fitsMoment ? model : getPreviewDiagram(timeline)), view)
-  return { ...layout, model, coords: scrollDiagram(layout.coords, getFollowedLeft(model, layout.coords, moment.at)) }
+  const layOut = (extent: DiagramExtent) => layOutDiagram(model, extent, view)
+
+  const marks = highlight?.marks ?? []
+  const extent = measureDiagram(fitsMoment ? model : getPreviewDiagram(timeline))
+  const layout = layOut(fitMarks({ model, marks }, extent, layOut))
+
+  const followedLeft = getFollowedLeft(model, layout.coords, moment.at)
+  const markedLeft = revealMarks(
+    { model, marks, now: isPlaying ? moment.at : undefined },
+    followedLeft,
+    followedLeft,
+    layout,
+  )
+  // A picture that fits is not scrolled for the margin of a mark.
+  return { ...layout, model, coords: scrollDiagram(layout.coords, followedLeft === 0 ? 0 : markedLeft) }
 }
 
 /** Returns the markup of the diagram at one moment, for an SVG element of the size of `box`. */
 export function drawSvgDiagram(run: Run, moment: RunMoment, box: StageViewport, options: SvgDiagramOptions): string {
-  const { palette = themedPalette, writeRisks = new Map(), isPlaying, fitsMoment, ...marks } = options
-  const { model, coords, fontSize, namesWidth } = layOutSvgDiagram(run, moment, box, fitsMoment)
+  const { palette = themedPalette, isPlaying } = options
+  const { model, coords, fontSize, namesWidth } = layOutSvgDiagram(run, moment, box, options)
   const input = { model, coords, palette, fontSize, now: moment.at, dirtyX: coords.left, isStill: !isPlaying }
   const pen = new SvgWriter({ hasRoundEnds: true })
-  paintWithNames(pen, { ...input, ...marks, writeRisks, textWidth, isDense: false, cone: undefined }, namesWidth)
+  paintWithNames(pen, { ...options, ...input, textWidth, isDense: false, cone: undefined }, namesWidth)
   return `<g class="diagram" transform="translate(${roundToTenth(namesWidth - coords.left)})">${pen.toGroup()}</g>`
 }
 

@@ -10,7 +10,7 @@ import type { Observation } from './observed-run.ts'
 /** The results about changes of the leader. */
 
 /** The time in which a running server is a leader. */
-interface Tenure {
+export interface Tenure {
   readonly start: RoleChange
   end?: RoleChange
 }
@@ -21,7 +21,7 @@ interface Takeover {
   readonly former: Tenure
 }
 
-const getTenures = memoizeWeak(({ source, momentAt, to }: Observation): readonly Tenure[] => {
+export const getTenures = memoizeWeak(({ source, momentAt, to }: Observation): readonly Tenure[] => {
   if (source.plan.protocol.leaderTitle === null) return []
 
   const tenures: Tenure[] = []

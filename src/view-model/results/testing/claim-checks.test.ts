@@ -28,6 +28,9 @@ test.each<[string, Partial<Result>]>([
   ['The message arrived', { text: 'Blocked: S2’s AppendEntries to S1 was lost.' }],
   ['A server did not reply', { text: 'Tolerated: S1 and S5 replied to S2.' }],
   ['No fast clock matters', { text: 'Delayed: it is late, because S1’s clock is fast.' }],
+  ['No mark', { kind: 'blocked' }],
+  ['The node is not running', { marks: [{ is: 'label', look: 'waiting', node: follower, text: 'waits', since: 0 }] }],
+  ['No such message', { marks: [{ is: 'message', from: 'n1', to: 'n2', text: 'ACK', fate: 'lost', since: 0 }] }],
   ['More than one sentence', { sentence: 'It succeeds. S5 has crashed.' }],
   ['The results are not in order', { at: 0 }],
 ])('rejects a changed result: %s', (problem, change) => {

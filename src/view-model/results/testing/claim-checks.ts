@@ -7,6 +7,7 @@ import type { Run } from '#runtime/run.ts'
 import { RunOracle } from '#view-model/narration/testing/run-oracle.ts'
 import type { FaultAnswer } from '../result.ts'
 import { dataChecks, type Evidence } from './data-checks.ts'
+import { markChecks } from './mark-checks.ts'
 import { checkReasons } from './reason-checks.ts'
 import { formatResult, type SandboxUser } from './sandbox-faults.ts'
 import { textChecks } from './text-checks.ts'
@@ -19,7 +20,7 @@ export function checkAnswer(answer: FaultAnswer, run: Run, edit: UserScriptEdit)
   const { results } = answer
   const evidence = collectEvidence(answer, run, edit)
   const problems = results.flatMap((result) =>
-    [...dataChecks, ...textChecks, checkReasons].flatMap((check) => {
+    [...dataChecks, ...textChecks, ...markChecks, checkReasons].flatMap((check) => {
       const problem = check(result, evidence)
       return problem === undefined ? [] : `${problem}: ${formatResult(result)}`
     }),

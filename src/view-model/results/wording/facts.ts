@@ -1,4 +1,5 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
+import type { Micros, Value } from '#core/engine/protocol.ts'
 import { camelCaseToWords } from '#core/engine/protocol/labels.ts'
 import type { CheckFact, Fact, Finding, UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
@@ -15,7 +16,7 @@ import { describeNoDifference } from './no-difference.ts'
 
 /** Says what has happened, without the reason. Each clause has no capital and no final period. */
 
-type FactOf<Kind extends Fact['is']> = Extract<Fact, { readonly is: Kind }>
+export type FactOf<Kind extends Fact['is']> = Extract<Fact, { readonly is: Kind }>
 
 export const getVerdictOf = ({ check, checkedAt }: CheckFact, { run }: Context): Verdict | undefined =>
   getVerdict(run, check, checkedAt)
@@ -178,7 +179,7 @@ function describeResponse(
   { kind, at }: Finding,
   context: Context,
 ): string {
-  const { plan, run, names, formatDuration } = context
+  const { plan, names, formatDuration } = context
   const { client, op, value, calledAt, returnedAt = at } = fact.request
   const isInDoubt = kind === 'outcome-unknown' && !isReadOnlyOp(op, plan.protocol)
   const doubt = isInDoubt ? `, and ${names(client)} cannot tell whether it took effect` : ''
@@ -196,17 +197,17 @@ function describeResponse(
       return `gets no response${doubt}`
     case 'otherOutcome':
       return `${OUTCOMES[fact.request.outcome]}, whereas it ${OUTCOMES[fact.usual.outcome]} without ${nameAction(context)}`
-    case 'otherValue': {
-      // A lookup returns the id of a server.
-      const format = (response: typeof value) => {
-        const server = run.serversAt(at).find(({ id }) => id === response)
-        return server ? names(server.id) : formatResponseValue(response)
-      }
-      return `returns ${format(value)} instead of ${format(fact.usual)}`
-    }
+    case 'otherValue':
+      return `returns ${formatResponse(value, at, context)} instead of ${formatResponse(fact.usual, at, context)}`
   }
 }
 
+/** A lookup returns the id of a server. */
+export function formatResponse(value: Value | undefined, at: Micros, { run, names }: Context): string {
+  const server = run.serversAt(at).find(({ id }) => id === value)
+  return server ? names(server.id) : formatResponseValue(value)
+}
+
 /** Turns the verb phrase `enter the critical section` into `enters the critical section`. */
-const toSingular = (phrase: string): string =>
+export const toSingular = (phrase: string): string =>
   phrase.replace(/^\w+/, (verb) => verb + (/(s|sh|ch)$/.test(verb) ? 'es' : 's'))

@@ -1,4 +1,4 @@
-import type { Fact, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { Fact, Sentence, Statement, Wording } from '#core/engine/protocol/results.ts'
 import { because } from '#core/protocol-kit/results/causes.ts'
 import { isClockFault } from '#core/protocol-kit/results/context.ts'
 import { explainDelay, explainLostRequest } from '#core/protocol-kit/results/requests.ts'
@@ -11,7 +11,7 @@ import { describeEnding } from './ending.ts'
 import { describeFact } from './facts.ts'
 
 /** Returns the sentence of a chosen result: the protocol's, or else the general one. */
-export function describeCandidate(candidate: Candidate): Exclude<Wording, string> {
+export function describeCandidate(candidate: Candidate): Sentence {
   const { context, ending, isGeneral } = candidate
   if (ending) return { text: `with this change, ${describeEnding(ending, context.plan).now}` }
 
@@ -30,7 +30,7 @@ function askProtocol(statement: Statement, context: Context): Wording | undefine
   return isHarmlessClock ? rules?.clocks?.(context) : rules?.explain?.(statement, context)
 }
 
-function explainInGeneral(statement: Statement, context: Context): string {
+function explainInGeneral(statement: Statement, context: Context): Wording {
   const { kind, fact, what } = statement
   if (what.is === 'lostWrites') return because(fact, describeLastCopy(statement, context))
   if (what.is === 'stepDown' && what.leader !== undefined) return `${fact}, and ${context.names(what.leader)} remains`
@@ -56,7 +56,7 @@ function isExplainedByFault({ kind, what }: Statement, context: Context): boolea
   return isEarlier ? isClockFault(context) : what.is !== 'otherOutcome'
 }
 
-function explainHarm(statement: Statement, context: Context): string {
+function explainHarm(statement: Statement, context: Context): Wording {
   const { kind, fact, what } = statement
   const lostRequest = what.is === 'noResponse' ? explainLostRequest(statement, context) : undefined
   if (lostRequest !== undefined) return lostRequest

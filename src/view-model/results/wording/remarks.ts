@@ -13,7 +13,7 @@ import type { Aside, Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
 import type { Ending } from '../finding/ending.ts'
 import { getLostWrites, getUnavailableWrites, getVerdict } from '../finding/safety.ts'
-import { UNSAFE_KINDS, type Remark, type RemarkKind } from '../result.ts'
+import { remark, UNSAFE_KINDS, type Remark } from '../result.ts'
 import { describeLaterMessages } from './delay.ts'
 import { describeEnding, describeFinalViolation } from './ending.ts'
 import { describeViolation, getVerdictOf, nameAction } from './facts.ts'
@@ -32,12 +32,10 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
     ...describeGuarantee(result),
     ...asides.flatMap((aside) => describeAside(aside, context)),
     ...remark('contrast', ending && describeEnding(ending, plan).contrast),
-    ...remark('contrast', isAnyway && describeAnyway(kind, context)),
+    ...remark('contrast', isAnyway && describeAnyway(kind, context), 'Happens anyway'),
     ...remark('rule-off', mayBreakRule(result) && describeRulesOff(context)),
   ]
 }
-
-const remark = (kind: RemarkKind, text: string | false | undefined): readonly Remark[] => (text ? [{ kind, text }] : [])
 
 function describeAside(aside: Aside, context: Context): readonly Remark[] {
   switch (aside.is) {
@@ -51,11 +49,15 @@ function describeAside(aside: Aside, context: Context): readonly Remark[] {
     case 'earlier':
       return remark('earlier', `earlier, at ${formatTime(aside.other.since, context.plan)}. ${withName(aside.other)}`)
     case 'lasting':
-      return remark('lasting', describeLasting(aside.other, context))
+      return remark('lasting', describeLasting(aside.other, context), toLastingTag(aside.other))
     case 'blame':
       return remark('blame', describeBlame(aside.faults, context))
     case 'beforeRepair':
-      return remark('earlier', `that was at ${formatTime(aside.at, context.plan)}, before the repair`)
+      return remark(
+        'earlier',
+        `that was at ${formatTime(aside.at, context.plan)}, before the repair`,
+        'Before the repair',
+      )
     case 'ending':
       return describeStakes(aside.ending, aside.isCutShort, context)
   }
@@ -71,6 +73,9 @@ const LASTING_STATES: Partial<Record<ResultKind, string>> = {
   blocked: 'blocked',
   diverged: 'diverged',
 }
+
+const toLastingTag = ({ kind, isAnyway }: Candidate): string =>
+  isAnyway ? `Also: ${resultLabels[kind].toLowerCase()}` : `Still ${LASTING_STATES[kind]}`
 
 /** Describes the harm of another fault, which may be a later one of the scenario. The action may change its reason. */
 function describeLasting(harm: Candidate, context: Context): string {

@@ -4,6 +4,7 @@ import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
 import { humanizeTimes, toSentence } from '#view-model/scene/text/event-sentences.ts'
 import type { Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
+import { getResultMarks } from '../marks/result.ts'
 import type { Result } from '../result.ts'
 import { describeCandidate } from './reasons.ts'
 import { listRemarks } from './remarks.ts'
@@ -12,7 +13,7 @@ import { listRemarks } from './remarks.ts'
 export function toResult(result: Candidate, context: Context): Result {
   const { kind, shownAt, since, subject, nodes, request, check, faults, isAnyway = false, ending } = result
   const format = (clause: string) => humanizeTimes(toSentence(clause), context.plan)
-  const { text, remark } = describeCandidate(result)
+  const { text, remark, ...illustration } = describeCandidate(result)
 
   return {
     kind,
@@ -20,6 +21,7 @@ export function toResult(result: Candidate, context: Context): Result {
     since,
     until: ending ? Infinity : getEndTime(result, context),
     subject: { ...subject, nodes, events: listEvents(result), request: request?.op.id },
+    marks: getResultMarks(result, illustration),
     check,
     faults,
     isAnyway,

@@ -59,7 +59,7 @@ function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[]
     return { ...base, text: formatRequest(op, plan), detail, isOk: false }
   }
   const nameOf = (id: string) => getNodeName(plan, id)
-  const [server] = findRespondingNode(record, trace)
+  const [server] = findRespondingNode(record.returnId, trace)
   const hasSeveralServers = plan.nodes.filter((node) => !node.client).length > 1
   const showsResponder = hasSeveralServers && server !== undefined && getRequestRecipients(record, trace).size === 1
   const text = replaceNodeIdsWithNames(

@@ -17,7 +17,7 @@ import type { AtRiskWritesCard } from './write-cards.ts'
 export type ReceiptRectsByClient = ReadonlyMap<NodeId, Rect>
 
 /**
- * Positions each client's card of at-risk or lost writes: in its reserved space, or else nearby in the largest size
+ * Positions each client's card of at-risk writes: in its reserved space, or else nearby in the largest size
  * that fits. Only in a ring layout can a card be left without a position.
  */
 export function placeWriteReceipts(

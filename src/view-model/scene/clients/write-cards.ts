@@ -7,7 +7,7 @@ import { joinWithCommas, formatList, getNodeName } from '../text/format.ts'
 import { formatResponseValue, formatShortRequest, formatOpValue } from '../text/requests.ts'
 import { groupIntoRanges, type AckedWriteRiskByOp } from '../nodes/stored-items.ts'
 
-/** A card beside a client that lists its acknowledged writes that are at risk or lost. */
+/** A card beside a client that lists its acknowledged writes that are at risk. */
 export interface AtRiskWritesCard {
   readonly client: NodeId
   /** Alternative texts for the writes, preferred first: `x = 52 to 61`, then `10 entries`. */
@@ -15,11 +15,9 @@ export interface AtRiskWritesCard {
   /** Alternative texts for the acknowledgement, preferred first: "OK from S1", then "OK". */
   readonly ackTexts: readonly string[]
   readonly count: number
-  /** True if the writes are lost, not just at risk. The card is then drawn as if ripped in two. */
-  readonly isLost: boolean
 }
 
-/** Builds a card for each client that lists its lost writes or, if there are none, its writes at risk. */
+/** Builds a card for each client that lists its writes at risk. The highlight shows those that are lost. */
 export function buildWriteReceipts(
   operations: readonly OperationRecord[],
   risks: AckedWriteRiskByOp,
@@ -28,27 +26,26 @@ export function buildWriteReceipts(
 ): readonly AtRiskWritesCard[] {
   if (risks.size === 0) return []
   return plan.nodes.flatMap(({ id, client }) => {
-    const atRisk = client ? operations.filter((record) => record.client === id && risks.has(record.op.id)) : []
-    const lost = atRisk.filter(({ op }) => risks.get(op.id) === 'lost')
-    const shown = lost.length > 0 ? lost : atRisk
-    if (shown.length === 0) return []
-    const items = shown.map((record) => ({
+    const atRisk = client
+      ? operations.filter((record) => record.client === id && risks.get(record.op.id) === 'atRisk')
+      : []
+    if (atRisk.length === 0) return []
+    const items = atRisk.map((record) => ({
       text: formatTemplatedResponse(record, plan) ?? formatShortRequest(record.op, plan),
     }))
     const texts = [...new Set(items.map(({ text }) => text))]
     const [firstText = '', ...others] = texts
     const summary =
       others.length === 0 ? firstText : joinWithCommas(groupIntoRanges(items, new Map(), true).map(({ text }) => text))
-    const countText = countWithNoun(shown.length, 'entry', 'entries')
-    const servers = new Set(shown.flatMap((record) => findRespondingNode(record, trace)))
+    const countText = countWithNoun(atRisk.length, 'entry', 'entries')
+    const servers = new Set(atRisk.flatMap(({ returnId }) => findRespondingNode(returnId, trace)))
     const server = formatList([...servers].map((node) => getNodeName(plan, node)))
     return {
       client: id,
-      requestTexts: shown.length > 1 && summary !== countText ? [summary, countText] : [summary],
+      requestTexts: atRisk.length > 1 && summary !== countText ? [summary, countText] : [summary],
       ackTexts: servers.size > 0 ? [`OK from ${server}`, 'OK'] : ['OK'],
       // `10 entries` already includes the count.
-      count: summary === countText ? 1 : shown.length,
-      isLost: lost.length > 0,
+      count: summary === countText ? 1 : atRisk.length,
     }
   })
 }
@@ -68,7 +65,7 @@ export function formatTemplatedResponse({ op, value }: OperationRecord, plan: Ru
 }
 
 /** Returns the node whose message completed the operation, as a list of zero or one ids. */
-export function findRespondingNode({ returnId }: OperationRecord, trace: readonly TraceEvent[]): readonly NodeId[] {
+export function findRespondingNode(returnId: number | undefined, trace: readonly TraceEvent[]): readonly NodeId[] {
   let event = returnId === undefined ? undefined : trace[returnId]
   while (event && event.kind !== 'deliver') event = trace[event.cause]
   return event ? [event.messageId.from] : []

@@ -1,7 +1,8 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Highlight } from '../highlight.ts'
 import type { NodeLook } from '../nodes/node-look.ts'
 import type { Point, Rect } from '../layout/geometry.ts'
-import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
+import type { OccupiedStageArea, TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { NodeLayoutInput } from '../layout/partition/columns.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
 import type { StageElementSizes, StageViewport } from '../layout/stage-sizes.ts'
@@ -45,6 +46,10 @@ export interface FigureCanvas {
   readonly positions: ReadonlyMap<NodeId, Point>
   /** The areas of the nodes, their stored data and their badges. The labels of sets and flows keep clear of them. */
   readonly nodeAreas?: readonly Rect[]
+  /** The lines between the sides of a partition. Cards and labels keep clear of them. */
+  readonly cracks?: readonly (readonly Point[])[] | undefined
+  /** The graph draws it at the nodes. A figure draws it at its own cells and items. */
+  readonly highlight?: Highlight | undefined
   readonly at: Micros
   readonly textWidth: TextWidthMeasurer
 }
@@ -72,7 +77,11 @@ export interface ShapeMark extends MarkBase {
   readonly strokePx?: number | undefined
   readonly isDashed?: boolean | undefined
   /** The area of a card. The shape is then above the graph's links, and the graph's labels keep clear of it. */
-  readonly covers?: Rect | undefined
+  readonly covers?: OccupiedStageArea | undefined
+  /** The area of a shape that is not a card, if labels must keep clear of it too. */
+  readonly bounds?: Rect | undefined
+  /** The id of the transaction or block that the shape stands for. */
+  readonly item?: string | undefined
 }
 
 /** One line of text. `y` is its vertical center. The graph's labels keep clear of it. */

@@ -69,9 +69,9 @@ type Label = Omit<TextMark, 'x' | 'y' | 'sizePx'>
 /** Draws a label at the first of `candidates` that is free, or not at all. */
 export type LabelPlacer = (label: Label, ...candidates: readonly Point[]) => readonly TextMark[]
 
-/** Returns a placer whose labels stay on the stage, and clear of the nodes, of `texts`, of `lines` and of each other. */
+/** Returns a placer whose labels stay on the stage, and clear of the nodes, cracks, `texts`, `lines` and each other. */
 export function createLabelPlacer(
-  { box, sizes, positions, textWidth }: FigureCanvas,
+  { box, sizes, positions, textWidth, cracks = [] }: FigureCanvas,
   texts: readonly TextMark[],
   lines: readonly (readonly Point[])[] = [],
 ): LabelPlacer {
@@ -79,7 +79,7 @@ export function createLabelPlacer(
   const placer = new TextBlockPlacer(bounds, textWidth)
   for (const text of texts) placer.avoidArea(getTextRect(text, textWidth))
   for (const node of positions.values()) placer.avoidDisc(node, sizes.radius + 2)
-  for (const line of lines) placer.avoidLine(line)
+  for (const line of [...lines, ...cracks]) placer.avoidLine(line)
   return (label, ...candidates) => {
     const marks = candidates.map(({ x, y }) => ({ ...label, x, y, sizePx: sizes.small }))
     // A label names a position, so it must not be moved into the bounds.

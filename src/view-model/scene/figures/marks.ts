@@ -1,14 +1,41 @@
 import { getCrossPath, nodeLooks, type NodeLook } from '../nodes/node-look.ts'
-import { distance, lerpPoint, type Point, type Rect } from '../layout/geometry.ts'
-import type { TextWidthMeasurer } from '../layout/occupied-areas.ts'
+import { distance, lerpPoint, rectsOverlap, segmentTouchesRect, type Point, type Rect } from '../layout/geometry.ts'
+import type { OccupiedStageArea, TextWidthMeasurer } from '../layout/occupied-areas.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from './figure.ts'
 import { toLegiblePx } from '../layout/stage-sizes.ts'
 
-/** Returns a figure's marks, with no text below the stage's minimum font size. */
-export const drawLegibleMarks = (figure: Figure | undefined, canvas: FigureCanvas): readonly Mark[] =>
-  (figure?.draw(canvas) ?? []).map((mark) =>
+/** Returns a figure's marks, with no text below the stage's minimum font size, and none that a crack runs through. */
+export function drawLegibleMarks(figure: Figure | undefined, canvas: FigureCanvas): readonly Mark[] {
+  const marks = (figure?.draw(canvas) ?? []).map((mark) =>
     'text' in mark ? { ...mark, sizePx: toLegiblePx(mark.sizePx, canvas.box) } : mark,
   )
+  return [...drawBackdrops(marks, canvas), ...marks]
+}
+
+/** Hides the crack behind the texts that cannot move away from it, such as the value below a node. */
+function drawBackdrops(marks: readonly Mark[], canvas: FigureCanvas): readonly ShapeMark[] {
+  if (!canvas.cracks?.length) return []
+
+  return marks
+    .flatMap((mark) => ('text' in mark && mark.text && mark.tone !== 'bg' ? getTextRect(mark, canvas.textWidth) : []))
+    .filter((rect) => touchesCrack(rect, canvas))
+    .map((covers) => ({ path: boxPath(covers, 2), fill: 'bg', tone: 'bg', strokePx: CRACK_CLEARANCE_PX, covers }))
+}
+
+const CRACK_CLEARANCE_PX = 4
+
+/** A crack is visible only in the graph's part of the stage. */
+export function touchesCrack(rect: Rect, { cracks = [], graph, box }: FigureCanvas): boolean {
+  const { width, height } = graph?.box ?? box
+  if (!rectsOverlap(rect, { left: 0, top: 0, right: width, bottom: height })) return false
+
+  const padded = { ...rect, left: rect.left - CRACK_CLEARANCE_PX, right: rect.right + CRACK_CLEARANCE_PX }
+  return cracks.some((crack) => crack.some((point, i) => segmentTouchesRect(padded, point, crack[i + 1] ?? point)))
+}
+
+/** Returns the area that labels keep clear of. */
+export const getMarkArea = (mark: Mark, textWidth: TextWidthMeasurer): OccupiedStageArea | undefined =>
+  'text' in mark ? getTextRect(mark, textWidth) : (mark.covers ?? mark.bounds)
 
 const round = (value: number): number => Math.round(value * 10) / 10
 const format = ({ x, y }: Point): string => `${round(x)},${round(y)}`

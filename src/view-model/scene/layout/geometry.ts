@@ -11,6 +11,10 @@ export interface Rect {
   readonly bottom: number
 }
 
+export interface Circle extends Point {
+  readonly radius: number
+}
+
 export const lerpPoint = (a: Point, b: Point, fraction: number): Point => ({
   x: a.x + (b.x - a.x) * fraction,
   y: a.y + (b.y - a.y) * fraction,
@@ -45,8 +49,12 @@ export const rectAround = ({ x, y }: Point, halfWidth: number, halfHeight: numbe
   bottom: y + halfHeight,
 })
 
-export const distanceToRect = ({ left, top, right, bottom }: Rect, { x, y }: Point): number =>
-  distance({ x, y }, { x: clamp(x, left, right), y: clamp(y, top, bottom) })
+export const getNearestPoint = ({ left, top, right, bottom }: Rect, { x, y }: Point): Point => ({
+  x: clamp(x, left, right),
+  y: clamp(y, top, bottom),
+})
+
+export const distanceToRect = (rect: Rect, point: Point): number => distance(point, getNearestPoint(rect, point))
 
 export const rectsOverlap = (a: Rect, b: Rect): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom

@@ -1,16 +1,29 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { getStageBounds } from './nodes/extents.ts'
-import { distanceToRect, isRectWithin, rectsOverlap, rectAround, type Point, type Rect } from './geometry.ts'
+import {
+  distance,
+  distanceToRect,
+  isRectWithin,
+  lerpPoint,
+  rectsOverlap,
+  rectAround,
+  type Point,
+  type Rect,
+} from './geometry.ts'
 import type { StageViewport } from './stage-sizes.ts'
 
 /**
  * An area of the drawing that is already taken. Elements are placed in this order, and each avoids the earlier ones:
- * nodes and their data, clients' badges, a figure's labels, a partition's label, node labels, clients' write cards,
- * link labels, the violation icon, a callout, icons of undelivered messages, messages.
+ * nodes and their data, badges, a figure's labels, the crack, node labels, the highlight, a fallen crown, clients' write
+ * cards, a partition's label, link labels, response cards, a callout, icons of undelivered messages, messages.
  */
 export interface OccupiedStageArea extends Rect {
-  /** The content of this area. `disc`: a server, which fills only the inscribed circle. `lost`: a lost write. */
-  readonly kind?: 'disc' | 'client' | 'receipt' | 'lost'
+  /**
+   * - `disc`: a server, which fills only the inscribed circle.
+   * - `line`: a piece of a heavy line, such as the crack. Text keeps clear of it, but icons and other lines need not.
+   * - `receipt`: a client's acknowledged writes. `lost`: a lost value in a figure. `label`: a label of the highlight.
+   */
+  readonly kind?: 'disc' | 'client' | 'line' | 'receipt' | 'lost' | 'label'
   readonly nodeId?: NodeId
 }
 
@@ -43,3 +56,22 @@ export const isStageRectUnoccupied = (
   occupied: readonly OccupiedStageArea[],
   box: StageViewport,
 ): boolean => isRectWithin(rect, getStageBounds(box)) && !occupied.some((area) => overlapsOccupiedArea(rect, area))
+
+export const isLineArea = ({ kind }: OccupiedStageArea): boolean => kind === 'line'
+
+/** No text fits between two squares that are this far apart. */
+const LINE_STEP_PX = 10
+
+/** Returns small squares along a polyline. */
+export const getAreasAlong = (points: readonly Point[], halfWidth: number): readonly OccupiedStageArea[] =>
+  points.flatMap((from, index) => {
+    const to = points[index + 1] ?? from
+    const length = Math.ceil(distance(from, to) / LINE_STEP_PX)
+    const centers = Array.from({ length }, (_, i) => lerpPoint(from, to, i / length))
+    return centers.map((center): OccupiedStageArea => ({ ...rectAround(center, halfWidth, halfWidth), kind: 'line' }))
+  })
+
+const EDGES = ['left', 'top', 'right', 'bottom'] as const
+
+export const areSameAreas = (a: readonly Rect[], b: readonly Rect[]): boolean =>
+  a.length === b.length && a.every((area, i) => area === b[i] || EDGES.every((edge) => area[edge] === b[i]?.[edge]))

@@ -8,13 +8,17 @@ import {
   type LabeledPacket,
 } from './packet-labels.ts'
 import { NO_BEND } from './link-curve.ts'
-import { getCrackAreas, getLinkAreas, placeNodeCaption } from '../layout/annotations/node-captions.ts'
+import { getLinkAreas, placeNodeCaption } from '../layout/annotations/node-captions.ts'
 import { getTextSlotRect } from '../layout/nodes/reserved-space.ts'
 import { rectAround } from '../layout/geometry.ts'
-import { circularOccupiedArea, overlapsOccupiedArea, type OccupiedStageArea } from '../layout/occupied-areas.ts'
+import {
+  circularOccupiedArea,
+  getAreasAlong,
+  overlapsOccupiedArea,
+  type OccupiedStageArea,
+} from '../layout/occupied-areas.ts'
 import { getStageElementSizes } from '../layout/stage-sizes.ts'
 import { testStageViewports } from '../testing/layout-overlaps.ts'
-import { routeViolationLine } from '../layout/annotations/violation-line.ts'
 import type { ScenePacket } from '../stage-scene.ts'
 
 const [laptop, phone] = [testStageViewports.laptop, testStageViewports.phone].map((box) => ({
@@ -80,19 +84,6 @@ test('places a caption below its node, wraps it before moving it, and never trun
   expect(captionWith(rectAround(node, 300, 150))).toBeUndefined()
 })
 
-test('routes the conflict line directly from the receipt to the lost write', () => {
-  const occupied: readonly OccupiedStageArea[] = [
-    { ...rectAround({ x: 100, y: 400 }, 30, 30), kind: 'client', nodeId: 'c1' },
-    { ...rectAround({ x: 220, y: 400 }, 60, 25), kind: 'receipt', nodeId: 'c1' },
-    { ...circularOccupiedArea({ x: 250, y: 100 }, 60), nodeId: 'n1' },
-    { ...rectAround({ x: 220, y: 220 }, 30, 13), kind: 'lost', nodeId: 'n1' },
-  ]
-  const [from, control, to] =
-    routeViolationLine(['c1', 'n1'], occupied, { ...laptop, positions: new Map() })?.curve ?? []
-  expect([from?.y, to?.y]).toEqual([375, 233])
-  expect(Math.abs((control?.x ?? 0) - 220)).toBeLessThan(20)
-})
-
 test('never lets a packet’s number overlap an obstacle, a packet, a label or another number', () => {
   const point = fc.record({ x: fc.integer({ min: 0, max: 500 }), y: fc.integer({ min: 0, max: 300 }) })
   fc.assert(
@@ -136,7 +127,7 @@ test('keeps a node’s caption off its links', () => {
 test('keeps a node’s caption on its side of a partition', () => {
   const node = { x: 300, y: 200, beside: 20, above: 20, below: 20 }
   const crack = [0, 400].map((y) => ({ x: 325, y }))
-  const areas = getCrackAreas({ cracks: [crack], sizes: laptop.sizes })
+  const areas = getAreasAlong(crack, 3)
   const caption = placeNodeCaption([{ kind: 'role', text: 'non-participant' }], node, [], laptop, measure, [], areas)
   expect(getTextSlotRect(caption!.slot, laptop.sizes).right).toBeLessThan(325)
 })

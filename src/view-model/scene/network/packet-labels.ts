@@ -2,6 +2,7 @@ import type { UndeliveredMarker } from './undelivered-markers.ts'
 import { lerpPoint, distance, rectsOverlap, rectAround, type Point, type Rect } from '../layout/geometry.ts'
 import {
   circularOccupiedArea,
+  isLineArea,
   isStageRectUnoccupied,
   type OccupiedStageArea,
   type TextWidthMeasurer,
@@ -55,9 +56,11 @@ export function placePacketLabels(
   isPaused: boolean,
 ): readonly LabeledPacket[] {
   const { pill, small, unit } = sizes
-  const occupied = [...fixed]
+  const lines = fixed.filter(isLineArea)
+  const solids = fixed.filter((area) => !isLineArea(area))
+  const occupied = [...solids]
   let labelsLeft = isPhoneWidthStage(box) ? 1 : Math.max(MIN_LABELS, Math.floor(box.width / (LABEL_WIDTH_EM * pill)))
-  const overlapsLabel = (dot: Rect) => occupied.slice(fixed.length).some((area) => rectsOverlap(dot, area))
+  const overlapsLabel = (dot: Rect) => occupied.slice(solids.length).some((area) => rectsOverlap(dot, area))
   const label = (packet: ScenePacket): LabeledPacket => {
     const { model, path } = packet
     const dot = getMessageDotRadius(model.routine, sizes)
@@ -82,16 +85,18 @@ export function placePacketLabels(
       isStageRectUnoccupied(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box)
     const findPillAlong = (...fractions: readonly number[]) =>
       pills.find((shape) =>
-        fractions.every((at) => fitsAt(bendPoint(lerpPoint(path.start, path.end, at), path), fixed, shape)),
+        fractions.every((at) => fitsAt(bendPoint(lerpPoint(path.start, path.end, at), path), solids, shape)),
       )
     // Keep the same text along the whole path, and prefer one that stays visible for a good part of it.
     const moving = isPaused ? undefined : (findPillAlong(0.35, 0.65) ?? findPillAlong(0.5))
-    const here = (moving ? [moving] : pills).find((shape) => fitsAt(packet, occupied, shape))
+    // A message may pass over a line, such as the crack, but must not rest on it.
+    const obstacles = isPaused || model.heldAt !== undefined ? [...occupied, ...lines] : occupied
+    const here = (moving ? [moving] : pills).find((shape) => fitsAt(packet, obstacles, shape))
     if (here) return claim(here, rectAround(packet, here.halfSize.x, here.halfSize.y))
     const body = rectAround(packet, dot, dot)
     if (moving || overlapsLabel(body)) return unlabeled
     for (const text of texts) {
-      const placement = placeLabelBeside(packet, unlabeled.halfSize, text, occupied, { box, sizes }, measure)
+      const placement = placeLabelBeside(packet, unlabeled.halfSize, text, obstacles, { box, sizes }, measure)
       if (placement)
         return claim({ text, labelOffset: placement.offset, halfSize: unlabeled.halfSize }, placement.rect, body)
     }
@@ -202,12 +207,13 @@ export function placeUndeliveredMarkers(
   if (markers.length === 0) return { markers: [], occupied: fixed }
   const { box, sizes } = stage
   const radius = MARKER_RADIUS * getUndeliveredMarkerScale(sizes)
-  const nonDiscs = fixed.filter(({ kind }) => kind !== 'disc')
+  const solids = fixed.filter((area) => !isLineArea(area))
+  const nonDiscs = solids.filter(({ kind }) => kind !== 'disc')
   const placed = markers.flatMap((marker) => {
     // A marker may overlap the edge of a disc, such as the node that refused the message.
     const isFree = (position: Point) =>
       isStageRectUnoccupied(rectAround(position, radius, radius), nonDiscs, box) &&
-      isStageRectUnoccupied(rectAround(position, radius * 0.6, radius * 0.6), fixed, box)
+      isStageRectUnoccupied(rectAround(position, radius * 0.6, radius * 0.6), solids, box)
     if (isFree(marker)) return [marker]
     const back = BACKTRACK_FRACTIONS.map((fraction) => lerpPoint(marker, marker.from, fraction))
     const around = [1, 2, 3, 4].flatMap((steps) =>

@@ -1,6 +1,7 @@
 import type { Micros, Protocol } from '#core/engine/protocol.ts'
 import type { MessageLossReason, TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { formatMessageLabel } from '../protocol-view-cache.ts'
+import type { Mark } from '../highlight.ts'
 import type { Point } from '../layout/geometry.ts'
 import type { NodeNameLookup } from '../text/format.ts'
 import { messageIdToKey } from './packet-model.ts'
@@ -26,6 +27,10 @@ export function getUndeliveredEvents(
   }
   return undelivered
 }
+
+/** Returns true if the mark shows a message that ended on the same link, for the same reason. */
+export const isShownBy = ({ why, messageId: { from, to } }: UndeliveredEvent, mark: Mark): boolean =>
+  mark.is === 'message' && mark.fate === why && [from, to].every((id) => id === mark.from || id === mark.to)
 
 /** A fading marker that shows where and why a message was not delivered. */
 export interface UndeliveredMarker extends Point {

@@ -152,6 +152,18 @@ export class ColumnLayout {
     return stop?.at === at ? stop : undefined
   }
 
+  /** Returns the node's visible step at this time, or else a place between its steps before and after. */
+  stopNear(node: NodeId, at: Micros): LaneStop {
+    const stops = this.stopsByLane.get(node) ?? []
+    const index = partitionPoint(stops, (one) => one.at <= at)
+    const previous = stops[index - 1]
+    if (previous?.at === at) return previous
+
+    const column = Math.min(this.columnAt(at), stops[index]?.column ?? Infinity)
+    if (previous?.column === column) return { ...previous, at, slot: previous.slot + 1 }
+    return { at, column, slot: 0, progress: 0, hasMarks: false }
+  }
+
   /** Returns the index of the newest column at a time. */
   columnAt(at: Micros): number {
     return Math.max(0, partitionPoint(this.columns, (column) => column.at <= at) - 1)

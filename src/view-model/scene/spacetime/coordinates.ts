@@ -25,6 +25,8 @@ export interface SpaceTimeCoordinates {
   readonly isFigure?: boolean
   /** No label is smaller than this, as in a presentation. */
   readonly minFontPx?: number | undefined
+  /** The font size of a figure whose columns are wide enough. */
+  readonly fullFontPx?: number
   readonly lanes: readonly NodeId[]
   readonly laneSpacing: number
   readonly firstLaneY: number
@@ -37,6 +39,9 @@ export function getLaneY({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinate
   const index = lanes.indexOf(node)
   return index < 0 ? undefined : firstLaneY + index * laneSpacing
 }
+
+export const getLastLaneY = ({ lanes, laneSpacing, firstLaneY }: SpaceTimeCoordinates): number =>
+  firstLaneY + (lanes.length - 1) * laneSpacing
 
 /** The room left of the first column. */
 const MARGIN_PX = 10
@@ -84,11 +89,15 @@ export function getTimeRange(coords: SpaceTimeCoordinates, left: number, right: 
 /** In distances between lanes. */
 const LANE_CLEARANCE = 0.1
 
-/** Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. */
+/**
+ * Returns the polyline of a message's arrow in pixels. Empty if the sender or receiver has no lane. A message that the
+ * columns leave out has one only with a `hiddenStop` to start from.
+ */
 export function getMessageArrowPixels(
   arrow: MessageArrow,
   coords: SpaceTimeCoordinates,
   now: Micros,
+  hiddenStop?: LaneStop,
 ): readonly Point[] {
   const from = getLaneY(coords, arrow.messageId.from)
   const to = getLaneY(coords, arrow.messageId.to)
@@ -111,7 +120,7 @@ export function getMessageArrowPixels(
     return [...points.slice(0, -1), { x: tip.x, y: from + ((to - from) * (gap + 0.5)) / gaps }]
   }
 
-  const sent = coords.columns.messages.get(arrow.id)?.from
+  const sent = coords.columns.messages.get(arrow.id)?.from ?? hiddenStop
   if (!sent) return []
   const start = { x: getStopX(coords, sent), y: from }
   if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]

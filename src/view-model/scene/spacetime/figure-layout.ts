@@ -47,8 +47,8 @@ export interface DiagramLayout {
   readonly namesWidth: number
 }
 
-const NARROW_PX = 600
-const MIN_FONT_PX = 11
+export const NARROW_PX = 600
+export const MIN_FONT_PX = 11
 const COLUMN_EM = { min: 4.4, max: 32, text: 6.6, fixedFont: 8.5 }
 const LANE_SPACING_EM = { min: 1.6, max: 18, narrowMax: 26 }
 /** A typical message in real time is at least this wide. */
@@ -78,11 +78,14 @@ export function layOutDiagram(
   const fontSize = Math.round(isCausal ? clamp(scale / COLUMN_EM.text, Math.max(minFontPx, em * 0.8), em) : em)
 
   // Headings or labels are above the first lane, and labels are below the last. A low view has room for few.
-  const isLow = view.height < em * (lanes.length * 3.2 + 6)
+  const minHeightEm = isCausal ? lanes.length * 3.2 + 6 : lanes.length * 2.7 + 9.8
+  const isLow = view.height < em * minHeightEm
   const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
   const legendRoom = isNarrow ? (plan.scenario.stage?.legend ? 2.8 : 1.4) : 0.8
+  const hasLegend = isCausal || Boolean(plan.scenario.stage?.legend)
+  const lowRoom = hasLegend && !isNarrow ? 3 : 1.8
   // On a slide, the legend has its own row, and the last lane's details are larger.
-  const bottomEm = view.minFontPx ? { low: 3.1, legend: 0 } : { low: 1.8, legend: legendRoom }
+  const bottomEm = view.minFontPx ? { low: 3.1, legend: 0 } : { low: lowRoom, legend: legendRoom }
   const bottom = fontSize * (isLow ? bottomEm.low : bottomEm.legend + (isCausal ? 3.6 : 6.4))
   const gaps = Math.max(1, lanes.length - 1)
   const room = view.height - top - bottom
@@ -94,6 +97,7 @@ export function layOutDiagram(
     isFigure: true,
     hidesRoutine,
     minFontPx: view.minFontPx,
+    fullFontPx: Math.round(em),
     scale,
     lanes,
     laneSpacing,
@@ -111,8 +115,27 @@ export function layOutDiagram(
  * exchange that follows a long silence starts at its left edge.
  */
 export function getFollowedLeft(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros): number {
-  const { scale, right: width } = coords
+  const { right: width } = coords
   if (coords.columns) return Math.max(0, Math.floor(getNowX(coords, now) - width))
+
+  const { xs, latest } = locateRecentEvents(model, coords, now)
+  if (latest <= width * FOLLOWED_SHARE) return 0
+  const exchangeStart = xs.findLast((x, i) => x - (xs[i - 1] ?? x) > width * 0.6) ?? 0
+  const step = width / 4
+  return Math.round(Math.max(exchangeStart - width * 0.12, Math.ceil((latest - width * FOLLOWED_SHARE) / step) * step))
+}
+
+/** In real time, the latest event is within this share of the view. The rest is for its label. */
+const FOLLOWED_SHARE = 0.9
+
+/** Returns how far the view must reach to show the latest events. */
+export function getLatestX(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros): number {
+  if (coords.columns) return getNowX(coords, now)
+  return locateRecentEvents(model, coords, now).latest + coords.right * (1 - FOLLOWED_SHARE)
+}
+
+function locateRecentEvents(model: SpaceTimeDiagramModel, coords: SpaceTimeCoordinates, now: Micros) {
+  const { scale } = coords
   // Routine messages count only where they are the subject, and have their own colors.
   // Even then, the faults of an opening stay in view until the user changes the run.
   const { plan } = model
@@ -124,10 +147,7 @@ export function getFollowedLeft(model: SpaceTimeDiagramModel, coords: SpaceTimeC
     .between(now, now)
     .some((arrow) => !arrow.end && isShown(arrow.id) && getMessageArrowPixels(arrow, coords, now).length > 0)
   const latest = isInFlight ? now * scale : (xs.at(-1) ?? 0)
-  if (latest <= width * 0.9) return 0
-  const exchangeStart = xs.findLast((x, i) => x - (xs[i - 1] ?? x) > width * 0.6) ?? 0
-  const step = width / 4
-  return Math.round(Math.max(exchangeStart - width * 0.12, Math.ceil((latest - width * 0.9) / step) * step))
+  return { xs, latest }
 }
 
 const MAX_SCANNED_EVENTS = 200

@@ -128,7 +128,7 @@ export class MessageArrowIndex {
     return index
   }
 
-  private findBySendId(id: number): MessageArrow | undefined {
+  findBySendId(id: number): MessageArrow | undefined {
     return this.all[this.indexBySendId.get(id) ?? -1]
   }
 

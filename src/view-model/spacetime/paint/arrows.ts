@@ -8,6 +8,7 @@ import { getLabelKind } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
 import { undeliveredGlyphs, pauseGlyph } from '#view-model/drawing/glyphs.ts'
+import type { HighlightLayout } from '../highlight/layout.ts'
 import { slantLabel, type LabelPlacer } from './label-placer.ts'
 import { getThreadColor, labelColumnArrows, type ArrowShape } from './columns.ts'
 import type { DiagramPalette } from './palette.ts'
@@ -24,7 +25,20 @@ import {
 /** With more arrows than this in view, labels are omitted and only the changed part of the canvas is redrawn. */
 const CROWDED_ARROW_COUNT = 400
 
-export function paintMessageArrows(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
+const RECEDED_OPACITY = { line: 0.4, label: 0.7 }
+
+/** Arrows recede while a marked event is in view, unless faint arrows already mean future or concurrent. */
+function shouldRecede({ preview, cone }: PaintInput, { callouts }: HighlightLayout): boolean {
+  const hasMarkInView = callouts.some(({ anchor, plate }) => anchor.beyond === 0 && !plate?.isQuiet)
+  return hasMarkInView && !preview && !cone
+}
+
+export function paintMessageArrows(
+  pen: DrawingBackend,
+  input: PaintInput,
+  labels: LabelPlacer,
+  marks: HighlightLayout,
+): void {
   const { cone, coords, dirtyX, now } = input
   const [from, to] = getTimeRange(coords, coords.left, coords.right)
   const inView = getVisibleArrows(input, from, Math.min(now, to))
@@ -33,7 +47,8 @@ export function paintMessageArrows(pen: DrawingBackend, input: PaintInput, label
     isCrowded && !coords.columns ? inView.filter(({ end }) => (end?.at ?? now) * coords.scale >= dirtyX) : inView
   const all = getArrowShapes(input, candidates)
   const shapes = all.filter(({ points }) => (points.at(-1)?.x ?? 0) >= dirtyX)
-  if (!cone) paintShapes(pen, input, shapes)
+  const recedes = shouldRecede(input, marks)
+  if (!cone) paintShapes(pen, input, shapes, recedes)
   else {
     const related = shapes.filter(({ arrow }) => cone.includesArrow(arrow))
     const concurrent = shapes.filter(({ arrow }) => !cone.includesArrow(arrow))
@@ -43,10 +58,25 @@ export function paintMessageArrows(pen: DrawingBackend, input: PaintInput, label
     paintShapes(pen, input, related)
   }
   if (isCrowded) return
+
+  reserveLossGlyphs(input, labels, all)
+  for (const { points } of marks.arrows) labels.reserveLine(points)
+  labels.setOpacity(recedes ? RECEDED_OPACITY.label : 1)
   if (coords.columns) labelColumnArrows(input, labels, all)
   else labelArrows(input, labels, all)
+  labels.setOpacity(1)
 }
 
+function reserveLossGlyphs(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
+  const radius = LOSS_GLYPH_RADIUS_PX * getDiagramIconScale(input)
+  for (const { arrow, points, isRoutine } of shapes) {
+    const tip = points.at(-1)
+    const isUndelivered = arrow.end && arrow.end.outcome !== 'arrived'
+    if (tip && isUndelivered && !isRoutine) labels.reserve(rectAround(tip, radius, radius))
+  }
+}
+
+const LOSS_GLYPH_RADIUS_PX = 8
 const PREVIEW_OPACITY = 0.28
 
 /** Paints the messages that have not arrived yet faintly, so that the shape of the exchange is visible from the start. */
@@ -101,7 +131,7 @@ function getArrowShapes(
 }
 
 /** Paints arrows, batching those with the same stroke into one draw call. */
-function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[]): void {
+function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[], recedes = false): void {
   const { cone, isDense } = input
   const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
   for (const { arrow, points, isRoutine, color } of shapes) {
@@ -112,8 +142,11 @@ function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly Ar
     batches.set(key, batch)
     batch.lines.push(points)
   }
+
+  if (recedes) pen.setOpacity(RECEDED_OPACITY.line)
   for (const { stroke, lines } of batches.values()) pen.lines(lines, stroke)
   if (!input.isDense) paintHeads(pen, input, shapes)
+  if (recedes) pen.setOpacity(1)
   for (const shape of shapes) paintEnd(pen, input, shape)
 }
 
@@ -151,7 +184,7 @@ function paintHeads(pen: DrawingBackend, input: PaintInput, shapes: readonly Arr
 }
 
 /** Returns the triangle for a message arrow's head, at the end of the arrow's last non-horizontal segment. */
-function getArrowhead(points: readonly Point[], size: number, spread = 0.42): readonly Point[] {
+export function getArrowhead(points: readonly Point[], size: number, spread = 0.42): readonly Point[] {
   const tip = points.findLast((_, i) => i === 0 || points[i - 1]?.y !== points[i]?.y) ?? { x: 0, y: 0 }
   const previous = points[Math.max(0, points.lastIndexOf(tip) - 1)] ?? tip
   const length = Math.max(1, Math.hypot(tip.x - previous.x, tip.y - previous.y))

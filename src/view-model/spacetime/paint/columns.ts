@@ -85,7 +85,7 @@ function fitText(text: string, fontSize: number, width: number, input: PaintInpu
       lines[lines.length - 1] = line
     else lines.push(word)
   }
-  const fits = (line: string) => textWidth(line, minFontPx) <= width * 1.7
+  const fits = (line: string) => textWidth(line, minFontPx) <= width * 1.9
   const wrapped = lines.map((line) => truncateToFit(line.trimEnd(), fits)).join('\n')
   const size = clamp((fontSize * width) / getLabelWidth(wrapped, fontSize, textWidth), minFontPx, fontSize)
   return { text: wrapped, size }
@@ -218,9 +218,31 @@ function placeLaneLabels(
   const ownRow = mapHeight ? firstRow - 0.3 : movesOut ? outerRow : usualRow
   const laneRows = isRaised ? raisedRows : [ownRow]
   for (const pill of fitting) {
-    const isPlaced = labels.placeBest(laneRows.map((laneRow) => toLabel(pill, laneRow)))
-    if (!isPlaced && isNarrow && row === firstRow) labels.placeBest([toLabel(pill, row - 0.8)])
+    const candidates = laneRows.map((laneRow) => toLabel(pill, laneRow))
+    if (labels.placeBest(candidates)) continue
+    if (isNarrow && row === firstRow && labels.placeBest([toLabel(pill, row - 0.8)])) continue
+    if (input.handles?.length || input.highlight?.marks.length) placeNearby(labels, candidates)
   }
+}
+
+/** How far a label may move to make way for a handle or a mark, in em. */
+const NUDGES = [
+  { x: 0.8, y: 0 },
+  { x: 0, y: -0.5 },
+  { x: 0, y: 0.5 },
+  { x: 2, y: 0 },
+  { x: 3.5, y: 0 },
+]
+
+function placeNearby(labels: LabelPlacer, candidates: readonly Label[]): void {
+  const nudge = (label: Label, { x, y }: Point): Label => {
+    const { at, style } = label
+    return { ...label, at: { x: at.x + x * style.fontSize, y: at.y + y * style.fontSize } }
+  }
+  labels.placeBest(
+    NUDGES.flatMap((by) => candidates.map((label) => nudge(label, by))),
+    Infinity,
+  )
 }
 
 /** Labels the arrows. A heading names their type, so a label has only the values, once for each column and color. */
@@ -308,7 +330,9 @@ function getArrowLabels(input: PaintInput, labeled: LabeledArrow, fontSize: numb
     style,
     at: { x, y: y + size * (0.9 - 0.6 * text.split('\n').length) },
   })
-  if (arrow.end && arrow.end.outcome !== 'arrived') return [level(to.x + fontSize, to.y)]
+  // The label of an undelivered message is beside its cross. If that is on a crack, it is above or below the crack.
+  if (arrow.end && arrow.end.outcome !== 'arrived')
+    return [0, -1.4, 1.4].map((rise) => level(to.x + fontSize * 1.1, to.y + rise * fontSize))
 
   const width = getLabelWidth(text, size, textWidth)
   const rise = Math.abs(to.y - from.y)

@@ -1,9 +1,9 @@
-import { rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 import { getCutAfterEvents } from '#view-model/scene/spacetime/consistent-cut.ts'
-import { getEventX, getLaneY, getNowX, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
+import { getEventX, getLaneY, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
 import { findRecoveryLine } from '#view-model/scene/spacetime/recovery-line.ts'
-import { circle, lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
+import type { DrawingBackend } from '#view-model/drawing/backend.ts'
 import { lanesHaveRoomForLabels, type PaintInput } from './input.ts'
 import type { LabelPlacer } from './label-placer.ts'
 
@@ -63,44 +63,6 @@ function paintCut(
   const { x = 0, y = 0 } = parts.flat().at(-1) ?? {}
   const positions = [x - textWidth(name, fontSize) / 2, x + 4].map((start) => ({ x: start, y: y + fontSize * 1.1 }))
   labels.place(name, positions, { fontSize, color: palette.committed, weight: 700, halo: palette.bg })
-}
-
-/** Joins the lanes of the nodes that contradict each other, after the latest event. */
-export function paintViolation(pen: DrawingBackend, input: PaintInput): void {
-  const { palette, fontSize } = input
-  const place = locateViolation(input)
-  if (!place) return
-
-  const { sign, ys } = place
-  pen.lines([lineSegment(sign.x, Math.min(...ys), sign.x, Math.max(...ys))], { color: palette.lost, widthPx: 3 })
-  for (const y of ys) pen.glyph(circle, { x: sign.x, y }, fontSize * 0.3, palette.lost)
-  paintViolationSign(pen, input, sign)
-}
-
-/** Keeps the labels clear of the violation's sign, which is painted last. */
-export function reserveViolationSign(input: PaintInput, labels: LabelPlacer): void {
-  const place = locateViolation(input)
-  // On a single lane, the sign is beside the label that explains it.
-  if (place && place.ys.length > 1) labels.reserve(rectAround(place.sign, input.fontSize / 2, input.fontSize / 2))
-}
-
-function locateViolation({ coords, fontSize, now, violation = [] }: PaintInput) {
-  const ys = violation.flatMap((node) => getLaneY(coords, node) ?? [])
-  if (ys.length === 0) return undefined
-
-  const x = Math.min(getNowX(coords, now) + fontSize * 0.4, (coords.labelRight ?? coords.right) - fontSize * 0.7)
-  const top = Math.min(...ys)
-  return { ys, sign: { x, y: top + Math.min(Math.max(...ys) - top, coords.laneSpacing) / 2 } }
-}
-
-export function paintViolationSign(
-  pen: DrawingBackend,
-  { palette, fontSize, textWidth }: PaintInput,
-  middle: Point,
-): void {
-  pen.glyph(circle, middle, fontSize * 0.65, palette.lost)
-  const at = { x: middle.x - textWidth('!', fontSize) / 2, y: middle.y + fontSize * 0.35 }
-  pen.text('!', at, { fontSize, color: palette.bg, weight: 700 })
 }
 
 const HEAD_PX = 8

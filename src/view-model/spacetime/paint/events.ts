@@ -1,7 +1,6 @@
 import { groupBy } from '#lib/lists.ts'
 import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
-import { formatRequest } from '#view-model/scene/text/requests.ts'
 import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
 import { getEventX, getLaneY, getTimeRange, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeEventMarker } from '#view-model/scene/spacetime/diagram-model.ts'
@@ -25,10 +24,10 @@ import {
 } from './input.ts'
 
 export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, cone, palette, writeRisks, dirtyX, isDense } = input
+  const { model, coords, cone, palette, dirtyX, isDense } = input
   const hasLabels = !isDense && !coords.isFigure && lanesHaveRoomForLabels(input)
   // A label can extend into the dirty area from far to its left.
-  const left = hasLabels || writeRisks.size > 0 ? coords.left : dirtyX
+  const left = hasLabels ? coords.left : dirtyX
   for (const { event, node } of model.marksBetween(...getTimeRange(coords, left - 20, coords.right + 20))) {
     const x = getEventX(coords, event)
     const y = getLaneY(coords, node)
@@ -40,7 +39,7 @@ export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: 
     const relation = cone?.relationOf(event.id)
     const at = { x, y }
     pen.setOpacity(relation === 'concurrent' ? DIAGRAM_FADED_OPACITY : 1)
-    paintEvent(pen, input, event, at, labels)
+    paintEvent(pen, input, event, at)
     if (hasLabels && relation !== 'concurrent') labelEvent(input, event, at, labels)
     if (cone?.id === event.id) pen.glyph(circle, at, 9, undefined, { color: palette.ink, widthPx: 2.5 })
   }
@@ -142,15 +141,14 @@ function labelEvent(input: PaintInput, event: TraceEvent, { x, y }: Point, label
   labels.place(text, positions, { fontSize, color: palette.ink, weight: 400, halo: palette.bg })
 }
 
-function isImportant(event: TraceEvent, { writeRisks, cone }: PaintInput): boolean {
+function isImportant(event: TraceEvent, { cone }: PaintInput): boolean {
   if (event.id === cone?.id || event.kind === 'script') return true
-  if (event.kind === 'note') return event.significance === 'surprising'
-  return event.kind === 'return' && writeRisks.has(event.op)
+  return event.kind === 'note' && event.significance === 'surprising'
 }
 
-function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, at: Point, labels: LabelPlacer): void {
-  const { palette, writeRisks, model, fontSize } = input
-  const { bg, ink, client, lost, muted } = palette
+function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, at: Point): void {
+  const { palette, model } = input
+  const { bg, ink, client, muted } = palette
   const unit = getDiagramIconScale(input)
   const outline = (color: string) => ({ color, widthPx: 1.75 })
   const named = findNamedEvent(model, event.id)
@@ -164,7 +162,7 @@ function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, a
   }
   // In a figure, labels name the events, so every step is a dot.
   const isFault = event.kind === 'script' || isUnscriptedCrash(event)
-  if (input.coords.isFigure && !isFault && !(event.kind === 'return' && writeRisks.has(event.op))) {
+  if (input.coords.isFigure && !isFault) {
     const isStep = event.kind !== 'deliver' && !isRoutineTimer(event, model) && getLabelKind(event, model) !== 'ignored'
     if (isStep) pen.glyph(circle, at, 2.8 * unit, ink)
     return
@@ -177,18 +175,8 @@ function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, a
       return pen.glyph(diamond, at, 4.5 * unit, event.significance === 'surprising' ? ink : bg, outline(ink))
     case 'call':
       return pen.glyph(square, at, 4 * unit, client)
-    case 'return': {
-      if (writeRisks.has(event.op) && event.outcome === 'ok') {
-        pen.glyph(octagon, at, 8 * unit, lost, { color: bg, widthPx: 1.5 })
-        const call = model.trace.find((other) => other.kind === 'call' && other.op.id === event.op)
-        if (call?.kind !== 'call') return
-        const text = `${formatRequest(call.op, model.plan)} acknowledged`
-        const positions = [at.y - 6, at.y + fontSize + 3].map((y) => ({ x: at.x + 11 * unit, y }))
-        labels.place(text, positions, { fontSize, color: lost, weight: 700, halo: bg })
-        return
-      }
+    case 'return':
       return pen.glyph(square, at, 4 * unit, bg, outline(event.outcome === 'ok' ? client : muted))
-    }
     case 'script': {
       const kind = model.plan.script[event.line]?.do
       if (kind === 'crash' || kind === 'wipe' || kind === 'remove')
@@ -204,5 +192,4 @@ function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, a
 /** SVG paths with radius 1, centered on (0, 0). */
 const square = 'M-1,-1 H1 V1 H-1 Z'
 const diamond = 'M0,-1.15 L1.15,0 L0,1.15 L-1.15,0 Z'
-const cross = 'M-1,-1 L1,1 M-1,1 L1,-1'
-const octagon = 'M-0.41,-1 H0.41 L1,-0.41 V0.41 L0.41,1 H-0.41 L-1,0.41 V-0.41 Z'
+export const cross = 'M-1,-1 L1,1 M-1,1 L1,-1'

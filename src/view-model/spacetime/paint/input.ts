@@ -3,7 +3,9 @@ import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import { isHiddenAsRoutine, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
-import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
+import type { Highlight } from '#view-model/scene/highlight.ts'
+import type { Rect } from '#view-model/scene/layout/geometry.ts'
+import { MIN_FONT_PX } from '#view-model/scene/spacetime/figure-layout.ts'
 import type { TextMeasure } from '#view-model/drawing/text-fit.ts'
 import type { DiagramPalette } from './palette.ts'
 
@@ -19,8 +21,9 @@ export interface PaintInput {
   readonly preview?: SpaceTimeDiagramModel | undefined
   /** The nodes that the caption is about. */
   readonly focus?: readonly NodeId[] | undefined
-  /** The nodes between which a guarantee is violated. */
-  readonly violation?: readonly NodeId[] | undefined
+  readonly highlight?: Highlight | undefined
+  /** The areas of the faults' handles, which lie above the picture. */
+  readonly handles?: readonly Rect[] | undefined
   /** The height above each lane that labels leave free for a crash map. */
   readonly mapHeight?: number | undefined
   readonly coords: SpaceTimeCoordinates
@@ -32,7 +35,6 @@ export interface PaintInput {
   readonly textWidth: TextMeasure
   /** The selected event's causal past and future. Concurrent events are faded. */
   readonly cone: CausalCone | undefined
-  readonly writeRisks: AckedWriteRiskByOp
 }
 
 /** Returns the arrows to draw between two times. In real time, the selected message is drawn even if it is routine. */
@@ -50,7 +52,10 @@ export function getVisibleArrows(
   )
 }
 
-const MIN_FONT_PX = 10
+/** Returns the visible part of the diagram. No label leaves it. */
+export function getViewRect({ coords }: PaintInput): Rect {
+  return { left: coords.repeatLabelX, right: coords.labelRight ?? coords.right, top: 0, bottom: coords.height }
+}
 
 export const getMinFontPx = ({ coords }: PaintInput): number => coords.minFontPx ?? MIN_FONT_PX
 

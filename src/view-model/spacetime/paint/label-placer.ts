@@ -36,9 +36,11 @@ export const getLabelWidth = (text: string, fontSize: number, textWidth: TextMea
 export class LabelPlacer {
   private readonly labels: Label[] = []
   private readonly taken: Area[] = []
+  private readonly takenLines: (readonly Point[])[] = []
   private readonly bounds: Rect
   private readonly arrows: readonly (readonly Point[])[]
   private readonly textWidth: TextMeasure
+  private opacity = 1
 
   constructor(bounds: Rect, arrows: readonly (readonly Point[])[], textWidth: TextMeasure) {
     this.bounds = bounds
@@ -46,8 +48,13 @@ export class LabelPlacer {
     this.textWidth = textWidth
   }
 
+  /** Sets the opacity of the labels that are placed next, unless they have their own. */
+  setOpacity(opacity: number): void {
+    this.opacity = opacity
+  }
+
   /** Places a text at the best of several positions. Returns false if none is free. */
-  place(text: string, positions: readonly Point[], style: TextStyle, opacity = 1): boolean {
+  place(text: string, positions: readonly Point[], style: TextStyle, opacity = this.opacity): boolean {
     return this.placeBest(positions.map((at) => ({ text, at, style, opacity })))
   }
 
@@ -63,7 +70,7 @@ export class LabelPlacer {
     }
     if (!best) return false
     this.taken.push(best.area)
-    this.labels.push(best.label)
+    this.labels.push({ opacity: this.opacity, ...best.label })
     return true
   }
 
@@ -81,6 +88,11 @@ export class LabelPlacer {
   /** Keeps later labels out of an area. */
   reserve(rect: Rect): void {
     this.taken.push({ rect, at: { x: 0, y: 0 }, angle: 0 })
+  }
+
+  /** Keeps later labels off a line. */
+  reserveLine(points: readonly Point[]): void {
+    this.takenLines.push(points)
   }
 
   /** Draws the labels that reach into the area being repainted, which starts at `dirtyX`. */
@@ -115,7 +127,8 @@ export class LabelPlacer {
 
   private isFree(area: Area): boolean {
     const isInBounds = getCorners(area).every((corner) => isRectWithin(rectAround(corner, 0, 0), this.bounds))
-    return isInBounds && !this.taken.some((other) => areasOverlap(area, other))
+    if (!isInBounds || this.takenLines.some((line) => isTouchedBy(area, line))) return false
+    return !this.taken.some((other) => areasOverlap(area, other))
   }
 
   private countArrows(area: Area): number {

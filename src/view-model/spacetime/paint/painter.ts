@@ -1,24 +1,28 @@
 import { microsToMs } from '#core/engine/protocol.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { getAxisTickInterval, getAxisTicks } from '#view-model/drawing/axis-ticks.ts'
+import { layOutHighlight } from '../highlight/layout.ts'
+import { paintMarkLines, paintMarkSymbols } from '../highlight/paint.ts'
 import { LabelPlacer } from './label-placer.ts'
 import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
 import { paintBars, paintClockIntervals } from './bars.ts'
 import { paintColumns } from './columns.ts'
-import { paintCuts, paintRollbacks, paintViolation, reserveViolationSign } from './cuts.ts'
+import { paintCuts, paintRollbacks } from './cuts.ts'
 import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
-import { getCracks, labelPartitionSides, paintPartitions } from './partitions.ts'
+import { listFixedAreas } from './fixed-areas.ts'
+import { labelPartitionSides, paintPartitions } from './partitions.ts'
 import { lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import { shrinkFont, type PaintInput } from './input.ts'
+import { getViewRect, shrinkFont, type PaintInput } from './input.ts'
 
 /** Paints the whole diagram, back to front. Labels are drawn last; those placed first win overlaps. */
 export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): void {
-  const { repeatLabelX: left, labelRight: right = input.coords.right, height, columns, isFigure } = input.coords
-  const avoided = [...getAvoidedArrows(input), ...getCracks(input.model.partitions, input.coords, input.now)]
-  const labels = new LabelPlacer({ left, right, top: 0, bottom: height }, avoided, input.textWidth)
-  reserveViolationSign(input, labels)
+  const { columns, isFigure } = input.coords
+  const marks = layOutHighlight(input)
+  const labels = new LabelPlacer(getViewRect(input), getAvoidedArrows(input), input.textWidth)
+  for (const area of [...marks.areas, ...listFixedAreas(input, input.now)]) labels.reserve(area)
   reserveCrashMap(input, labels)
+
   if (columns) paintColumns(pen, input, columns, labels)
   else {
     if (isFigure) paintTimeAxis(pen, input, labels)
@@ -27,17 +31,18 @@ export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): v
   }
   paintPartitions(pen, input)
   // In a dense view, paint arrows first so that they do not hide the lanes.
-  if (input.isDense) paintMessageArrows(pen, input, labels)
+  if (input.isDense) paintMessageArrows(pen, input, labels, marks)
   paintBars(pen, input, labels)
   paintLanes(pen, input, labels)
   paintPreviewArrows(pen, input)
   paintCuts(pen, input, labels)
-  if (!input.isDense) paintMessageArrows(pen, input, labels)
+  if (!input.isDense) paintMessageArrows(pen, input, labels, marks)
   paintRollbacks(pen, input)
+  paintMarkLines(pen, input, marks)
   paintNodeEvents(pen, input, labels)
   labelPartitionSides(input, labels)
   labels.draw(pen, input.dirtyX)
-  paintViolation(pen, input)
+  paintMarkSymbols(pen, input, marks)
 }
 
 /** Paints a figure's scale of real time along its top, and its playhead. */

@@ -10,6 +10,7 @@ import type { PaintInput } from './input.ts'
 const HATCH_PX = 8
 const TOOTH_WIDTH_PX = 14
 const MAX_TOOTH_HEIGHT_PX = 7
+const CRACK_CLEARANCE_PX = 2
 
 /** Hatches the lanes of each partition side in alternating directions. A cut link gets no fill and no crack. */
 export function paintPartitions(pen: DrawingBackend, input: PaintInput): void {
@@ -56,8 +57,24 @@ function getBlockStarts({ sides }: PartitionInterval, coords: SpaceTimeCoordinat
 
 /** Returns the graph's crack between all neighboring lanes that a partition separates. */
 export function getCracks(partitions: readonly PartitionInterval[], coords: SpaceTimeCoordinates, now: number) {
-  const amplitudePx = Math.min(MAX_TOOTH_HEIGHT_PX, coords.laneSpacing / 8)
+  return getLanesBelowCracks(partitions, coords, now).map((box) => buildCrack(box, getToothHeight(coords)))
+}
 
+/** Returns the areas of the cracks up to a time, which labels keep clear of. */
+export function getCrackAreas({ model, coords }: PaintInput, until: number): readonly Rect[] {
+  const reach = getToothHeight(coords) + CRACK_CLEARANCE_PX
+  return getLanesBelowCracks(model.partitions, coords, until).map(({ left, right, top }) => ({
+    left,
+    right,
+    top: top - reach,
+    bottom: top + reach,
+  }))
+}
+
+const getToothHeight = ({ laneSpacing }: SpaceTimeCoordinates): number =>
+  Math.min(MAX_TOOTH_HEIGHT_PX, laneSpacing / 10)
+
+function getLanesBelowCracks(partitions: readonly PartitionInterval[], coords: SpaceTimeCoordinates, now: number) {
   return partitions
     .filter(({ isCut, from }) => !isCut && from <= now)
     .flatMap((partition) =>
@@ -66,7 +83,6 @@ export function getCracks(partitions: readonly PartitionInterval[], coords: Spac
         .map(({ y }) => getLaneRect(partition, coords, now, y)),
     )
     .filter(({ left, right }) => left < right)
-    .map((box) => buildCrack(box, amplitudePx))
 }
 
 /** Returns a zigzag along the top of a box. Its corners are aligned to time 0, so that incremental repaints line up. */
@@ -87,7 +103,14 @@ export function labelPartitionSides(input: PaintInput, labels: LabelPlacer): voi
     for (const { y, side } of getBlockStarts(partition, coords)) {
       const text = isCut ? 'link cut' : formatPartitionSideName(side)
       const style = { fontSize, color: palette.muted, weight: 600, halo: palette.bg } as const
-      labels.place(text, [{ x, y: y + fontSize + 2 }], style)
+      labels.place(
+        text,
+        [
+          { x, y: y + fontSize + 2 },
+          { x, y: y - fontSize / 2 },
+        ],
+        style,
+      )
     }
   }
 }

@@ -19,7 +19,7 @@ import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/rol
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { paintLossGlyph } from '../paint/arrows.ts'
-import { paintViolationSign } from '../paint/cuts.ts'
+import { paintViolationSign } from '../highlight/paint.ts'
 import { getVisibleArrows, type PaintInput } from '../paint/input.ts'
 import { paintWithNames } from '../paint/lane-names.ts'
 import { lightPalette as palette } from '../paint/light-palette.ts'
@@ -54,7 +54,7 @@ export function drawStandaloneDiagram(timeline: Timeline, options: StandaloneOpt
   const cropped = layOutStandalone(model, now, chooseFocus(timeline, violatedAt, options))
   const coords = { ...cropped, right: Math.max(cropped.right, MIN_WIDTH_PX) }
   const view = { coords, palette, fontSize: FONT_PX, textWidth, dirtyX: coords.left, isStill: true, isDense: false }
-  const input = { ...view, model, now, cone: undefined, writeRisks: new Map(), drawsCut: true }
+  const input = { ...view, model, now, cone: undefined, drawsCut: true }
 
   const names = coords.lanes.map((node) => ({
     node,

@@ -7,6 +7,8 @@ export interface CardsFigure {
   readonly servers: readonly NodeId[]
   /** The cards of some or all servers. They replace the servers' rows of cells. */
   readonly cards?: ReadonlyMap<NodeId, Card>
+  /** True if the cards list the stored values. A lost write then stays on its server's card. */
+  readonly listsValues?: boolean
   /** True if the rows of cells add nothing, although no cards replace them. */
   readonly hidesRows?: boolean
   /** Cards about the whole run. They are in the middle of a ring, or else at the edge of the figure. */
@@ -46,6 +48,8 @@ export interface CardCell {
   readonly detail?: string
   /** `open` is still awaited, `out` was discarded, and `bare` has no box, as for an operator. Default: a plain box. */
   readonly style?: 'open' | 'confirmed' | 'changed' | 'out' | 'bare' | undefined
+  /** The id of the request that wrote a discarded value. */
+  readonly write?: string | undefined
   /** The height of a bar, from 0 to 1. */
   readonly fraction?: number
 }

@@ -1,8 +1,9 @@
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { Finding, OwnFinding, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { Finding, Illustration, OwnFinding, Statement, Wording } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { because, describeLossCause, listObstacles } from '../causes.ts'
 import { getServerIds, type Context } from '../context.ts'
+import { illustrateMissingQuorum } from '../illustrations.ts'
 import { getField, type Arrival, type Period } from '../messages.ts'
 import { describeMissingQuorum, getRepliers, type Quorum } from '../quorum.ts'
 import { explainLostRequest, explainLostResponse } from '../requests.ts'
@@ -74,15 +75,18 @@ function findStalledCommit<S>(
   const period = { since: receipt.at, until }
   const replies = withRejections(algorithm.getCommitQuorum(leader), context)
   const quorum = withoutLostVoters(askedSince(receipt.at, replies, context), context)
-  const purpose = `to ${request.op.op === 'read' ? 'answer' : 'commit'} ${context.formatRequest(request)}`
+  const verb = request.op.op === 'read' ? 'answer' : 'commit'
+  const purpose = `to ${verb} ${context.formatRequest(request)}`
   const missing = describeMissingQuorum(quorum, purpose, period, context)
   if (missing === undefined) return undefined
 
   const describe = (fact: string) => {
     const remark = describeSilentVoters(quorum, period, context)
     if (request.outcome === 'failed') return { text: because(fact, missing), remark }
-    if (!preventsElection(leader, quorum, period, context, algorithm)) return { text: missing, remark }
-    return { text: `${missing}, and its heartbeats prevent ${algorithm.words.election}`, remark }
+
+    const details = { remark, ...illustrateMissingQuorum(quorum, `cannot ${verb}`, period, context) }
+    if (!preventsElection(leader, quorum, period, context, algorithm)) return { text: missing, ...details }
+    return { text: `${missing}, and its heartbeats prevent ${algorithm.words.election}`, ...details }
   }
   return { at: receipt.at, describe }
 }
@@ -145,18 +149,41 @@ function findStalledCandidate<S>(
   if (followers.some((id) => receivers.includes(id))) return undefined
 
   const text = `${names(request.client)} finds no ${words.leader}, because ${missing}`
-  return { at: Math.max(attempt.at, receipt.at), describe: (fact) => ({ text, remark: fact }) }
+  const describe = (fact: string) => ({
+    text,
+    remark: fact,
+    ...illustrateCandidacy(attempt, until, context, algorithm),
+  })
+  return { at: Math.max(attempt.at, receipt.at), describe }
+}
+
+function findElectionQuorum<S>({ node, at }: Note, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const candidate = getServer(node, at, context)
+  return candidate && withRejections(algorithm.getElectionQuorum(candidate), context)
 }
 
 export function describeMissingVotes<S>(
-  { node, at }: Note,
+  attempt: Note,
   until: Micros,
   context: Context<S>,
   algorithm: LeaderAlgorithm<S>,
 ) {
-  const candidate = getServer(node, at, context)
-  const quorum = candidate && withRejections(algorithm.getElectionQuorum(candidate), context)
-  return quorum && describeMissingQuorum(quorum, algorithm.words.goal, { since: at, until }, context)
+  const quorum = findElectionQuorum(attempt, context, algorithm)
+  return quorum && describeMissingQuorum(quorum, algorithm.words.goal, { since: attempt.at, until }, context)
+}
+
+function illustrateCandidacy<S>(
+  attempt: Note,
+  until: Micros,
+  context: Context<S>,
+  algorithm: LeaderAlgorithm<S>,
+): Illustration {
+  const text = `cannot elect a ${algorithm.words.leader}`
+  const quorum = findElectionQuorum(attempt, context, algorithm)
+  if (!quorum || !describeMissingVotes(attempt, until, context, algorithm))
+    return { labels: [{ nodes: [attempt.node], text }] }
+
+  return illustrateMissingQuorum(quorum, text, { since: attempt.at, until }, context)
 }
 
 /** Finds a request that only followers receive, because the client's message to the final leader is stopped. */
@@ -181,8 +208,10 @@ export function findUnreachedLeader<S>(
     receipt.node === lost.to || isLeaderAt(receipt.node, receipt.at, context, algorithm)
   if (receipts.length === 0 || receipts.some(isAtLeader)) return undefined
 
-  const describe = (fact: string) =>
-    because(fact, `it does not reach the ${algorithm.words.leader}, as ${describeLossCause(lost, context)}`)
+  const describe = (fact: string) => ({
+    text: because(fact, `it does not reach the ${algorithm.words.leader}, as ${describeLossCause(lost, context)}`),
+    missing: [lost],
+  })
   return { at: lost.at, describe }
 }
 
@@ -214,7 +243,10 @@ export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAl
     const [first, second, third] = attempts.filter(({ node }) => node === server.id)
     if (!first || !second || !third) continue
 
-    const describe = () => because(algorithm.words.failure, describeFailure(first, second, until, context, algorithm))
+    const describe = () => ({
+      text: because(algorithm.words.failure, describeFailure(first, second, until, context, algorithm)),
+      ...illustrateCandidacy(first, until, context, algorithm),
+    })
     return {
       kind: 'blocked',
       at: second.at,

@@ -166,7 +166,9 @@ export class FigureView {
     const run = current.player.run()
     const { moment } = current.player.getState()
     const caption = captionModule
-      ? captionModule.getLiveCaption({ figure, setting: current.setting, run, moment }, () => this.update())
+      ? captionModule.getLiveCaption({ figure, setting: current.setting, run, moment }, current.player, () =>
+          this.update(),
+        )
       : getAuthoredCaption(figure, current.setting, run, moment)
     // An empty caption is better than a stale one.
     this.setCaption(caption ?? { lead: '', rest: '' })

@@ -3,6 +3,10 @@ import { getFigureCaption } from '#view-model/essay/captions/caption.ts'
 import type { FigureRunAtMoment } from '#view-model/essay/figure/metrics.ts'
 import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
 import type { FaultAnswer } from '#view-model/results/result.ts'
+import { findExplainedEdit, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { Run } from '#runtime/run.ts'
+import { setHighlightSources } from '#ui/state/highlight.ts'
 
 interface AnswerRequest {
   /** Identifies the run and the edit. */
@@ -12,15 +16,25 @@ interface AnswerRequest {
 
 const latestRequests = new WeakMap<EssayFigure, AnswerRequest>()
 
+const toKey = ({ index, lastIndex }: ExplainedEdit, { plan }: Run): string => `${index} ${lastIndex} ${getRunKey(plan)}`
+
+/** Returns the result at the playhead, if the request is about the edit there. */
+function findResult(player: Player, { key, answer }: AnswerRequest) {
+  const { at } = player.getState()
+  const explained = findExplainedEdit(player.run(), at)
+  const isCurrent = explained && toKey(explained, player.run()) === key
+  return isCurrent ? answer?.results.findLast((result) => result.at <= at) : undefined
+}
+
 /**
  * Returns the caption of an interactive figure. A worker finds the result of the reader's edit, once per run. Until
  * `onAnswer` is called, the caption narrates the run.
  */
-export function getLiveCaption(snapshot: FigureRunAtMoment, onAnswer: () => void): FigureCaption {
+export function getLiveCaption(snapshot: FigureRunAtMoment, player: Player, onAnswer: () => void): FigureCaption {
   const { figure, run } = snapshot
 
   return getFigureCaption(snapshot, (explained) => {
-    const key = `${explained.index} ${explained.lastIndex} ${getRunKey(run.plan)}`
+    const key = toKey(explained, run)
     const latest = latestRequests.get(figure)
     if (latest?.key === key) return latest.answer
 
@@ -30,6 +44,7 @@ export function getLiveCaption(snapshot: FigureRunAtMoment, onAnswer: () => void
       // The reader may have changed the run while this job was waiting.
       if (latestRequests.get(figure) !== request) return
       request.answer = await requestAnswer(run.plan, explained)
+      setHighlightSources(player, { edit: () => findResult(player, request) })
       onAnswer()
     })
     return undefined

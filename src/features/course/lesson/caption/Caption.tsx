@@ -8,7 +8,7 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { buildNarration } from '../result/headline.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
 import type { CaptionProps } from '../result/ResultCaption.tsx'
@@ -49,7 +49,7 @@ function solvesGoal(workspace: Workspace): boolean {
 
 function NarrationCaption() {
   const { status, at } = usePlayerState()
-  const { tone, heading, text, detail } = usePlayerSelector(getPlayerCaption)
+  const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
   // Only a caption that appears during playback is animated.
   const [pausedText, setPausedText] = useState(text)
   if (status !== 'playing' && text !== pausedText) setPausedText(text)
@@ -72,6 +72,7 @@ function NarrationCaption() {
       tone={tone}
       isNew={text !== pausedText}
       heading={heading}
+      headline={headline}
       text={text}
     >
       {detail && <p className="caption-detail">{detail}</p>}

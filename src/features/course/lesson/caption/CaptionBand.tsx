@@ -10,6 +10,8 @@ import { useAdHocQuestion } from '../ad-hoc-question.ts'
 import { Caption } from './Caption.tsx'
 import { LessonCaption } from '../LessonCaption.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
+import { StepCaption } from '../why/StepCaption.tsx'
+import { getShownStep, useWhyStore } from '#ui/state/why.ts'
 
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand({ afterResult }: CaptionProps) {
@@ -19,8 +21,11 @@ export function CaptionBand({ afterResult }: CaptionProps) {
   const tool = useUiStore((ui) => ui.tool)
   const sideQuestion = useAdHocQuestion()
   const awaitsCrash = useOpeningCrash()
+  const { why } = useWhyStore()
+  const step = why && getShownStep(why)
 
   if (tool && !isPreview) return <FaultToolPrompt tool={tool} />
+  if (step) return <StepCaption why={why} step={step} />
   if (awaitsCrash) return <OpeningCrashPrompt />
   if (stop || sideQuestion || status === 'ended') return <LessonCaption stop={stop} status={status} />
   return <Caption afterResult={afterResult} />

@@ -1,9 +1,12 @@
-import { useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
+import { Fragment, useRef, type ReactNode, useLayoutEffect, type RefObject, useEffect } from 'react'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { Icon, ViolationIcon, type IconName } from '#ui/components/Icon.tsx'
 import type { StageCaption } from '#view-model/narration/caption.ts'
 import { GlossaryText } from '../glossary/GlossaryText.tsx'
+import type { Headline } from '../result/headline.ts'
+import { WhyButton } from '../why/WhyButton.tsx'
 import './caption.css'
+import './headline.css'
 
 interface CaptionBoxProps {
   readonly label?: string
@@ -14,9 +17,11 @@ interface CaptionBoxProps {
   /** Small text above the sentence. */
   readonly heading?: ReactNode
   readonly text: string
+  /** Set if the sentence is that of a result. It then has a name, and never shrinks. */
+  readonly headline?: Headline | undefined
   /** Set if the sentence is the result of the user's fault. Screen readers announce it. */
   readonly result?: ResultKind | undefined
-  /** Set in a sandbox from the user's first fault on. On a phone, the caption then has room for a result. */
+  /** Set in a sandbox from the user's first fault on. On a small phone, the caption then has room for a result. */
   readonly isAfterFault?: boolean
   /** Set while the sentence is that of a dragged fault's previous place. */
   readonly isStale?: boolean | undefined
@@ -32,6 +37,7 @@ export function CaptionBox({
   editIcon,
   heading,
   text,
+  headline,
   result,
   isAfterFault,
   isStale,
@@ -49,25 +55,51 @@ export function CaptionBox({
       aria-busy={isStale}
       data-new={isNew}
       data-after-fault={isAfterFault}
+      data-headline={headline?.result.kind}
     >
-      {tone === 'broken' ? (
-        <ViolationIcon size={48} />
-      ) : (
-        editIcon && (
-          <span className="caption-icon">
-            <Icon name={editIcon} size={30} />
-          </span>
-        )
-      )}
+      {!headline && <CaptionIcon tone={tone} editIcon={editIcon} />}
       <div className="caption-body">
-        {heading && <p className="caption-heading">{heading}</p>}
+        {heading && (
+          <p className="caption-heading">
+            {headline?.tags.map((tag) => (
+              <Fragment key={tag}>
+                <span className="caption-tag">{tag}</span>{' '}
+              </Fragment>
+            ))}
+            {heading}
+          </p>
+        )}
         <p className="caption-text" data-result={result} aria-live={result && 'polite'} aria-atomic={result && true}>
-          <GlossaryText text={text} />
+          {headline?.name && (
+            <strong className="caption-name">
+              <GlossaryText text={headline.name} />
+              <span className="sr-only">: </span>
+            </strong>
+          )}
+          <span className="caption-sentence">
+            <GlossaryText text={text} />
+          </span>
         </p>
         {children}
       </div>
       {action && <div className="caption-action">{action}</div>}
+      {headline?.hasWhy && (
+        <div className="caption-action caption-why" inert={isStale}>
+          <WhyButton getResult={() => headline.result} />
+        </div>
+      )}
     </section>
+  )
+}
+
+function CaptionIcon({ tone, editIcon }: Pick<CaptionBoxProps, 'tone' | 'editIcon'>) {
+  if (tone === 'broken') return <ViolationIcon size={48} />
+  return (
+    editIcon && (
+      <span className="caption-icon">
+        <Icon name={editIcon} size={30} />
+      </span>
+    )
   )
 }
 
@@ -75,7 +107,7 @@ const MIN_FONT_SCALE = 0.54
 const FONT_SCALES = [1, 0.88, 0.76, 0.64, MIN_FONT_SCALE]
 const PADDING_PX = 8
 
-/** Scales the font down until the text fits, so that the figure keeps its size. */
+/** Scales the font down until the text fits, so that the figure keeps its size. A result is never scaled. */
 function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
   const fitted = useRef<{ readonly content: string; readonly observer: ResizeObserver }>(undefined)
   useLayoutEffect(() => {
@@ -84,6 +116,11 @@ function useShrinkToFit(box: RefObject<HTMLElement | null>): void {
     const content = `${current?.querySelectorAll('*').length} ${current?.textContent}`
     if (!current || content === fitted.current?.content) return
     fitted.current?.observer.disconnect()
+
+    if (current.dataset['headline']) {
+      fitted.current = undefined
+      return setFontScale(current, 1)
+    }
 
     // Give a slide's caption its final height now, because a ResizeObserver must not resize its element.
     if (isOnSlide(current)) setFontScale(current, MIN_FONT_SCALE)

@@ -3,6 +3,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
 import { askForPrediction, canAskForPrediction, describeAnswerCorrectness, usePredictionStore } from './prediction.ts'
+import { dismissWhy } from '#ui/state/why.ts'
 
 /** Invites the learner to predict the effect of their edit, or shows the prediction they made. */
 export function PredictionPrompt() {
@@ -27,7 +28,8 @@ export function QuestionPrompt() {
   const [stop] = getUnansweredQuestions(player.run().plan, player.session())
   if (!stop) return null
 
-  const ask = () =>
+  const ask = () => {
+    dismissWhy()
     askAdHocQuestion(player, {
       question: stop.ask ?? '',
       subtitle: 'In the original run, without your change',
@@ -37,9 +39,10 @@ export function QuestionPrompt() {
         return describeAnswerCorrectness(stop, answer)
       },
     })
+  }
   return (
-    <p className="caption-detail">
-      What would happen without that?{' '}
+    <p>
+      What would happen without your change?{' '}
       <Button variant="link" className="caption-link" onClick={ask}>
         Make a prediction
       </Button>{' '}

@@ -12,7 +12,6 @@ import { Button } from '#ui/components/Button.tsx'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
-import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { findExplainedEdit, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#view-model/results/result.ts'
 import { useAdHocFeedback } from '../ad-hoc-question.ts'
@@ -21,10 +20,11 @@ import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { getCaptionPlan } from './caption-edit.ts'
+import { buildNarration, toHeadline } from './headline.ts'
 import { playOriginalFromFirstEdit } from './original-run.ts'
 import { usePredictionFeedback } from './prediction.ts'
-import { PredictionPrompt, QuestionPrompt } from './Prompts.tsx'
-import { buildResultCaption, buildStaleCaption, getNeutralText, type ResultCaptionModel } from './result-caption.ts'
+import { PredictionPrompt } from './Prompts.tsx'
+import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
 import { getEditsKey, useFaultAnswer } from './useFaultAnswer.ts'
 
 export interface CaptionProps {
@@ -44,12 +44,12 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   }
   const model = usePlayerSelector((): ResultCaptionModel => {
     const edit = getEdit()
-    if (!edit) return getPlayerCaption(player)
+    if (!edit) return buildNarration(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
 
     return buildResultCaption(player, edit, answer, isPrepared(edit))
   })
-  const { heading, text, result, hidesContrast } = model
+  const { heading, text, result, headline } = model
 
   // A violation that reaches the goal is no failure.
   const hasGoal = useLearnerGoalText() !== undefined
@@ -60,17 +60,17 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isSandbox = isEndlessRun(plan)
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
   const isMain = result?.line === 'text'
-  const edit = isMain || isStale ? getEdit() : undefined
+  const edit = isMain ? getEdit() : undefined
   const hasUndoLink = isSandbox && edit !== undefined && !isPrepared(edit) && hasChangedFaults(player)
   const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
-  const kind = isStale ? answer?.results.at(-1)?.kind : result?.kind
+  const kind = result?.kind
   const isSafe = kind !== undefined && kind !== 'pending' && !UNSAFE_KINDS.has(kind) && tone === 'plain'
   const nextStep = isSafe && !hasGoal && afterResult
 
   const feedback = [usePredictionFeedback(), useAdHocFeedback()]
   const detail = [...(isSandbox ? [] : feedback), model.detail].filter(Boolean).join(' ')
-  const offersQuestion = hidesContrast && !hasGoal
+  const offersPrediction = isEditedScenario && !hasGoal && !detail && !headline
 
   return (
     <CaptionBox
@@ -92,7 +92,8 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
         )
       }
       text={text}
-      result={isMain ? result.kind : undefined}
+      headline={headline}
+      result={isMain && !isStale ? result.kind : undefined}
       action={isEditedScenario ? <UndoButtons hasGoal={hasGoal} /> : <BigPlayButton />}
     >
       {detail && (
@@ -100,8 +101,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
           {detail}
         </p>
       )}
-      {offersQuestion && <QuestionPrompt />}
-      {isEditedScenario && !hasGoal && !detail && !offersQuestion && <PredictionPrompt />}
+      {offersPrediction && <PredictionPrompt />}
       <GoalStatusBar hasUndo={isEditedScenario} />
     </CaptionBox>
   )
@@ -120,14 +120,22 @@ export function ReachedCaption() {
 }
 
 function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: string }) {
+  const { player } = useWorkspace()
   const { answer, isStale } = useFaultAnswer(explained)
   const result = isStale ? undefined : answer?.results.at(-1)
   // A goal may measure something that results ignore.
   if (!result || MILD_KINDS.has(result.kind)) return <ReachedBox heading="Your turn" text={say} />
-  return <ReachedBox heading="Result of this run" text={getNeutralText(result)} result={result.kind} />
+  return (
+    <ReachedBox
+      heading="Result of this run"
+      text={result.sentence}
+      headline={toHeadline(result, player)}
+      result={result.kind}
+    />
+  )
 }
 
-const ReachedBox = (props: Pick<ComponentProps<typeof CaptionBox>, 'heading' | 'text' | 'result'>) => (
+const ReachedBox = (props: Pick<ComponentProps<typeof CaptionBox>, 'heading' | 'text' | 'headline' | 'result'>) => (
   <CaptionBox tone="plain" action={<UndoButtons hasGoal />} {...props}>
     <GoalStatusBar hasUndo />
   </CaptionBox>
@@ -150,7 +158,7 @@ function UndoButtons({ hasGoal }: { hasGoal: boolean }) {
     <>
       <BigPlayButton />
       {canUndo && (
-        <Button variant={hasStarted ? 'filled' : 'outline'} className="rounded-pill" onClick={() => player.undo()}>
+        <Button variant="outline" onClick={() => player.undo()}>
           Undo <span className="text-13 opacity-70 max-tablet:hidden">U</span>
         </Button>
       )}

@@ -3,28 +3,18 @@ import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getAddedInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, isPlayheadAtEnd } from '#runtime/player/session.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
-import type { StageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import {
-  isSpoiler,
-  joinRemarks,
-  UNSAFE_KINDS,
-  type FaultAnswer,
-  type Remark,
-  type Result,
-} from '#view-model/results/result.ts'
+import { UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
+import { buildNarration, getResultName, toHeadline, type CaptionModel } from './headline.ts'
 
 /** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */
-export interface ResultCaptionModel extends StageCaption {
+export interface ResultCaptionModel extends CaptionModel {
   readonly result?: { readonly kind: ResultKind; readonly line: 'text' | 'detail' }
-  /** True if it leaves out what happens without the edit, because the scenario's question is still open. */
-  readonly hidesContrast?: boolean
 }
 
 export function buildResultCaption(
@@ -33,74 +23,72 @@ export function buildResultCaption(
   answer: FaultAnswer | undefined,
   isFromLink: boolean,
 ): ResultCaptionModel {
-  const { plan } = player.run()
-  const { at, status } = player.getState()
-  const isScenario = !isEndlessRun(plan)
-  const narration = getPlayerCaption(player)
   const heading = describeEdit(player, edit, isFromLink)
-  const withHeading = isScenario && narration.tone === 'plain' ? { ...narration, heading } : narration
+  const result = findLatestResult(player, answer)
+  const isPending = result === undefined || result.kind === 'pending'
+  if (isPending && isPausedAt(player, edit))
+    return toPending(heading, 'The run is paused. Add more faults, or press Play.')
 
-  const instruction = findInstruction(player, edit, answer)
-  if (instruction)
-    return { ...toCaption('pending', heading, instruction, ''), result: { kind: 'pending', line: 'text' } }
+  const limit = findLimit(player, answer)
+  if (!result) return narrate(player, heading, limit?.text)
 
-  const result = findShownResult(player, answer)
-  const limit = describeLimit(player, answer)
-  if (!result) return { ...withHeading, detail: join(narration.detail, limit) }
-
-  const { kind, text } = result
-  const earlier = `Earlier, at ${formatTime(result.since, plan)}`
-  const isOld = at > result.until
-  const hasMovedOn =
-    isSteppedTo(player, result.at) ||
-    (result === answer?.results.at(-1) && hasActedSince(player, result.at)) ||
-    (isOld && (isScenario ? status === 'playing' : narration.tone === 'broken'))
-  if (hasMovedOn && !isPlayheadAtEnd(player.session())) {
-    if (kind === 'pending') return withHeading
-    return { ...withHeading, detail: `${earlier}. ${text}`, result: { kind, line: 'detail' } }
+  const earlier = `Earlier, at ${formatTime(result.since, player.run().plan)}.`
+  if (hasMovedOn(player, result, answer)) {
+    if (isPending) return narrate(player, heading)
+    const text = getResultName(result, player) ? result.text : result.sentence
+    return { ...narrate(player, heading, join(earlier, text)), result: { kind: result.kind, line: 'detail' } }
   }
+  if (isPending) return toPending(heading, result.text, limit?.text)
 
-  // A later request may block the node that has recovered.
-  const isLaterRequest = (entry: Intervention) =>
-    entry.do === 'op' && msToMicros(entry.atMs) > result.at && msToMicros(entry.atMs) <= at
-  const isPast = (isOld && kind !== 'pending') || (kind === 'recovered' && plan.script.some(isLaterRequest))
-
-  const hidesContrast = result.remarks.some(isSpoiler) && hasOpenQuestion(player)
-  const detail = join(describeRemarks(result.remarks, player), limit)
-  return {
-    ...toCaption(kind, join(heading, isPast && `${earlier}:`), text, detail),
-    result: { kind, line: 'text' },
-    hidesContrast,
-  }
+  const withLimit = { ...result, remarks: result.remarks.concat(limit ?? []) }
+  return toCaption(player, withLimit, join(isPast(player, result) && earlier, heading))
 }
 
 /** Keeps the result of a dragged fault's previous place, so that the text holds still until the new one is known. */
-export function buildStaleCaption(
-  player: Player,
-  edit: UserScriptEdit,
-  previous: FaultAnswer | undefined,
-): StageCaption {
+export function buildStaleCaption(player: Player, edit: UserScriptEdit, previous: FaultAnswer | undefined) {
   // A sandbox moves its playhead to the result.
-  const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findShownResult(player, previous)
-  const { kind = 'pending', text = 'Finding the result…', remarks = [] } = result ?? {}
+  const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findLatestResult(player, previous)
   const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
-  return toCaption(kind, heading, text, describeRemarks(remarks, player))
+
+  if (result && result.kind !== 'pending') return toCaption(player, result, heading)
+  return toPending(heading, result?.text ?? 'Finding the result…')
 }
 
-const describeRemarks = (remarks: readonly Remark[], player: Player): string =>
-  joinRemarks(hasOpenQuestion(player) ? remarks.filter((remark) => !isSpoiler(remark)) : remarks)
+/** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
+export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
+  const result = findLatestResult(player, answer)
+  const isNarrated = !result || hasMovedOn(player, result, answer)
+  return isNarrated && getPlayerCaption(player).check ? undefined : (result ?? null)
+}
 
-/** Returns a headline that says nothing about the run without the edit. */
-export const getNeutralText = ({ isEnding, sentence, text }: Result): string => (isEnding ? sentence : text)
+const findLatestResult = (player: Player, answer: FaultAnswer | undefined): Result | undefined =>
+  answer?.results.findLast(({ at }) => at <= player.getState().at)
 
 const join = (...texts: readonly (string | false | undefined)[]): string => texts.filter(Boolean).join(' ')
 
-const toCaption = (kind: ResultKind, heading: string, text: string, detail: string): StageCaption => ({
-  tone: UNSAFE_KINDS.has(kind) ? 'broken' : 'plain',
+const toCaption = (player: Player, result: Result, heading: string): ResultCaptionModel => ({
+  tone: UNSAFE_KINDS.has(result.kind) ? 'broken' : 'plain',
+  heading,
+  text: result.sentence,
+  detail: '',
+  headline: toHeadline(result, player),
+  result: { kind: result.kind, line: 'text' },
+})
+
+const toPending = (heading: string, text: string, detail = ''): ResultCaptionModel => ({
+  tone: 'plain',
   heading,
   text,
   detail,
+  result: { kind: 'pending', line: 'text' },
 })
+
+/** Returns the run's own caption. A scenario keeps naming the edit, because its own story no longer applies. */
+function narrate(player: Player, heading: string, detail = ''): CaptionModel {
+  const narration = buildNarration(player)
+  if (narration.headline) return narration
+  return isEndlessRun(player.run().plan) ? { ...narration, detail } : { ...narration, heading, detail }
+}
 
 function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
   const run = player.run()
@@ -112,31 +100,41 @@ function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean)
   )
 }
 
-/** Returns what the user has to do before the fault can have a result. */
-function findInstruction(player: Player, { intervention }: UserScriptEdit, answer: FaultAnswer | undefined) {
+function isPausedAt(player: Player, { intervention }: UserScriptEdit): boolean {
   const { at, status } = player.getState()
-  const isPausedAtEdit = status !== 'playing' && at === msToMicros(intervention.atMs)
-  const isPending = (findShownResult(player, answer)?.kind ?? 'pending') === 'pending'
-  return isPausedAtEdit && isPending ? 'The run is paused. Add more faults, or press Play.' : undefined
+  return status !== 'playing' && at === msToMicros(intervention.atMs)
 }
 
-function findShownResult(player: Player, answer: FaultAnswer | undefined): Result | undefined {
-  const result = answer?.results.findLast(({ at }) => at <= player.getState().at)
-  return result && hasOpenQuestion(player) ? { ...result, text: getNeutralText(result) } : result
+/** Returns true if a later event takes the caption from a result. */
+function hasMovedOn(player: Player, result: Result, answer: FaultAnswer | undefined): boolean {
+  if (isPlayheadAtEnd(player.session())) return false
+  if (isSteppedTo(player, result.at)) return true
+  if (result === answer?.results.at(-1) && hasActedSince(player, result.at)) return true
+
+  const { at, status } = player.getState()
+  if (at <= result.until) return false
+  return isEndlessRun(player.run().plan) ? getPlayerCaption(player).tone === 'broken' : status === 'playing'
 }
 
-const hasOpenQuestion = (player: Player): boolean =>
-  getUnansweredQuestions(player.run().plan, player.session()).length > 0
+/** Returns true if a result may no longer describe the run. A later request may block a node that has recovered. */
+function isPast(player: Player, result: Result): boolean {
+  const { at } = player.getState()
+  const isLaterRequest = (entry: Intervention) =>
+    entry.do === 'op' && msToMicros(entry.atMs) > result.at && msToMicros(entry.atMs) <= at
+  return at > result.until || (result.kind === 'recovered' && player.run().plan.script.some(isLaterRequest))
+}
 
 /** Says what a scenario's answer does not cover. */
-function describeLimit(player: Player, answer: FaultAnswer | undefined): string | undefined {
+function findLimit(player: Player, answer: FaultAnswer | undefined): Remark | undefined {
   const { plan } = player.run()
   if (!answer || isEndlessRun(plan)) return undefined
+
+  const toRemark = (text: string): Remark => ({ kind: 'detail', text, tag: 'Comparison cut short' })
   if (answer.until < plan.endsAt)
-    return `This run is long, so what your change does after ${formatTime(answer.until, plan)} is not known.`
+    return toRemark(`This run is long, so what your change does after ${formatTime(answer.until, plan)} is not known.`)
 
   const isCutShort = answer.isCutShort && isPlayheadAtEnd(player.session())
-  return isCutShort ? 'The run ends too soon to show the whole effect. Press Play to continue it.' : undefined
+  return isCutShort ? toRemark('The run ends too soon to show the whole effect. Press Play to continue it.') : undefined
 }
 
 /** Returns true if the user has stepped to an event after the time `since`, and wants to read about that event. */

@@ -9,7 +9,12 @@ import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-wor
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import type { FaultAnswer, Result } from '#view-model/results/result.ts'
-import { getCaptionPlan } from './caption-edit.ts'
+import { findCaptionEdit, getCaptionPlan } from './caption-edit.ts'
+import { findDrawnResult } from './result-caption.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getLossSlowMotion } from '#runtime/player/slow-motion.ts'
+import { setHighlightSources } from '#ui/state/highlight.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 
 /** Identifies the edits that can have a result. */
 export const getEditsKey = memoizeWeak((plan: RunPlan) =>
@@ -27,46 +32,88 @@ interface FoundAnswer {
   readonly isStale: boolean
 }
 
-/**
- * Returns the answer to the user's edit, once it is known and if there is one. Makes a sandbox reach its last result
- * soon. A scenario has a story of its own, and keeps its pace.
- */
-export function useFaultAnswer({ index, lastIndex }: ExplainedEdit): FoundAnswer {
+/** An answer with the plan and the edit that it is about. */
+interface Received extends ExplainedEdit {
+  readonly plan: RunPlan
+  readonly answer: FaultAnswer | undefined
+}
+
+/** The figures keep a player's last answer while a tool, a pause point or a step of Why? has the caption. */
+const lastReceived = new WeakMap<Player, Received>()
+
+/** Returns the answer to the user's edit, once it is known and if there is one. The figures show the same answer. */
+export function useFaultAnswer(explained: ExplainedEdit): FoundAnswer {
+  const { index, lastIndex } = explained
   const workspace = useWorkspace()
   const { player } = workspace
   usePlayerState()
-  const { plan } = player.run()
   const runKey = usePlayerSelector(() => getRunKey(player.run().plan))
-  const [found, setFound] = useState<ExplainedEdit & { plan: RunPlan; answer: FaultAnswer | undefined }>()
+  const [received, setReceived] = useState(() => ifCurrent(lastReceived.get(player), explained, player))
 
   useEffect(() => {
     let isMounted = true
     const isCurrent = () => isMounted && getRunKey(player.run().plan) === runKey
     void enqueueResultJob(async () => {
       if (!isCurrent()) return
-      const asked = player.run().plan
+      const { plan } = player.run()
       const answer = await requestAnswer(getCaptionPlan(workspace), { index, lastIndex })
       // While the pointer moves, no answer is still current when it arrives.
-      if (isCurrent() || player.getState().isPreview) setFound({ plan: asked, index, lastIndex, answer })
+      if (isCurrent() || player.getState().isPreview) setReceived({ plan, index, lastIndex, answer })
     })
     return () => void (isMounted = false)
   }, [workspace, player, runKey, index, lastIndex])
 
+  useEffect(() => {
+    if (received) lastReceived.set(player, received)
+    setHighlightSources(player, { edit: () => findEditResult(workspace, received) })
+  }, [workspace, player, received])
+
+  usePacing(player, ifCurrent(received, explained, player)?.answer)
+  return toFoundAnswer(received, explained, player)
+}
+
+/** Makes a sandbox reach its last result soon, while a scenario keeps its own pace. Both slow down for a lost write. */
+function usePacing(player: Player, answer: FaultAnswer | undefined): void {
+  const { plan } = player.run()
   const placed = getPlacedFault(player.session())
-  const isOfSameEdit = found?.index === index && found.lastIndex === lastIndex
-  const isOfSameEdits = isOfSameEdit && getEditsKey(found.plan) === getEditsKey(plan)
-  const isCurrent = isOfSameEdits && getRunKey(found.plan) === runKey
-  const resultAt = isCurrent && isEndlessRun(plan) ? found.answer?.results.at(-1)?.at : undefined
+  const resultAt = isEndlessRun(plan) ? answer?.results.at(-1)?.at : undefined
   const expectedAt = placed && (resultAt ?? 0) <= placed.resultAt ? undefined : resultAt
   useEffect(() => player.expect(expectedAt), [player, expectedAt])
 
-  if (isCurrent || placed) return { answer: found?.answer, isStale: !isCurrent }
-  if (!isOfSameEdits || !found.answer) return { answer: undefined, isStale: false }
+  const lostAt = answer?.results.find(({ kind }) => kind === 'lost-write')?.since
+  useEffect(
+    () => player.slowDown(lostAt === undefined ? [] : [getLossSlowMotion(lostAt, plan)]),
+    [player, plan, lostAt],
+  )
+}
+
+function findEditResult(workspace: Workspace, received: Received | undefined) {
+  const explained = findCaptionEdit(workspace)
+  if (!explained) return undefined
+
+  const { answer, isStale } = toFoundAnswer(received, explained, workspace.player)
+  return isStale ? null : findDrawnResult(workspace.player, answer)
+}
+
+function hasSameEdits(received: Received, { index, lastIndex }: ExplainedEdit, player: Player): boolean {
+  const isOfSameEdit = received.index === index && received.lastIndex === lastIndex
+  return isOfSameEdit && getEditsKey(received.plan) === getEditsKey(player.run().plan)
+}
+
+function ifCurrent(received: Received | undefined, explained: ExplainedEdit, player: Player): Received | undefined {
+  if (!received || !hasSameEdits(received, explained, player)) return undefined
+  return getRunKey(received.plan) === getRunKey(player.run().plan) ? received : undefined
+}
+
+function toFoundAnswer(received: Received | undefined, explained: ExplainedEdit, player: Player): FoundAnswer {
+  if (ifCurrent(received, explained, player)) return { answer: received?.answer, isStale: false }
+  if (getPlacedFault(player.session())) return { answer: received?.answer, isStale: true }
+  if (!received?.answer || !hasSameEdits(received, explained, player)) return { answer: undefined, isStale: false }
 
   // While a new request or a later end is being taken into account, what has been shown stays.
   const { at } = player.getState()
   // In a sandbox, the new request may show an effect after all.
-  const isDoubtful = ({ kind }: Result) => kind === 'unchanged' && isEndlessRun(plan)
-  const results = found.answer.results.filter((result) => !isDoubtful(result) && result.at <= at)
-  return { answer: { ...found.answer, results, isCutShort: false }, isStale: false }
+  const isDoubtful = ({ kind }: Result) => kind === 'unchanged' && isEndlessRun(received.plan)
+  const results = received.answer.results.filter((result) => !isDoubtful(result) && result.at <= at)
+  return { answer: { ...received.answer, results, isCutShort: false }, isStale: false }
 }

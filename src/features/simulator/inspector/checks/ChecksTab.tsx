@@ -2,14 +2,13 @@ import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useSandboxSlug } from '#ui/state/usePlayer.ts'
 import { CrashCombinationsView } from './CrashCombinationsView.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { EditEffects } from './EditEffects.tsx'
 import { RecentEventList } from './SeekableEventList.tsx'
 import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
 import { ClientResponseList } from './ClientResponseList.tsx'
-import { EndSummary } from './EndSummary.tsx'
+import { AnswerSummary } from './AnswerSummary.tsx'
 import { ReplicaWrites } from './ReplicaWrites.tsx'
 import { RelatedRecordings } from '#features/algorithms/recordings/RecordingLinks.tsx'
 
@@ -18,8 +17,6 @@ const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), '
 const MetricsTable = lazyComponent(() => import('./MetricsTable.tsx'), 'MetricsTable')
 
 export function ChecksTab() {
-  // The summary of a sandbox keeps changing, so it must not push the guarantees around.
-  const isSandbox = useSandboxSlug() !== undefined
   const hasGoal = useLearnerGoalText() !== undefined
   return (
     <>
@@ -27,11 +24,10 @@ export function ChecksTab() {
       <CrashCombinationsView />
       <CounterfactualTable />
       <EditEffects />
-      {!isSandbox && <EndSummary />}
+      <AnswerSummary />
       <ClientResponseList />
       <ReplicaWrites />
       <GuaranteeStatusList />
-      {isSandbox && <EndSummary />}
       <RelatedRecordings />
       <Collapsible id="runDetails" title="Metrics, events and messages">
         <TitledSection title="Metrics so far">

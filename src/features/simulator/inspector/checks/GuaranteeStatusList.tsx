@@ -1,21 +1,22 @@
 import { plural } from '#lib/format-text.ts'
-import { useState, type ReactNode } from 'react'
-import { formatViolationTime, getNodeName } from '#view-model/scene/text/format.ts'
+import { useState } from 'react'
+import { formatViolationTime } from '#view-model/scene/text/format.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { seekToViolationEvidence, openNodeInInspector, seekToOperation } from '#ui/state/actions/inspector.ts'
+import { seekToViolationEvidence } from '#ui/state/actions/inspector.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { getGuaranteeGroups, type GuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { linearizationAt } from '#runtime/verdicts.ts'
 import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import { formatHistoryOp, formatRequest } from '#view-model/scene/text/requests.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
+import { WhyButton } from '#features/course/lesson/why/WhyButton.tsx'
+import { toViolationResult } from '#view-model/results/violation-result.ts'
 
 export function GuaranteeStatusList() {
   const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
@@ -141,56 +142,19 @@ const PartialLinearizationView = lazyComponent(async () => {
   return { Part }
 }, 'Part')
 
-const MAX_OPERATIONS = 8
-
 function GuaranteeDetails({ guarantee }: { guarantee: GuaranteeStatus }) {
   const player = usePlayer()
-  const { plan } = player.run()
-  const selection = useUiStore((ui) => ui.selection)
-  const { check, holds, why, evidence } = guarantee
-  const { operations = [], nodes = [] } = evidence
-  const records = player.world().operations.filter(({ op }) => operations.includes(op.id))
+  const { check, holds, why } = guarantee
   return (
     <div className="pb-3 text-14">
-      <p>
+      <p className="mb-2 last:mb-0">
         <Prose text={why} />
       </p>
-      {records.length + nodes.length > 0 && (
-        <ul aria-label="Evidence" className="mt-2 flex flex-wrap gap-2">
-          {records.slice(0, MAX_OPERATIONS).map((record) => (
-            <EvidenceButton
-              key={record.op.id}
-              isPressed={selection?.kind === 'op' && selection.id === record.op.id}
-              onClick={() => seekToOperation(player, record)}
-            >
-              {getNodeName(plan, record.client)}: {formatRequest(record.op, plan)}
-            </EvidenceButton>
-          ))}
-          {nodes.map((id) => (
-            <EvidenceButton key={id} onClick={() => openNodeInInspector(id)}>
-              {getNodeName(plan, id)}
-            </EvidenceButton>
-          ))}
-        </ul>
+      {holds === false && (
+        <WhyButton getResult={() => toViolationResult(guarantee, player.run(), player.getState().moment)} />
       )}
       {holds === false && check === 'linearizable' && <LinearizabilityFailure />}
     </div>
-  )
-}
-
-function EvidenceButton(props: { isPressed?: boolean; onClick: () => void; children: ReactNode }) {
-  const { isPressed, onClick, children } = props
-  return (
-    <li>
-      <Button
-        variant="outline"
-        className="bg-bg text-14 aria-pressed:border-ink aria-pressed:outline-2 aria-pressed:outline-ink"
-        aria-pressed={isPressed}
-        onClick={onClick}
-      >
-        {children}
-      </Button>
-    </li>
   )
 }
 

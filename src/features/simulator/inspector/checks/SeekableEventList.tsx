@@ -4,11 +4,10 @@ import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import { getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 import { Prose } from '#ui/components/Prose.tsx'
 
-export interface SeekableEventItem {
+interface SeekableEventItem {
   readonly key: string
   readonly at: number
   readonly text: string
-  readonly isViolation?: boolean
 }
 
 export function SeekableEventList({ moments }: { moments: readonly SeekableEventItem[] }) {
@@ -16,17 +15,15 @@ export function SeekableEventList({ moments }: { moments: readonly SeekableEvent
   const { plan } = player.run()
   return (
     <ol>
-      {moments.map(({ key, at, text, isViolation }) => (
+      {moments.map(({ key, at, text }) => (
         <li key={key} className="border-t border-line">
           <button
             type="button"
             onClick={() => player.seek(at)}
-            className={`flex min-h-11 w-full items-baseline gap-3 py-2.5 text-start outline-offset-[-3px] hover:bg-bg ${isViolation ? 'text-lost' : ''}`}
+            className="flex min-h-11 w-full items-baseline gap-3 py-2.5 text-start outline-offset-[-3px] hover:bg-bg"
           >
-            <span className={`w-17 shrink-0 font-mono text-14 ${isViolation ? '' : 'text-muted'}`}>
-              {formatTime(at, plan)}
-            </span>
-            <span className={isViolation === undefined ? 'text-14' : 'font-semibold'}>
+            <span className="w-17 shrink-0 font-mono text-14 text-muted">{formatTime(at, plan)}</span>
+            <span className="text-14">
               <Prose text={text} />
             </span>
           </button>

@@ -17,6 +17,7 @@ import {
 } from '#ui/state/lecture-position.ts'
 import { getCurrentSlides, getShownSlidePosition, loadCurrentSlides, presentOriginalIfShown } from './slide-sync.ts'
 import { dismissPausePoint, isWaitingAtPausePoint } from '#runtime/player/session.ts'
+import { stepThroughWhy, useWhyStore } from '#ui/state/why.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 
@@ -63,6 +64,9 @@ export async function stepToAdjacentSlide(
   direction: 1 | -1,
   isInExercise = false,
 ): Promise<void> {
+  const { why } = useWhyStore.getState()
+  if (why) return stepThroughWhy(why, direction)
+
   const { player } = workspace
   const limitAt = direction === 1 ? getLimitTime(player) : undefined
   if (limitAt !== undefined) return (await import('./result-playback.ts')).advanceTo(player, limitAt)

@@ -1,7 +1,7 @@
 import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '#view-model/scene/figures/figure.ts'
-import { drawLegibleMarks, getTextRect } from '#view-model/scene/figures/marks.ts'
-import type { Rect } from '#view-model/scene/layout/geometry.ts'
+import { drawLegibleMarks, getMarkArea } from '#view-model/scene/figures/marks.ts'
+import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
@@ -17,7 +17,7 @@ export class FigureLayer {
   private readonly drawCards: (marks: readonly ShapeMark[]) => void
   private readonly drawTexts: (marks: readonly TextMark[]) => void
   private inputs: readonly unknown[] = []
-  private textAreas: readonly Rect[] = []
+  private areas: readonly OccupiedStageArea[] = []
 
   constructor(shapes: CachedSvgElement, texts: CachedSvgElement) {
     this.label = texts.set('role', 'img')
@@ -34,10 +34,15 @@ export class FigureLayer {
   }
 
   /** Returns the areas that the texts and cards cover. */
-  draw(figure: Figure | undefined, canvas: Omit<FigureCanvas, 'textWidth'>, focus?: CaptionFocus): readonly Rect[] {
-    const { box, sizes, positions, nodeAreas, at } = canvas
-    const inputs = [figure, box, sizes, positions, figure && JSON.stringify(nodeAreas), focus, figure?.isAnimated && at]
-    if (inputs.every((input, i) => input === this.inputs[i])) return this.textAreas
+  draw(
+    figure: Figure | undefined,
+    canvas: Omit<FigureCanvas, 'textWidth'>,
+    focus?: CaptionFocus,
+  ): readonly OccupiedStageArea[] {
+    const { box, sizes, positions, nodeAreas, cracks, highlight, at } = canvas
+    const obstacles = figure && JSON.stringify([nodeAreas, cracks])
+    const inputs = [figure, box, sizes, positions, obstacles, highlight, focus, figure?.isAnimated && at]
+    if (inputs.every((input, i) => input === this.inputs[i])) return this.areas
     this.inputs = inputs
     const isDimmed = ({ key }: Mark) => focus !== undefined && key !== undefined && !focus.marks?.includes(key)
     const marks = drawLegibleMarks(figure, { ...canvas, textWidth }).map((mark) =>
@@ -49,8 +54,7 @@ export class FigureLayer {
     this.drawShapes(shapes.filter(({ covers }) => !covers))
     this.drawCards(shapes.filter(({ covers }) => covers))
     this.drawTexts(texts)
-    const cards = shapes.flatMap(({ covers }) => covers ?? [])
-    return (this.textAreas = [...cards, ...texts.map((text) => getTextRect(text, textWidth))])
+    return (this.areas = marks.flatMap((mark) => getMarkArea(mark, textWidth) ?? []))
   }
 }
 

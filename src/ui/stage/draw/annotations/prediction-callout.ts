@@ -6,7 +6,8 @@ import {
 } from '#view-model/scene/layout/annotations/callout.ts'
 import { getStageBounds, getNodeRect } from '#view-model/scene/layout/nodes/extents.ts'
 import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
-import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import type { Highlight } from '#view-model/scene/highlight.ts'
+import { isLineArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { getNodeSlotRects } from '#view-model/scene/layout/nodes/reserved-space.ts'
 import { toLegiblePx, type StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
@@ -27,7 +28,7 @@ export function attachPredictionCallout(renderer: StageRenderer, player: Player)
     const { runs, shown } = player.getState()
     if (bubble.setCallout(callout?.run === runs[shown]?.id ? callout : null)) renderer.paint()
   }
-  renderer.addDrawHook((nodes, layout, occupied) => bubble.draw(nodes, layout, occupied))
+  renderer.addDrawHook((nodes, layout, occupied) => bubble.draw(nodes, layout, occupied, renderer.highlight))
   sync()
   const unsubscribes = [
     player.subscribe(sync),
@@ -64,6 +65,7 @@ class Bubble {
   private readonly rows: { readonly icon: CachedSvgElement<'path'>; readonly text: CachedSvgElement<'text'> }[] = []
   private callout: PredictionResultCallout | null = null
   private covered: readonly OccupiedStageArea[] = []
+  private highlight: Highlight | undefined
   private layout: StageLayout | undefined
 
   constructor(layer: CachedSvgElement) {
@@ -77,13 +79,15 @@ class Bubble {
     return true
   }
 
-  /** Draws the callout, moving it only when the layout changes. Returns the area that it covers. */
+  /** Draws the callout, moving it only when the layout or the highlight changes. Returns the area that it covers. */
   draw(
     nodes: readonly SceneNode[],
     layout: StageLayout,
     occupied: readonly OccupiedStageArea[],
+    highlight: Highlight,
   ): readonly OccupiedStageArea[] {
-    if (layout !== this.layout) this.covered = this.layOut(nodes, layout, occupied)
+    if (layout !== this.layout || highlight !== this.highlight) this.covered = this.layOut(nodes, layout, occupied)
+    this.highlight = highlight
     // Do not cache the position while nodes are still moving.
     this.layout = nodes.every(({ model, y }) => layout.positions.get(model.id)?.y === y) ? layout : undefined
     return this.covered
@@ -188,7 +192,7 @@ const getObstacles = (
   { sizes, slots }: StageLayout,
   occupied: readonly OccupiedStageArea[],
 ): readonly CalloutObstacle[] => [
-  ...occupied.map((rect) => ({ rect, weight: OCCUPIED_WEIGHT })),
+  ...occupied.map((rect) => ({ rect, weight: isLineArea(rect) ? RESERVED_WEIGHT : OCCUPIED_WEIGHT })),
   ...nodes.flatMap(({ model, x, y }) => [
     {
       rect: getNodeRect({ x, y, client: model.client }, sizes),

@@ -24,7 +24,8 @@ export function addResponseCards(renderer: StageRenderer): void {
   const cards = new Map<NodeId, ResponseCard>()
   let last: { readonly inputs: readonly unknown[]; readonly covered: readonly OccupiedStageArea[] } | undefined
   renderer.addDrawHook((nodes, layout, occupied, frame) => {
-    const inputs = [frame.world, frame.hidden, layout, renderer.layoutController.positions, occupied.length]
+    const { highlight, layoutController } = renderer
+    const inputs = [frame.world, frame.hidden, layout, layoutController.positions, highlight, occupied.length]
     if (last?.inputs.every((value, i) => value === inputs[i])) return last.covered
     const responses = getVisibleResponses(frame, layout, occupied)
     const placed = placeCards(responses, nodes, layout, occupied, renderer.links.all())
@@ -35,15 +36,16 @@ export function addResponseCards(renderer: StageRenderer): void {
   })
 }
 
-/** Returns each client's last response, except writes on a receipt card. Empty if nodes are crowded or hidden. */
+/** Returns each client's last response, unless a label or a receipt replaces it. Empty if nodes are crowded or hidden. */
 function getVisibleResponses(
   { world, trace, plan, hidden }: StageFrame,
   { sizes }: StageLayout,
   occupied: readonly OccupiedStageArea[],
 ) {
   if (sizes.crowded || (hidden?.size ?? 0) > 0) return []
-  const hasReceipt = (client: NodeId) => occupied.some(({ kind, nodeId }) => kind === 'receipt' && nodeId === client)
-  return getLastResponses(world, trace, plan).filter(({ client, isReadOnly }) => isReadOnly || !hasReceipt(client))
+  const isReplaced = ({ client, isReadOnly }: LastClientResponse) =>
+    occupied.some(({ kind, nodeId }) => nodeId === client && (kind === 'label' || (kind === 'receipt' && !isReadOnly)))
+  return getLastResponses(world, trace, plan).filter((response) => !isReplaced(response))
 }
 
 interface CardShape extends ResponseCardSize {

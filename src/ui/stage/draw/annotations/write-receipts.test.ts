@@ -10,10 +10,9 @@ const receiptsAt = (ms: number) => {
   return buildWriteReceipts(world.operations, getLostOrAtRiskWrites(run, moment), run.timeline.trace, run.plan)
 }
 
-test('shows a receipt for acknowledged writes at risk, and marks it once they are lost', () => {
+test('shows a receipt for acknowledged writes at risk, until they are lost', () => {
   expect(receiptsAt(5000)).toEqual([])
   const receipt = { client: 'c1', ackTexts: ['OK from S1', 'OK'] }
-  expect(receiptsAt(5700)).toMatchObject([{ ...receipt, isLost: false }])
-  const requestTexts = ['x = 52 to 61', '10 entries']
-  expect(receiptsAt(9000)).toMatchObject([{ ...receipt, requestTexts, count: 10, isLost: true }])
+  expect(receiptsAt(5700)).toMatchObject([receipt])
+  expect(receiptsAt(9000)).toEqual([])
 })

@@ -1,60 +1,71 @@
-import { line } from 'd3-shape'
 import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { AtRiskWritesCard } from '#view-model/scene/clients/write-cards.ts'
 import { placeWriteReceipts, type ReceiptRectsByClient } from '#view-model/scene/clients/write-card-placement.ts'
-import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import { areSameAreas, isStageRectUnoccupied, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { getReceiptCardBounds } from '#view-model/scene/layout/annotations/write-card-slots.ts'
 import type { StageScene } from '#view-model/scene/stage-scene.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
-import { roundToTenth, formatSvgPoint } from '#view-model/drawing/rounding.ts'
 import { textWidth } from '../svg/text-width.ts'
-import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { easedProgress, type Animator } from '../animations/animator.ts'
 import { getConnectorPath } from './card-connector.ts'
 import { fitInTwoLines } from '#view-model/scene/text/text-wrapping.ts'
-
-/** The zigzag along which a lost write's card rips: x positions from top to bottom, as fractions of its width. */
-const TEAR_POINTS = [0.83, 0.77, 0.84, 0.78, 0.83]
-
-/** Returns the SVG path of one piece of a torn card, between a straight edge at `x` and the torn `edge`. */
-const paperPath = (x: number, edge: readonly Point[], height: number): string =>
-  `${line()([[x, 0], ...edge.map((point): [number, number] => [point.x, point.y]), [x, height]])}Z`
 
 const formatCount = (count: number): string => `× ${count}`
 const countBadgeWidth = (count: number, small: number): number =>
   count > 1 ? textWidth(formatCount(count), small) + small : 0
 
+interface PlacedReceipts extends Pick<StageScene, 'receipts'> {
+  readonly layout: StageLayout
+  readonly occupied: readonly OccupiedStageArea[]
+  /** False while the nodes are moving. */
+  readonly isSettled: boolean
+  readonly rects: ReceiptRectsByClient
+}
+
+function isStillValid(
+  last: PlacedReceipts,
+  receipts: StageScene['receipts'],
+  layout: StageLayout,
+  occupied: readonly OccupiedStageArea[],
+): boolean {
+  if (!last.isSettled || last.layout !== layout) return false
+  if (receipts.length !== last.receipts.length || receipts.some((card) => !last.receipts.includes(card))) return false
+
+  const isFree = (rect: Rect) => isStageRectUnoccupied(rect, occupied, layout.box)
+  return [...last.rects.values()].every(isFree) || areSameAreas(last.occupied, occupied)
+}
+
+/** The highlight's plate for lost or unavailable writes takes the place of the client's card. */
+const hasLossPlate = (client: string, occupied: readonly OccupiedStageArea[]): boolean =>
+  occupied.some(({ kind, nodeId }) => kind === 'receipt' && nodeId === client)
+
 export class WriteReceiptLayer {
   private readonly layer: CachedSvgElement
-  /** The cached layout. Recomputed when the receipts or the layout change, and while nodes are moving. */
-  private last:
-    | (Pick<StageScene, 'receipts'> & { layout: StageLayout; isSettled: boolean; rects: ReceiptRectsByClient })
-    | undefined
+  private last: PlacedReceipts | undefined
   private readonly cards = new Map<string, ReceiptCard>()
-  private readonly createAnimator: () => Animator
 
-  constructor(layer: CachedSvgElement, createAnimator: () => Animator) {
+  constructor(layer: CachedSvgElement) {
     this.layer = layer
-    this.createAnimator = createAnimator
   }
 
   draw(
-    { receipts, nodes }: StageScene,
+    { receipts: all, nodes }: StageScene,
     occupied: readonly OccupiedStageArea[],
     layout: StageLayout,
   ): readonly OccupiedStageArea[] {
     const { sizes } = layout
-    if (receipts !== this.last?.receipts || layout !== this.last.layout || !this.last.isSettled) {
+    const receipts = all.filter(({ client }) => !hasLossPlate(client, occupied))
+    if (!this.last || !isStillValid(this.last, receipts, layout, occupied)) {
       const models = nodes.map(({ model }) => model)
       const isSettled = nodes.every(({ model, y }) => layout.positions.get(model.id)?.y === y)
-      this.last = { receipts, layout, isSettled, rects: placeWriteReceipts(receipts, models, occupied, layout) }
+      const placed = placeWriteReceipts(receipts, models, occupied, layout)
+      this.last = { receipts, layout, isSettled, occupied: [...occupied], rects: placed }
     }
     const { rects } = this.last
     for (const receipt of receipts) {
       if (this.cards.has(receipt.client)) continue
-      this.cards.set(receipt.client, new ReceiptCard(this.layer, this.createAnimator()))
+      this.cards.set(receipt.client, new ReceiptCard(this.layer))
     }
     for (const [client, card] of this.cards) {
       const receipt = receipts.find((other) => other.client === client)
@@ -67,25 +78,20 @@ export class WriteReceiptLayer {
   }
 }
 
-/** A card beside a client that shows an acknowledged write. It rips in two if the write is lost. */
+/** A card beside a client that shows its acknowledged writes that are at risk. */
 class ReceiptCard {
   // Screen readers get the same information from the caption and the inspector.
   private readonly group = new CachedSvgElement('g', 'receipt').set('aria-hidden', 'true')
   private readonly connector = this.group.add('path', 'connector')
-  private readonly tornPiece = this.group.add('path', 'paper')
-  private readonly paper = this.group.add('path', 'paper')
+  private readonly paper = this.group.add('rect', 'paper')
   private readonly requestLines = [this.group.add('text', 'request'), this.group.add('text', 'request')]
   private readonly ackLine = this.group.add('text', 'ack')
   private readonly countBackground = this.group.addLazy('rect', 'count-bg')
   private readonly count = this.group.addLazy('text', 'count')
-  private readonly animator: Animator
-  private wasIntact = false
   private lastInputs: readonly unknown[] = []
-  private tearPivot = { x: 0, y: 0 }
 
-  constructor(layer: CachedSvgElement, animator: Animator) {
+  constructor(layer: CachedSvgElement) {
     layer.append(this.group)
-    this.animator = animator
   }
 
   draw(
@@ -99,32 +105,16 @@ class ReceiptCard {
     if (inputs.every((input, i) => input === this.lastInputs[i])) return
     this.lastInputs = inputs
     this.group.show(receipt !== undefined && rect !== undefined)
-    if (!receipt || !rect) {
-      this.wasIntact = false
-      return this.animator.stop()
-    }
+    if (!receipt || !rect) return
     const width = rect.right - rect.left
     const height = rect.bottom - rect.top
     this.group.moveTo(rect.left, rect.top)
     this.connector.set('d', owner ? getConnectorPath(owner, rect, sizes) : '')
-    this.tearPivot = { x: width * 0.9, y: height / 2 }
-    const tear = TEAR_POINTS.map((x, i) => ({ x: x * width, y: (height * i) / (TEAR_POINTS.length - 1) }))
-    const side = (x: number) => [0, height].map((y) => ({ x, y }))
-    this.paper.set('d', paperPath(0, receipt.isLost ? tear : side(width), height))
-    this.tornPiece.show(receipt.isLost).set('d', paperPath(width, tear, height))
-    const inner = width * (receipt.isLost ? Math.min(...TEAR_POINTS) : 1) - small * 0.8
+    this.paper.setRounded({ width, height })
+    const inner = width - small * 0.8
     // A compact card has space only for the acknowledgement.
     const isCompact = height < small * 2
     this.drawText(isCompact ? { ...receipt, requestTexts: [], count: 1 } : receipt, inner, width, small)
-    if (!receipt.isLost) {
-      this.animator.stop()
-      this.drawTear(0, small)
-    } else if (this.wasIntact)
-      this.animator.run(FAULT_ANIMATION_MS.tear, (elapsedMs) =>
-        this.drawTear(easedProgress(elapsedMs, 0, FAULT_ANIMATION_MS.tear), small),
-      )
-    else if (!this.animator.isRunning) this.drawTear(1, small)
-    this.wasIntact = !receipt.isLost
   }
 
   /** Draws the text without truncating it: it wraps to a second line, or a shorter wording is used. */
@@ -155,12 +145,5 @@ class ReceiptCard {
     this.countBackground.setRounded({ x: width - badgeWidth, y: -small * 0.9, width: badgeWidth })
     this.countBackground.setRounded({ height: small * 1.7, rx: small * 0.85 })
     this.count.setTextAt(formatCount(count), width - badgeWidth / 2, small * 0.3, small)
-  }
-
-  private drawTear(fraction: number, small: number): void {
-    const right = fraction * small * 0.85
-    const down = fraction * small * 0.3
-    this.tornPiece.moveTo(right, down, ` rotate(${roundToTenth(fraction * 6)},${formatSvgPoint(this.tearPivot)})`)
-    this.group.set('data-torn', String(fraction > 0))
   }
 }

@@ -1,17 +1,15 @@
 import { select } from 'd3-selection'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { TextLabelSlot } from '#view-model/scene/layout/label-slots.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { roundToTenth, formatSvgPoint } from '#view-model/drawing/rounding.ts'
+import { roundToTenth } from '#view-model/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
+import { formatPolyline } from '../svg/polyline.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 
 /** Durations of the partition animation: until the dividing line is drawn, and until the sides are tinted. */
 const { crack: CRACK_MS, cut: OPENING_MS } = FAULT_ANIMATION_MS
 const SCAR_MS = 1000
-
-const toPath = (points: readonly Point[]): string => `M${points.map(formatSvgPoint).join('L')}`
 
 /** Draws a network partition: a tinted area for each side, and the cracks between them. */
 export class PartitionLayer {
@@ -80,7 +78,7 @@ export class PartitionLayer {
       tint.show(area !== undefined)
       hatch.show(area?.side !== undefined)
       if (!area) continue
-      const outline = `${toPath(area.outline)}Z`
+      const outline = `${formatPolyline(area.outline)}Z`
       const { side } = area
       tint.setAll({ d: outline, 'data-side': side === undefined ? '' : side % 2 === 0 ? 'a' : 'b' })
       tint.set('data-isolated', String(area.isIsolated === true))
@@ -91,7 +89,7 @@ export class PartitionLayer {
       band.show(points !== undefined)
       crack.show(points !== undefined)
       if (!points) continue
-      const d = toPath(points)
+      const d = formatPolyline(points)
       band.setAll({ d, 'stroke-width': roundToTenth(13 * Math.max(sizes.unit, 0.75)) })
       crack.set('d', d)
     }

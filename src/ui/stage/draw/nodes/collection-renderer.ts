@@ -42,7 +42,8 @@ function layOutRow(
   sizes: StageElementSizes,
 ): CellsLayout {
   const { y, stretch } = slot
-  const maxWidth = stretch ? stretch.right - stretch.left : slot.width
+  const inset = as === 'box' ? FRAME_PADDING + 1 : 0
+  const maxWidth = (stretch ? stretch.right - stretch.left : slot.width) - 2 * inset
   const { shown, width } = getShorterForms(groups)
     .map((form) => fitNewest(form, maxWidth, sizes))
     .reduce((best, next) => (next.shown.length > best.shown.length ? next : best))
@@ -51,7 +52,7 @@ function layOutRow(
   const gap = label === '' ? 0 : sizes.cell * 0.7
   const totalWidth = width + gap + labelWidth
   const centred = getStoredItemsRect({ ...slot, width: totalWidth }, sizes).left
-  const left = stretch ? clamp(centred, stretch.left, stretch.right - totalWidth) : centred
+  const left = stretch ? clamp(centred, stretch.left + inset, stretch.right - inset - totalWidth) : centred
   const isTruncated = groups.length > shown.length
   let x = left + (isTruncated ? ellipsisWidth(sizes) : 0)
   const items = shown.map((item) => {
@@ -106,13 +107,7 @@ export function getOccupiedAreas(
 ): readonly OccupiedStageArea[] {
   const rectOf = ({ x, y, width }: Omit<TextBox, 'text'>) =>
     rectAround({ x: x + width / 2, y }, width / 2 + 1, cellHeight / 2 + 1)
-  return [
-    ...items.map((item): OccupiedStageArea => ({
-      ...rectOf(item),
-      ...(item.group.state === 'lost' && { kind: 'lost' }),
-    })),
-    ...[more, name].flatMap((box) => (box ? rectOf(box) : [])),
-  ]
+  return [...items, more, name].flatMap((box) => (box ? rectOf(box) : []))
 }
 
 export class NodeCollectionRenderer {

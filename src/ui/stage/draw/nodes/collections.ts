@@ -41,12 +41,13 @@ function wrapFirstRow(
   const [first, ...rest] = collections
   if (first?.as !== 'row') return collections
   const lines: StoredItemCell[][] = []
+  const lineWidth = Math.min(slot.width, slot.stretch ? slot.stretch.right - slot.stretch.left : Infinity)
   let remaining = 0
   for (const group of first.groups) {
     const width = getFullItemWidth(group, sizes)
     if (width > remaining) {
       lines.push([])
-      remaining = slot.width
+      remaining = lineWidth
     }
     lines.at(-1)?.push(group)
     remaining -= width + sizes.gap

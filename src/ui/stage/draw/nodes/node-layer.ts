@@ -1,14 +1,16 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import { getCrackAreas, getLinkAreas, placeNodeCaption } from '#view-model/scene/layout/annotations/node-captions.ts'
-import { getStageBounds, NODE_RIM_WIDTH } from '#view-model/scene/layout/nodes/extents.ts'
+import { getLinkAreas, placeNodeCaption } from '#view-model/scene/layout/annotations/node-captions.ts'
+import { getCrackAreas } from '#view-model/scene/layout/partition/crack-areas.ts'
+import { getNodeRect, getRingExtent, getStageBounds, NODE_RIM_WIDTH } from '#view-model/scene/layout/nodes/extents.ts'
 import {
+  circularOccupiedArea,
   isStageRectUnoccupied,
   translateOccupiedArea,
   type OccupiedStageArea,
 } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { RingLayoutNodeSlot } from '#view-model/scene/layout/ring/placement.ts'
-import { getTextSlotRect, type ReservedSpace } from '#view-model/scene/layout/nodes/reserved-space.ts'
+import { getNodeSlotRects, getTextSlotRect, type ReservedSpace } from '#view-model/scene/layout/nodes/reserved-space.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import { isSameNodeIgnoringTime, type NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
@@ -74,7 +76,7 @@ export class NodeLayer {
     this.renderers.join(nodes, (renderer, node) =>
       occupied.push(...renderer.draw(node, layout, this.details.get(node.model.id), diff)),
     )
-    for (const renderer of this.renderers.views.values()) occupied.push(...renderer.drawClientBadge(occupied))
+    for (const renderer of this.renderers.views.values()) occupied.push(...renderer.drawBadge(occupied))
     this.markRelated()
     return occupied
   }
@@ -100,6 +102,14 @@ export class NodeLayer {
       if (labelRect) occupied.push(labelRect)
     }
     return occupied.slice(reserved.length)
+  }
+
+  /** Returns the areas of a large cluster's nodes and labels, which `draw` leaves out to save time. */
+  getCrowdedAreas({ sizes, slots }: StageLayout): readonly OccupiedStageArea[] {
+    return this.sceneNodes.flatMap(({ model: { id, client, kind }, x, y }) => [
+      kind === 'leader' ? getNodeRect({ x, y, client }, sizes) : circularOccupiedArea({ x, y }, sizes.radius),
+      ...getNodeSlotRects(this.details.get(id) ?? slots.get(id), sizes),
+    ])
   }
 
   /** Sets the hovered nodes, highest priority first. In a large cluster, they get their full labels and data. */
@@ -167,7 +177,7 @@ class NodeRenderer {
   private collectionLayouts: readonly CellsLayout[] = []
   /** The areas covered by the node and its collections, relative to its centre. */
   private occupancy: readonly OccupiedStageArea[] = []
-  private clientBadge: readonly Rect[] = []
+  private badgeAreas: readonly Rect[] = []
   private badgeText = ''
 
   constructor(labelLayer: CachedSvgElement, model: NodeViewModel, createAnimator: () => Animator) {
@@ -208,7 +218,7 @@ class NodeRenderer {
     detail: ReservedSpace | undefined,
     { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
   ): readonly OccupiedStageArea[] {
-    const { model, x, y, clock, timerFractionLeft, isDimmed, isStoreDimmed } = node
+    const { model, x, y, clock, timerFractionLeft, isDimmed } = node
     const { sizes } = layout
     const position = layout.positions.get(model.id)
     const slots = detail ?? layout.slots.get(model.id)
@@ -218,10 +228,9 @@ class NodeRenderer {
     const isMoved = x !== last?.x || y !== last.y
     if (isChanged || isMoved || clock !== last.clock) this.areLabelsStale = true
     if (isMoved) for (const part of [this.group, this.store]) part.moveTo(x, y)
-    if (isDimmed !== last?.isDimmed || isStoreDimmed !== last.isStoreDimmed) {
-      this.group.set('data-dimmed', String(isDimmed))
-      for (const part of [this.store, this.labels.group]) part.set('data-dimmed', String(isStoreDimmed))
-    }
+    if (isDimmed !== last?.isDimmed)
+      for (const part of [this.group, this.store, this.labels.group]) part.set('data-dimmed', String(isDimmed))
+    if (node.isRinged !== last?.isRinged) this.element.toggleAttribute('data-ringed', node.isRinged)
     this.last = node
     const rim = model.client ? sizes.client : sizes.radius
     // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
@@ -269,16 +278,17 @@ class NodeRenderer {
     return sizes.crowded ? [] : this.occupancy.map((area) => translateOccupiedArea(area, { x, y }))
   }
 
-  /** Draws a client's badge clear of the `occupied` areas, if possible, and returns its area. */
-  drawClientBadge(occupied: readonly OccupiedStageArea[]): readonly OccupiedStageArea[] {
+  /** Draws the node's badge clear of the `occupied` areas, if possible, and returns its area. */
+  drawBadge(occupied: readonly OccupiedStageArea[]): readonly OccupiedStageArea[] {
     const { shape, last: node, layout } = this
-    if (!(shape instanceof ClientSvgShape) || !node || !layout) return []
-    const isFree = (rect: Rect) => isStageRectUnoccupied(translateOccupiedArea(rect, node), occupied, layout.box)
+    if (!node || !layout || (node.model.badge === '' && this.badgeText === '')) return []
+    const others = occupied.filter(({ kind, nodeId }) => kind !== 'disc' || nodeId !== node.model.id)
+    const isFree = (rect: Rect) => isStageRectUnoccupied(translateOccupiedArea(rect, node), others, layout.box)
     const bounds = getBoundsAround(layout.positions.get(node.model.id) ?? node, layout)
-    this.clientBadge = shape.drawBadge(node.model.badge, layout.sizes, bounds, isFree)
+    this.badgeAreas = shape.drawBadge(node.model, layout.sizes, bounds, isFree)
     if (node.model.badge !== this.badgeText) addShownTextToLabel(this.element)
     this.badgeText = node.model.badge
-    return layout.sizes.crowded ? [] : this.clientBadge.map((area) => translateOccupiedArea(area, node))
+    return layout.sizes.crowded ? [] : this.badgeAreas.map((area) => translateOccupiedArea(area, node))
   }
 
   /**
@@ -286,7 +296,7 @@ class NodeRenderer {
    * cluster, only the name is drawn unless `isDetailed` is set.
    */
   drawLabels(
-    { model, clock, x, y }: SceneNode,
+    { model, clock, isRinged, x, y }: SceneNode,
     layout: StageLayout,
     occupied: readonly OccupiedStageArea[],
     isDetailed: boolean,
@@ -308,8 +318,9 @@ class NodeRenderer {
       this.labels.draw(model, { lines: fitting, slot: movedSlot }, sizes, isDetailed)
       return undefined
     }
-    const rim = (model.client ? sizes.client : sizes.radius) + NODE_RIM_WIDTH * sizes.unit
-    const above = Math.max(rim, ...[...this.occupancy, ...this.clientBadge].map(({ top }) => -top))
+    const rimWidth = isRinged ? getRingExtent(sizes) + 2 : NODE_RIM_WIDTH * sizes.unit
+    const rim = (model.client ? sizes.client : sizes.radius) + rimWidth
+    const above = Math.max(rim, ...[...this.occupancy, ...this.badgeAreas].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
     const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
     const extent = { x, y, beside: rim, above, below }

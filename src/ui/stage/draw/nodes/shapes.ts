@@ -1,6 +1,6 @@
 import { getCrossPath, getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { CROWN_HEIGHT } from '#view-model/scene/layout/nodes/extents.ts'
-import { clamp, rectAround, type Rect } from '#view-model/scene/layout/geometry.ts'
+import { clamp, rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
 import { circularOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import {
   layOutNodeText,
@@ -23,7 +23,11 @@ export interface NodeSvgShape {
   readonly text: NodeTextLayout
   /** Draws the node and returns the areas covered. `isLive` is false after a seek; `bounds` are the stage's edges. */
   draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean, bounds: Span): readonly OccupiedStageArea[]
+  /** Draws the badge and returns its area. This is a step of its own, because it must avoid the other nodes. */
+  drawBadge(model: NodeViewModel, sizes: StageElementSizes, bounds: Span, isFree: IsFree): readonly Rect[]
 }
+
+type IsFree = (rect: Rect) => boolean
 
 type Span = Pick<Rect, 'left' | 'right' | 'top'>
 
@@ -74,8 +78,7 @@ export class ClientSvgShape implements NodeSvgShape {
     ]
   }
 
-  /** Draws the badge and returns its area. This is a step of its own, because it must avoid other nodes' data. */
-  drawBadge(text: string, sizes: StageElementSizes, bounds: Span, isFree: (rect: Rect) => boolean): readonly Rect[] {
+  drawBadge({ badge: text }: NodeViewModel, sizes: StageElementSizes, bounds: Span, isFree: IsFree): readonly Rect[] {
     const { client } = sizes
     const half = badgeWidth(text, sizes) / 2
     if (text === '' || half <= client * 0.7) return this.badge.draw(text, client, -client, sizes, bounds)
@@ -124,7 +127,7 @@ export class ServerSvgShape implements NodeSvgShape {
     this.badge = new Badge(group)
   }
 
-  draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean, bounds: Span): readonly OccupiedStageArea[] {
+  draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean): readonly OccupiedStageArea[] {
     const { radius, unit } = sizes
     const isDown = model.up === 'down'
     this.outer.set('r', radius)
@@ -144,25 +147,44 @@ export class ServerSvgShape implements NodeSvgShape {
     const corner = radius * 0.74
     this.pauseIcon.show(model.up === 'paused')
     this.pauseIcon.set('transform', `translate(${-corner},${-corner}) scale(${unit * 1.3})`)
-    const badge = parseVoteBadge(model, sizes) ? '' : model.badge
-    // A long badge in the corner would overlap the name, so it goes on top, beside the crown.
-    const isShort = badgeWidth(badge, sizes) < radius * 0.8
-    const beyondName = Math.max(corner, nameHalfWidth(text.name, sizes) + badgeWidth(badge, sizes) / 2 + 1)
-    const half = badgeWidth(badge, sizes) / 2
-    const pastCrown = 24 * unit + 4 + half
-    // At the right edge of the stage, the badge would be pushed back onto the crown.
-    const beside = model.kind === 'leader' ? (pastCrown + half <= bounds.right ? pastCrown : -pastCrown) : 0
-    const [x, y] = isShort
-      ? [beyondName, -corner]
-      : [beside, beside !== 0 ? -radius - 12 * unit : badgeYAboveName(text.name, sizes)]
     const isCrowned = model.kind === 'leader' || parseVoteBadge(model, sizes)
     const crown = { left: -22 * unit, right: 22 * unit, top: -radius - CROWN_HEIGHT * unit, bottom: -radius }
     return [
       { ...circularOccupiedArea(ORIGIN, radius + 1), nodeId: model.id },
       ...(isCrowned ? [crown] : []),
       ...(model.isByzantine ? [rectAround({ x: 0, y: -radius }, radius * 1.05, radius * 0.36)] : []),
-      ...this.badge.draw(badge, x, y, sizes, bounds),
     ]
+  }
+
+  drawBadge(model: NodeViewModel, sizes: StageElementSizes, bounds: Span, isFree: IsFree): readonly Rect[] {
+    if (model.badge === '' || parseVoteBadge(model, sizes)) return this.badge.draw('', 0, 0, sizes, bounds)
+
+    const half = badgeWidth(model.badge, sizes) / 2
+    const halfHeight = badgeHeight(sizes) / 2
+    const preferred = this.getBadgePlace(model, half, sizes, bounds)
+    const beside = sizes.radius + half
+    const places = [
+      { ...preferred, x: clamp(preferred.x, bounds.left + half + 1, bounds.right - half - 1) },
+      { ...preferred, x: -preferred.x },
+      { x: beside, y: 0 },
+      { x: -beside, y: 0 },
+      { x: 0, y: sizes.radius + halfHeight },
+    ]
+    const { x, y } = places.find((place) => isFree(rectAround(place, half, halfHeight))) ?? preferred
+    return this.badge.draw(model.badge, x, y, sizes, bounds)
+  }
+
+  /** A long badge in the corner would overlap the name, so it goes on top, beside the crown. */
+  private getBadgePlace({ kind }: NodeViewModel, half: number, sizes: StageElementSizes, bounds: Span): Point {
+    const { radius, unit } = sizes
+    const { name } = this.text
+    const corner = radius * 0.74
+    if (half < radius * 0.4) return { x: Math.max(corner, nameHalfWidth(name, sizes) + half + 1), y: -corner }
+    if (kind !== 'leader') return { x: 0, y: badgeYAboveName(name, sizes) }
+
+    // At the right edge of the stage, the badge would be pushed back onto the crown.
+    const pastCrown = 24 * unit + 4 + half
+    return { x: pastCrown + half <= bounds.right ? pastCrown : -pastCrown, y: -radius - 12 * unit }
   }
 }
 

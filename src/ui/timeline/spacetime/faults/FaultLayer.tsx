@@ -3,13 +3,12 @@ import { createDrop } from '#view-model/drag/faults.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { FaultHandles } from '../../drag/FaultHandles.tsx'
+import { useIsRecordingShown, usePlayer } from '#ui/state/usePlayer.ts'
+import { FaultHandles, type Handle } from '../../drag/FaultHandles.tsx'
 import { useDragStore } from '../../drag/store.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { ArrowHeads } from './ArrowHeads.tsx'
 import { getArrowsInView, getDrawn } from './drawn.ts'
-import { getHandles } from './handles.ts'
 import { ToolTargets } from './ToolTargets.tsx'
 import './faults.css'
 
@@ -18,8 +17,7 @@ interface FaultLayerProps {
   readonly preview: SpaceTimeDiagramModel | undefined
   readonly coords: SpaceTimeCoordinates
   readonly size: 'strip' | 'full' | 'main'
-  /** The trace id of the selected event. */
-  readonly selected: number | undefined
+  readonly handles: readonly Handle[]
 }
 
 /** Lets the user break the diagram: with the active tool, or else by dragging a fault or the head of an arrow. */
@@ -28,13 +26,11 @@ export function FaultLayer(props: FaultLayerProps) {
   return useIsRecordingShown() ? null : <EditableLayer key={player.run().plan.scenario.id} {...props} />
 }
 
-function EditableLayer({ model, preview, coords, size, selected }: FaultLayerProps) {
+function EditableLayer({ model, preview, coords, size, handles }: FaultLayerProps) {
   const player = usePlayer()
   const surface = useRef<HTMLDivElement>(null)
   const tool = useUiStore((ui) => ui.tool)
   const isDragging = useDragStore(({ drag }) => drag !== undefined)
-  // Playback draws more of the run.
-  usePlayerSelector(() => model.step)
 
   const getShown = () => getDrawn(model, preview, coords, getDrawnMoment(player, coords.isFigure).at)
   const hasArrows = size === 'main' && getArrowsInView(getShown()).some(({ arrow }) => createDrop(arrow))
@@ -44,14 +40,11 @@ function EditableLayer({ model, preview, coords, size, selected }: FaultLayerPro
     return () => useUiStore.setState({ hasArrows: false })
   }, [hasArrows])
 
-  // The lanes of a small diagram are too close together for handles.
-  const hasHandles = size !== 'strip' && (!tool || isDragging)
-  const handles = hasHandles ? getHandles(player, model, coords, selected) : []
   return (
     <div ref={surface} className="fault-layer" data-dragging={isDragging || undefined}>
       {tool && <ToolTargets {...{ tool, surface }} drawn={getShown()} isMain={size === 'main'} />}
       {size === 'main' && !tool && <ArrowHeads surface={surface} getDrawn={getShown} />}
-      <FaultHandles {...{ handles, surface, coords }} />
+      <FaultHandles {...{ surface, coords }} handles={!tool || isDragging ? handles : []} />
     </div>
   )
 }

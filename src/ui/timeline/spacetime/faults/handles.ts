@@ -8,6 +8,12 @@ import { getLaneY, getNowX, getTimeX, type SpaceTimeCoordinates } from '#view-mo
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { Highlight } from '#view-model/scene/highlight.ts'
+import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
+import { spaceHandles } from '#view-model/scene/spacetime/handle-spacing.ts'
+import { locateMessage, type PlacedDiagram } from '#view-model/scene/spacetime/mark-positions.ts'
+import { useMinFontPx } from '#ui/state/selectors/layout.ts'
+import { useIsRecordingShown, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import type { Handle } from '../../drag/FaultHandles.tsx'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
@@ -15,8 +21,32 @@ import { getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
 /** Keeps the handle of an open end inside the view. */
 const END_MARGIN_PX = 24
 
+interface HandleSource extends PlacedDiagram {
+  readonly highlight: Highlight
+  readonly cone: CausalCone | undefined
+  readonly size: 'strip' | 'full' | 'main'
+}
+
+/** Returns the diagram's handles, each with the area that the picture leaves free for it. */
+export function useHandles(source: HandleSource) {
+  const { model, coords, highlight, cone, size } = source
+  const player = usePlayer()
+  const isRecording = useIsRecordingShown()
+  const handleSize = useMinFontPx() ? 'slide' : 'page'
+  // Playback draws more of the run.
+  usePlayerSelector(() => model.step)
+
+  // The lanes of a small diagram are too close together for handles.
+  if (isRecording || size === 'strip') return []
+
+  const messageEnds = highlight.marks.flatMap((mark) =>
+    mark.is === 'message' && mark.fate !== 'sent' ? locateMessage(source, mark).slice(-1) : [],
+  )
+  return spaceHandles(getHandles(player, model, coords, cone?.id), messageEnds, coords, handleSize)
+}
+
 /** Returns the handles of the faults that are drawn, of delayed messages, and of the selected message. */
-export function getHandles(
+function getHandles(
   player: Player,
   model: SpaceTimeDiagramModel,
   coords: SpaceTimeCoordinates,
@@ -39,12 +69,14 @@ function getFaultHandles(player: Player, { model, coords, until }: Drawn): reado
     const { node, place } = fault
     const partition = model.partitions.find(({ from, to }) => from === place.at || to === place.at)
     const isOfNode = fault.entries.some((entry) => 'node' in entry)
-    const y = isOfNode ? getLaneY(coords, node ?? '') : partition && getBorderY(partition, coords)
+    const borderY = partition && getBorderY(partition, coords)
+    // The crosses of the messages that were in flight are on the border itself.
+    const y = isOfNode ? getLaneY(coords, node ?? '') : borderY && borderY + coords.laneSpacing / 4
     return y === undefined ? [] : { fault, x: getTimeX(coords, place.at, node), y }
   })
 }
 
-/** Returns the handle that heals a partition which lasts until now. */
+/** Returns the handle that heals a partition which lasts until now. It moves along the crack, where no label is. */
 function getOpenEnd(player: Player, { model, coords, until }: Drawn): readonly Handle[] {
   const { plan } = model
   const partition = model.partitions.find(({ isCut, to }) => !isCut && to === Infinity)
@@ -58,13 +90,13 @@ function getOpenEnd(player: Player, { model, coords, until }: Drawn): readonly H
   return isApart ? [{ fault: heal, x, y, label: 'End of the partition' }] : []
 }
 
-/** Returns a height at the first border between two sides. The crosses of blocked messages are on the border itself. */
+/** Returns the height of the first border between two sides. */
 function getBorderY({ sides }: PartitionInterval, coords: SpaceTimeCoordinates): number | undefined {
   const lanes = coords.lanes.filter((lane) => sides.flat().includes(lane))
   const [first = ''] = lanes
   const below = lanes.find((lane) => !sides.some((side) => side.includes(first) && side.includes(lane)))
   const y = below === undefined ? undefined : getLaneY(coords, below)
-  return y === undefined ? undefined : y - coords.laneSpacing / 4
+  return y === undefined ? undefined : y - coords.laneSpacing / 2
 }
 
 /** Returns the handle that delays a message. Under manual delivery, the user chooses the order in another way. */

@@ -3,7 +3,6 @@ import { getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
 import { getVisibleArrows, lanesHaveRoomForLabels, type PaintInput } from '#view-model/spacetime/paint/input.ts'
 import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
 import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
-import type { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
 import { getPictureState, hasSameSettings, isSamePicture, OVERHANG_PX, type PictureState } from './picture-state.ts'
@@ -13,10 +12,9 @@ const DENSE_MESSAGES_PER_PX = 1.2
 
 export function createPaintInput(
   player: Player,
-  atRisk: AtRiskWritesCache,
   base: Pick<
     PaintInput,
-    'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'violation' | 'mapHeight'
+    'model' | 'coords' | 'palette' | 'fontSize' | 'cone' | 'preview' | 'focus' | 'highlight' | 'handles' | 'mapHeight'
   >,
 ): PaintInput {
   const { left, right } = base.coords
@@ -29,7 +27,6 @@ export function createPaintInput(
     isStill: !base.coords.columns,
     dirtyX: left,
     isDense: inView.length > (right - left) * DENSE_MESSAGES_PER_PX,
-    writeRisks: atRisk.get(),
   }
 }
 

@@ -54,9 +54,9 @@ describe('a diagram at rest', () => {
     const input = getInput(run, run.plan.endsAt)
     const changes: readonly Partial<PaintInput>[] = [
       { focus: ['n1'] },
-      { violation: ['n1', 'n2'] },
+      { highlight: { marks: [], earlier: [] } },
       { palette: createPalette() },
-      { writeRisks: new Map([['1', 'lost']]) },
+      { handles: [{ left: 0, right: 38, top: 0, bottom: 24 }] },
       { cone: getCausalCone(input.model, input.model.getLastMarks(1)[0]?.event.id ?? 0) },
       { coords: { ...input.coords, scale: 50 } },
     ]

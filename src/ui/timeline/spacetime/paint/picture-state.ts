@@ -1,6 +1,7 @@
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { getMessageArrowPixels, getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
 import { hasSpaceTimeMarker } from '#view-model/scene/spacetime/drawn-events.ts'
+import { isWaitingMark } from '#view-model/spacetime/highlight/paint.ts'
 import { getVisibleArrows, type PaintInput } from '#view-model/spacetime/paint/input.ts'
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */
@@ -16,10 +17,10 @@ export interface PictureState {
 }
 
 export function getPictureState(input: PaintInput): PictureState {
-  const { model, coords, palette, fontSize, preview, focus, violation, cone, isDense, writeRisks } = input
-  const view = [...Object.values(coords), palette, fontSize, isDense, input.mapHeight]
-  const run = [model, model.roleChanges, model.partitions, preview, writeRisks]
-  const highlights = [focus?.join(), violation?.join(), cone, ...coords.lanes.map((node) => cone?.boundsOf(node).from)]
+  const { model, coords, palette, fontSize, preview, focus, highlight, cone, isDense } = input
+  const view = [...Object.values(coords), palette, fontSize, isDense, input.mapHeight, JSON.stringify(input.handles)]
+  const run = [model, model.roleChanges, model.partitions, preview]
+  const highlights = [focus?.join(), highlight, cone, ...coords.lanes.map((node) => cone?.boundsOf(node).from)]
   return { settings: [...view, ...run, ...highlights], motion: describeMotion(input), eventCount: model.order.size }
 }
 
@@ -33,14 +34,14 @@ export function isSamePicture(before: PictureState, after: PictureState, input: 
 }
 
 function describeMotion(input: PaintInput): string {
-  const { model, coords, now, violation = [] } = input
+  const { model, coords, now, highlight } = input
   const nowX = Math.floor(Math.min(getNowX(coords, now), coords.right + OVERHANG_PX))
   // The lanes of the timeline's diagram end at the current time.
   if (!coords.isFigure) return `${nowX}`
 
   const openBars = model.bars.all.filter(({ end }) => !end || end.at > now)
   const hasOpenPartition = model.partitions.some(({ to }) => to > now)
-  const reachesNow = openBars.length > 0 || hasOpenPartition || violation.length > 0
+  const reachesNow = openBars.length > 0 || hasOpenPartition || highlight?.marks.some(isWaitingMark)
 
   const inFlight = getVisibleArrows(input, now, now).filter(({ end }) => !end)
   const arrows = inFlight.flatMap((arrow) => {

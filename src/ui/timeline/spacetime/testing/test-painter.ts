@@ -12,7 +12,6 @@ import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
 
 export const createPalette = () => new Proxy({}, { get: (_, token) => String(token) }) as DiagramPalette
 const palette = createPalette()
-const writeRisks = new Map()
 
 /** Returns a painter whose canvas counts how often it is painted and allocated. */
 export function createPainter() {
@@ -40,7 +39,7 @@ export function getInput(run: Run, now: Micros): PaintInput {
   const box = { width: 1080, height: 640, scale: 1 }
   const { model, coords, fontSize } = layOutSvgDiagram(run, run.timeline.momentAt(now), box)
   const view = { coords, palette, fontSize, dirtyX: coords.left, isStill: !coords.columns, isDense: false }
-  return { ...view, model, now, writeRisks, textWidth, cone: undefined }
+  return { ...view, model, now, textWidth, cone: undefined }
 }
 
 export function toSvg(input: PaintInput): string {

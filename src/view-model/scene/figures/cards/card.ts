@@ -62,25 +62,33 @@ export function measureWrapping(card: Card, cardWidth: number, canvas: CardCanva
   }
 }
 
-export function drawCard(card: Card, rect: Rect, canvas: CardCanvas): readonly Mark[] {
-  const { as = 'flat', cells, empty = '', note } = card
+/** Returns the area between a card's title and its note. */
+export function getCardBody(card: Card, rect: Rect, canvas: CardCanvas): Rect {
   const padding = HEIGHTS_EM.padding * canvas.em
   const line = HEIGHTS_EM.line * canvas.em
   const extra = measureWrapping(card, rect.right - rect.left, canvas)
-  const body = {
+  return {
     left: rect.left + padding,
     right: rect.right - padding,
     top: rect.top + padding + line + extra.title,
-    bottom: rect.bottom - padding - (note === undefined ? 0 : line + extra.note),
+    bottom: rect.bottom - padding - (card.note === undefined ? 0 : line + extra.note),
   }
+}
+
+/** The cells leave `indentPx` free on their left. */
+export function drawCard(card: Card, rect: Rect, canvas: CardCanvas, indentPx = 0): readonly Mark[] {
+  const { as = 'flat', cells, empty = '', note } = card
+  const line = HEIGHTS_EM.line * canvas.em
+  const body = getCardBody(card, rect, canvas)
+  const rows = { ...body, left: body.left + indentPx }
   const maxRows = Math.max(1, Math.floor((body.bottom - body.top) / (HEIGHTS_EM[as] * canvas.em)))
 
   const drawLine = (text: string | undefined, y: number) => (text ? drawSmallText(text, body, y, canvas) : [])
   return [
     ...drawLine(getTitle(card, canvas), body.top - line * 0.6),
     ...drawLine(cells.length === 0 ? empty : '', (body.top + body.bottom) / 2),
-    ...(as === 'bars' ? drawBars(cells, body, canvas) : drawRows(cells, body, maxRows, canvas)),
-    ...drawLine(note, body.bottom + line * 0.6 + extra.note),
+    ...(as === 'bars' ? drawBars(cells, body, canvas) : drawRows(cells, rows, maxRows, canvas)),
+    ...drawLine(note, rect.bottom - HEIGHTS_EM.padding * canvas.em - line * 0.4),
   ]
 }
 
@@ -103,6 +111,10 @@ function measureCells(cells: readonly CardCell[], paddingEm: number, canvas: Car
 
 const getMinRowWidth = (cells: readonly CardCell[], paddingEm: number, canvas: CardCanvas): number =>
   measureCells(cells, paddingEm, canvas).totalEm * (canvas.box.minFontPx ?? 0)
+
+/** Returns the width of a row of cells in the stage's small font. */
+export const getLegibleRowWidth = (cells: readonly CardCell[], canvas: CardCanvas): number =>
+  measureCells(cells, CELL_PADDING_EM.usual, canvas).totalEm * canvas.sizes.small
 
 /** Breaks cells into rows that fit at the stage's minimum font size. */
 function wrapCells(cells: readonly CardCell[], width: number, canvas: CardCanvas): readonly (readonly CardCell[])[] {

@@ -4,6 +4,7 @@ import { getStageBounds } from '../../layout/nodes/extents.ts'
 import type { Figure, FigureCanvas, Mark } from '../figure.ts'
 import { boxPath } from '../marks.ts'
 import { drawCard, drawSmallText, getCardFontPx, getCardHeight } from './card.ts'
+import { drawCardWithLosses } from './losses.ts'
 import { createNodeLayout, fitToStage, placeCards, placeSummary } from './placement.ts'
 import { drawArrows, drawParked, drawTrips } from './traffic.ts'
 
@@ -40,10 +41,13 @@ function draw(full: CardsFigure, figureCanvas: FigureCanvas): readonly Mark[] {
     ...drawArrows(data, canvas),
     ...drawTrips(data, canvas),
     ...drawParked(data, canvas),
-    ...[...placeCards(data, canvas)].flatMap(([node, rect]) => [
-      { path: boxPath(rect, em * 0.6), fill: 'bg', tone: 'line', strokePx: 1.5, covers: rect, node } as const,
-      ...drawCard(cards?.get(node) as Card, rect, canvas),
-    ]),
+    ...[...placeCards(data, canvas)].flatMap(([node, rect]): readonly Mark[] => {
+      const card = cards?.get(node) as Card
+      return [
+        { path: boxPath(rect, em * 0.6), fill: 'bg', tone: 'line', strokePx: 1.5, covers: rect, node },
+        ...(data.listsValues ? drawCardWithLosses(card, node, rect, canvas) : drawCard(card, rect, canvas)),
+      ]
+    }),
     ...summary.flatMap((card, i) => drawCard(card, summaryAreas[i] as Rect, canvas)),
     ...(footnote ? drawSmallText(footnote, getStageBounds(box), box.height - em, canvas) : []),
   ]

@@ -15,6 +15,7 @@ import { CROWN_HEIGHT, getNodeRect, getStageBounds } from '../../layout/nodes/ex
 import { layOutAt } from '../../layout/stage-layout.ts'
 import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { FigureLayout } from '../figure.ts'
+import { touchesCrack } from '../marks.ts'
 import { getCardFontPx, getCardHeight, isWide, measureWrapping, type CardCanvas } from './card.ts'
 
 const MARGIN_PX = 6
@@ -176,6 +177,8 @@ const DIRECTIONS = [
   { x: 0, y: 1 },
 ]
 const WIDTH_FRACTIONS = [1, 0.8, 0.6]
+/** A card on the crack would seem to be on both sides. That is worse than a narrow card on a link. */
+const CRACK_COST = 8
 
 /**
  * Puts each card on the side of its server that is free, preferably away from the others and their links. Only
@@ -213,7 +216,8 @@ function placeEachCard(data: CardsFigure, wrapsCells: boolean, canvas: CardCanva
         const rect = rectAround(middle, half, halfHeight)
         const links = servers.filter((other) => other !== node && segmentTouchesRect(rect, node, other)).length
         const direction = (x * (node.x - center.x) + y * (node.y - center.y)) / outward
-        return { rect, cost: 3 * links - 5 * fraction - direction }
+        const crack = touchesCrack(rect, canvas) ? CRACK_COST : 0
+        return { rect, cost: crack + 3 * links - 5 * fraction - direction }
       }),
     )
     const [best] = candidates

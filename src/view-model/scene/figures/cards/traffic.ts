@@ -1,7 +1,7 @@
 import type { CardsFigure, Hop } from '#core/engine/protocol/figures/cards.ts'
 import { distance, lerpPoint, rectAround, rectsOverlap, type Point, type Rect } from '../../layout/geometry.ts'
 import type { Mark } from '../figure.ts'
-import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
+import { boxPath, discPath, drawArrow, linePath, touchesCrack } from '../marks.ts'
 import { drawCells, type CardCanvas } from './card.ts'
 import { getCentroid, TRIPS_EM } from './placement.ts'
 import { toLegiblePx } from '../../layout/stage-sizes.ts'
@@ -33,7 +33,7 @@ export function drawParked({ parked = [] }: CardsFigure, canvas: CardCanvas): re
       const half = Math.max(textWidth(text, em), textWidth(detail, em)) / 2 + em * 0.5
       const rect = PARKING_FRACTIONS.map((fraction) =>
         rectAround(lerpPoint(segment.from, segment.to, fraction), half, em * 1.5),
-      ).find((place) => !taken.some((other) => rectsOverlap(place, other)))
+      ).find((place) => !touchesCrack(place, canvas) && !taken.some((other) => rectsOverlap(place, other)))
       if (!rect) return arrow
       taken.push(rect)
       return [

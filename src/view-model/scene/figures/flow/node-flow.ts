@@ -5,6 +5,7 @@ import {
   distance,
   isRectWithin,
   lerpPoint,
+  rectAround,
   rectsOverlap,
   segmentTouchesRect,
   type Point,
@@ -15,7 +16,7 @@ import { layOutAt, type StageLayout } from '../../layout/stage-layout.ts'
 import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
 import { findLinkBend } from '../../network/link-curve.ts'
 import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'
-import { drawArrow, getTextRect } from '../marks.ts'
+import { drawArrow, getMarkArea, getTextRect, touchesCrack } from '../marks.ts'
 import {
   CAPTION_EM,
   CARD_EM,
@@ -125,7 +126,7 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
   ]
   const taken = [
     ...(canvas.nodeAreas ?? []),
-    ...marks.flatMap((mark) => ('text' in mark ? getTextRect(mark, canvas.textWidth) : (mark.covers ?? []))),
+    ...marks.flatMap((mark) => getMarkArea(mark, canvas.textWidth) ?? []),
     ...[...canvas.positions.values()].map((center) => {
       const { left, right, bottom } = getNodeRect({ ...center, client: false }, canvas.sizes)
       return { left, right, bottom, top: center.y - canvas.sizes.radius }
@@ -147,7 +148,7 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
       )
     }
     const isFree = !taken.some((other) => rectsOverlap(rect, other)) && !flow.arrows.some(isNear)
-    return isFree && isRectWithin(rect, getStageBounds(canvas.box))
+    return isFree && !touchesCrack(rect, canvas) && isRectWithin(rect, getStageBounds(canvas.box))
   }
   for (const arrow of flow.arrows) {
     for (const mark of drawLink(flow, arrow, canvas)) {
@@ -179,9 +180,27 @@ function drawHeadings(flow: NodeFlow, column: NodeColumn, index: number, canvas:
   const heading = truncate(column.heading, Math.min(spacing * 1.2, 2 * x - 6), em * 1.1, textWidth)
   const queueX = (x + getReach(canvas) + box.width) / 2
   return [
-    drawHeading(heading, { x, y }, em),
+    moveOffArrows(drawHeading(heading, { x, y }, em), flow, canvas),
     ...(column.queueHeading ? [drawHeading(column.queueHeading, { x: queueX, y }, em)] : []),
   ]
+}
+
+/** Moves a heading to the side if an arrow runs through it, as one from a client above its node does. */
+function moveOffArrows(heading: TextMark, { arrows }: NodeFlow, canvas: FlowCanvas): TextMark {
+  const { box, positions, em, textWidth } = canvas
+  const half = textWidth(heading.text, heading.sizePx) / 2 + em * 0.7
+
+  const isFree = (place: Point): boolean => {
+    const rect = rectAround(place, half, em * 0.8)
+    const crosses = ({ from, to }: FlowArrow) => {
+      const a = positions.get(from)
+      const b = positions.get(to)
+      return a && b && segmentTouchesRect(rect, a, b)
+    }
+    return !arrows.some(crosses) && (place === heading || isRectWithin(rect, getStageBounds(box)))
+  }
+  const beside = [-0.5, 0.5, -1.1, 1.1, -1.8, 1.8].map((shift) => ({ ...heading, x: heading.x + shift * half }))
+  return [heading, ...beside].find(isFree) ?? heading
 }
 
 /** Draws a node's queue and cards. They follow the node when the user drags it. */

@@ -102,7 +102,7 @@ function drawMatrix(matrix: MatrixData, area: Rect, canvas: FigureCanvas): reado
       ? rows.flatMap((row, i) => drawWordRow(matrix, row, i, grid))
       : [
           ...drawColors(matrix, grid),
-          { path: boxPath(frame, 2), tone: 'line', strokePx: 1 } as const,
+          { path: boxPath(frame, 2), bounds: frame, tone: 'line', strokePx: 1 } as const,
           ...drawLegend(frame, em),
         ]),
   ]

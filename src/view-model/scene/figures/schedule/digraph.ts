@@ -229,7 +229,7 @@ function placeEndLabels(
 }
 
 function drawVertex(vertex: DigraphVertex, center: Point, radius: number, em: number, canvas: Canvas): readonly Mark[] {
-  const { text, detail, hasEnded, node } = vertex
+  const { id, text, detail, hasEnded, node } = vertex
   const tone = hasEnded ? 'muted' : 'ink'
   const width = VERTEX_TEXT_WIDTH * radius
   const hasDetail = detail && radius >= DETAIL_FROM_EM * em && getMinTextWidth(detail, canvas) <= width
@@ -239,7 +239,7 @@ function drawVertex(vertex: DigraphVertex, center: Point, radius: number, em: nu
   ]
   const fitted = lines.map((line) => fitLine(line, width, canvas))
   return [
-    { path: discPath(center, radius), fill: 'bg', tone, strokePx: hasEnded ? 1.5 : 2.5, node },
+    { path: discPath(center, radius), fill: 'bg', tone, strokePx: hasEnded ? 1.5 : 2.5, node, item: id },
     ...stackLines(fitted, center).map((line): TextMark => ({ ...line, node })),
   ]
 }

@@ -1,7 +1,10 @@
 import type { Schedule } from '#core/engine/protocol/figures/schedule.ts'
+import type { LabelMark } from '../../highlight.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { StageViewport } from '../../layout/stage-sizes.ts'
+import type { NodeNameLookup } from '../../text/format.ts'
 import type { Figure } from '../figure.ts'
+import { drawWithPlates, getItem, withRings } from '../item-plates.ts'
 import { getFigureFontPx } from '../text-blocks.ts'
 import { describeDigraph, drawDigraph } from './digraph.ts'
 import { drawSteps } from './steps.ts'
@@ -14,13 +17,22 @@ const STEPS_SHARE_ABOVE_LINE = 0.66
 const MIN_COLUMN_EM = 6.5
 const MIN_GRAPH_EM = 13
 
-export const createFigure = (schedule: Schedule): Figure => ({
+export const createFigure = (schedule: Schedule, nameOf: NodeNameLookup = String): Figure => ({
   description: `${describeSteps(schedule)} ${describeDigraph(schedule.graph)}`,
   isAnimated: schedule.graph.edges.some(({ timesOutAt, probes }) => timesOutAt !== undefined || probes?.length),
   draw(canvas) {
     const em = getFigureFontPx(canvas)
     const [steps, graph] = splitStage(canvas.box, em, schedule)
-    return [...drawSteps(schedule, steps, em, canvas), ...drawDigraph(schedule.graph, graph, em, canvas)]
+    const drawing = {
+      draw: (area: Rect) => drawSteps(schedule, area, em, canvas),
+      nameOf,
+      findSubject: (label: LabelMark) => schedule.columns.find(({ txn }) => txn === getItem(label))?.txn,
+      columnWidth: (steps.right - steps.left) / Math.max(1, schedule.columns.length) - em,
+    }
+    return [
+      ...drawWithPlates(drawing, steps, canvas),
+      ...withRings(drawDigraph(schedule.graph, graph, em, canvas), canvas),
+    ]
   },
 })
 

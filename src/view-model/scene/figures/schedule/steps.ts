@@ -143,7 +143,7 @@ function widenToText(box: Row & Rect, area: Rect, em: number, canvas: FigureCanv
   return { ...box, left: Math.max(right - width, area.left), right }
 }
 
-function drawStep({ kind, text, detail }: ScheduleStep, rect: Rect, em: number, canvas: FigureCanvas) {
+function drawStep({ txn, kind, text, detail }: ScheduleStep, rect: Rect, em: number, canvas: FigureCanvas) {
   const { textTone: tone, ...style } = STEP_STYLES[kind]
   const path = boxPath(rect, 0.4 * em)
   const lines = [
@@ -151,7 +151,11 @@ function drawStep({ kind, text, detail }: ScheduleStep, rect: Rect, em: number, 
     ...(detail ? [{ text: detail, sizePx: 0.85 * em, tone }] : []),
   ].map((line) => fitLine(line, rect.right - rect.left - STEP_PADDING_EM * em, canvas))
   const center = { x: (rect.left + rect.right) / 2, y: (rect.top + rect.bottom) / 2 }
-  return [{ path, fill: 'bg' }, { ...style, path }, ...stackLines(lines, center)] satisfies readonly Mark[]
+  return [
+    { path, fill: 'bg' },
+    { ...style, path, bounds: rect, item: txn },
+    ...stackLines(lines, center),
+  ] satisfies readonly Mark[]
 }
 
 /** Lists the statements that fit. They have no rows, because their order among the other steps is not known yet. */
@@ -173,6 +177,7 @@ function drawProgram(program: readonly string[], area: Rect, em: number, canvas:
 
 const getLockBar = (rect: Rect, isShared: boolean): ShapeMark => ({
   path: boxPath(rect, (rect.right - rect.left) / 3),
+  bounds: rect,
   tone: 'accent',
   fill: isShared ? 'soft' : 'solid',
   strokePx: 1.5,

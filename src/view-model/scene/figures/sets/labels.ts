@@ -9,9 +9,9 @@ import {
   type Point,
   type Rect,
 } from '../../layout/geometry.ts'
-import { getRectCenter, type TextWidthMeasurer } from '../../layout/occupied-areas.ts'
-import type { Mark } from '../figure.ts'
-import { boxPath, drawArrow } from '../marks.ts'
+import { getRectCenter } from '../../layout/occupied-areas.ts'
+import type { FigureCanvas, Mark } from '../figure.ts'
+import { boxPath, drawArrow, touchesCrack } from '../marks.ts'
 import type { SetsMetrics } from './metrics.ts'
 import { getEdgePoint, measureFrom, type Hull, type Outline } from './outline.ts'
 
@@ -22,10 +22,9 @@ export interface SetToLabel {
   readonly faults: readonly string[]
 }
 
-interface LabelArea extends SetsMetrics {
+interface LabelArea extends SetsMetrics, FigureCanvas {
   readonly bounds: Rect
   readonly occupied: readonly Rect[]
-  readonly textWidth: TextWidthMeasurer
   /** Returns the direction in which a label should go from a part of its outline. */
   readonly getSide: (part: Hull) => Point
 }
@@ -50,7 +49,8 @@ export function drawSetLabels(sets: readonly SetToLabel[], area: LabelArea): rea
     const labels = [createLabel(set, [...details, ...faults], queue, area), createLabel(set, faults, undefined, area)]
     const choices = labels.flatMap((label) => listPlaces(outline, label, area).map((rect) => ({ label, rect })))
     const free = choices.filter(({ rect }) => isFree(rect))
-    const choice = free.find(({ rect }) => isOutside(rect)) ?? free[0]
+    const outside = free.filter(({ rect }) => isOutside(rect))
+    const choice = outside.find(({ rect }) => !touchesCrack(rect, area)) ?? outside[0] ?? free[0]
     if (!choice) return []
     const { label, rect } = choice
     occupied.push({ ...rect, left: rect.left - GAP_PX, right: rect.right + GAP_PX })

@@ -1,8 +1,10 @@
 import type { Tree } from '#core/engine/protocol/figures/tree.ts'
 import { groupBy } from '#lib/lists.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
-import type { Figure, Mark, ShapeMark, TextMark } from '../figure.ts'
+import type { NodeNameLookup } from '../../text/format.ts'
+import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '../figure.ts'
 import { fitLine, getFigureFontPx, getLinesHeight, stackLines, type TextCanvas, type TextLine } from '../text-blocks.ts'
+import { drawWithPlates, getItem, listLabels, withRings } from '../item-plates.ts'
 import { TextBlockPlacer } from '../label-placer.ts'
 import { boxPath, discPath, drawArrow, linePath } from '../marks.ts'
 import { placeOnGrid, type TreeCell } from './grid.ts'
@@ -22,21 +24,34 @@ interface PlacedVertex extends TreeCell, Point {
 
 export const describeTree = ({ vertices }: Tree): string => vertices.map(({ description }) => description).join(' ')
 
-export const createFigure = (tree: Tree): Figure => ({
+export const createFigure = (tree: Tree, nameOf: NodeNameLookup = String): Figure => ({
   description: describeTree(tree),
   draw(canvas) {
     const { box } = canvas
     const em = getFigureFontPx(canvas)
     const margin = Math.min(1.6 * em, box.width / 40)
     const area = { left: margin, top: margin, right: box.width - margin, bottom: box.height - margin / 2 }
-    if (!tree.owners || box.height < SHARES_FROM_EM * em) return drawTree(tree, area, em, canvas)
-    const top = area.bottom - SHARES_HEIGHT_EM * em
-    return [
-      ...drawTree(tree, { ...area, bottom: top }, em, canvas),
-      ...drawShares(tree.owners, { ...area, top }, em, canvas),
-    ]
+    const shown = keepLabeledDepths(tree, canvas)
+    const draw = (part: Rect) => withRings(drawTreeAndShares(shown, part, em, canvas), canvas)
+    return drawWithPlates({ draw, nameOf }, area, canvas)
   },
 })
+
+function keepLabeledDepths(tree: Tree, canvas: FigureCanvas): Tree {
+  const items = new Set(listLabels(canvas).map(getItem))
+  const labeled = tree.vertices.filter(({ id }) => items.has(id))
+  return { ...tree, keyDepths: [...labeled.map(({ depth }) => depth), ...(tree.keyDepths ?? [])] }
+}
+
+function drawTreeAndShares(tree: Tree, area: Rect, em: number, canvas: TextCanvas): readonly Mark[] {
+  if (!tree.owners || canvas.box.height < SHARES_FROM_EM * em) return drawTree(tree, area, em, canvas)
+
+  const top = area.bottom - SHARES_HEIGHT_EM * em
+  return [
+    ...drawTree(tree, { ...area, bottom: top }, em, canvas),
+    ...drawShares(tree.owners, { ...area, top }, em, canvas),
+  ]
+}
 
 export function drawTree(tree: Tree, area: Rect, em: number, canvas: TextCanvas): readonly Mark[] {
   const { owners } = tree
@@ -122,10 +137,12 @@ function getLinkPoints(child: PlacedVertex, vertices: readonly PlacedVertex[], g
 }
 
 /** An arrow points to the parent. A dashed line without a head stands for omitted vertices. */
-function drawLink({ vertex, ancestor }: PlacedVertex, points: readonly Point[], em: number): readonly ShapeMark[] {
+function drawLink({ vertex, ancestor, y }: PlacedVertex, points: readonly Point[], em: number): readonly ShapeMark[] {
   const [from, to] = points.slice(-2)
   if (!from || !to) return []
-  const style = { tone: 'muted', strokePx: 0.11 * em } as const
+  // A plate must not hide the vertical part, which shows where a branch forks.
+  const bounds = { left: from.x - 1, right: from.x + 1, top: to.y, bottom: y }
+  const style = { tone: 'muted', strokePx: 0.11 * em, bounds } as const
   if (ancestor?.vertex.id !== vertex.parent) return [{ ...style, path: linePath(...points), isDashed: true }]
   return [{ ...style, path: linePath(...points.slice(0, -1)) }, ...drawArrow({ from, to }, style)]
 }
@@ -146,6 +163,8 @@ function drawVertex({ vertex, row, x, y, rect }: PlacedVertex, tree: Tree, sizeP
       path,
       tone,
       node,
+      item: vertex.id,
+      bounds: rect,
       isDashed,
       fill: isDiscarded || isDashed ? undefined : 'soft',
       strokePx: isDiscarded ? 1 : 0.11 * sizePx,

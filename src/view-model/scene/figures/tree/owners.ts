@@ -28,9 +28,10 @@ export function drawShares(owners: TreeOwners, area: Rect, em: number, canvas: T
         .flatMap((forms) => forms.find(fits) ?? [])
         .map((text, i) => fitLine({ text, sizePx: em, tone, node, isBold: i === 0 }, right - left, canvas))
         .filter(({ text }) => text !== '')
-      const path = boxPath({ left, right, top, bottom }, 0.3 * em)
+      const bounds = { left, right, top, bottom }
+      const path = boxPath(bounds, 0.3 * em)
       return [
-        { path, tone, node, fill: tip === undefined ? 'soft' : 'solid', strokePx: isSelected ? 4 : 0 },
+        { path, bounds, tone, node, fill: tip === undefined ? 'soft' : 'solid', strokePx: isSelected ? 4 : 0 },
         ...stackLines(lines, { x: (left + right) / 2, y: bottom + 1.45 * em }),
       ]
     },

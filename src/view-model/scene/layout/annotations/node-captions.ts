@@ -5,7 +5,6 @@ import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer }
 import type { StageLayout } from '../stage-layout.ts'
 import { getTextSlotRect } from '../nodes/reserved-space.ts'
 import { LABEL_LINE_HEIGHT_EM, type TextLabelSlot } from '../label-slots.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
 
 export interface NodeCaptionLine {
   readonly kind: string
@@ -41,28 +40,29 @@ export function placeNodeCaption(
 ): NodeCaption | undefined {
   const { small } = sizes
   const bounds = getStageBounds(box)
-  const getSlot = (lines: readonly NodeCaptionLine[], side: (typeof SIDES)[number]): TextLabelSlot => {
+  const getSlot = (lines: readonly NodeCaptionLine[], { side, shift = 0 }: Place): TextLabelSlot => {
     const width = Math.max(...lines.map(({ text }) => measure(text, small))) + PADDING
     const half = (small * LABEL_LINE_HEIGHT_EM) / 2
     const height = (lines.length - 1) * small * LABEL_LINE_HEIGHT_EM
     const block = { lines: lines.length, width }
     if (side === 'right') return { ...block, x: node.x + node.beside, y: node.y - height / 2, anchor: 'start' }
     if (side === 'left') return { ...block, x: node.x - node.beside, y: node.y - height / 2, anchor: 'end' }
-    const x = clamp(node.x, bounds.left + width / 2 + 1, bounds.right - width / 2 - 1)
+    const x = clamp(node.x + shift * width, bounds.left + width / 2 + 1, bounds.right - width / 2 - 1)
     const y = side === 'below' ? node.y + node.below + half : node.y - node.above - half - height
     return { ...block, x, y, anchor: 'middle' }
   }
 
-  const obstacles = [occupied]
-  if (cracks.length > 0) obstacles.unshift([...occupied, ...cracks])
-  if (links.length > 0) obstacles.unshift([...occupied, ...cracks, ...links])
+  const avoiding = (areas: readonly OccupiedStageArea[], places = SIDES) => places.map((place) => ({ areas, place }))
+  const attempts = avoiding(occupied)
+  if (cracks.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks], [...SIDES, ...OFF_CENTER]))
+  if (links.length > 0) attempts.unshift(...avoiding([...occupied, ...cracks, ...links]))
 
   for (let count = wanted.length; count > 0; count--) {
     const full = wanted.slice(0, count)
     const brief = full.map((line) => ({ ...line, text: stripTermNumberSuffix(line.text) }))
-    for (const [areas, side] of obstacles.flatMap((list) => SIDES.map((name) => [list, name] as const))) {
+    for (const { areas, place } of attempts) {
       for (const lines of [() => full, () => full.flatMap(wrapInTwo), () => brief]) {
-        const slot = getSlot(lines(), side)
+        const slot = getSlot(lines(), place)
         const rect = getTextSlotRect(slot, sizes)
         // The line box is taller than its glyphs.
         const letters = { ...rect, top: rect.top + small * 0.12, bottom: rect.bottom - small * 0.12 }
@@ -89,18 +89,17 @@ export function getLinkAreas(
   )
 }
 
-/** Returns small squares along the cracks of a partition. A caption that crosses one seems to belong to both sides. */
-export const getCrackAreas = memoizeWeak(({ cracks, sizes }: Pick<StageLayout, 'cracks' | 'sizes'>) =>
-  cracks.flatMap((crack) =>
-    crack.flatMap((from, index) => {
-      const to = crack[index + 1] ?? from
-      const length = Math.ceil(distance(from, to) / sizes.small)
-      return Array.from({ length }, (_, i) => rectAround(lerpPoint(from, to, i / length), PADDING, PADDING))
-    }),
-  ),
-)
+interface Place {
+  readonly side: 'below' | 'right' | 'left' | 'above'
+  /** The offset to the right, as a fraction of the caption's width. */
+  readonly shift?: number
+}
 
-const SIDES = ['below', 'right', 'left', 'above'] as const
+const SIDES: readonly Place[] = [{ side: 'below' }, { side: 'right' }, { side: 'left' }, { side: 'above' }]
+const OFF_CENTER = [0.25, -0.25, 0.5, -0.5].flatMap((shift): readonly Place[] => [
+  { side: 'below', shift },
+  { side: 'above', shift },
+])
 
 const MIN_WRAP_LENGTH = 10
 

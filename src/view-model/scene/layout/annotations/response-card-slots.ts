@@ -1,5 +1,4 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import { touchesPartitionLine } from '../partition/zigzag.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from '../geometry.ts'
 import { isStageRectUnoccupied, getRectCenter, type OccupiedStageArea } from '../occupied-areas.ts'
@@ -12,8 +11,8 @@ export interface ResponseCardSize extends Point {
   readonly cost: number
 }
 
-/** Penalties for a card position that is less preferred, crosses a partition line, or is nearer another client. */
-const COST = { rank: 0.06, crack: 2, ambiguous: 3 }
+/** Penalties for a card position that is less preferred, or is nearer another client. */
+const COST = { rank: 0.06, ambiguous: 3 }
 const PADDING = 3
 
 /**
@@ -28,7 +27,7 @@ export function findResponseCardSlot<Shape extends ResponseCardSize>(
     occupied,
     links,
   }: { readonly occupied: readonly OccupiedStageArea[]; readonly links: readonly (readonly [Point, Point])[] },
-  { box, sizes, cracks }: Pick<StageLayout, 'box' | 'sizes' | 'cracks'>,
+  { box, sizes }: Pick<StageLayout, 'box' | 'sizes'>,
 ): { readonly card: Shape; readonly slot: Rect } | undefined {
   const node = nodes.find(({ id }) => id === client)
   if (!node) return undefined
@@ -39,7 +38,7 @@ export function findResponseCardSlot<Shape extends ResponseCardSize>(
     const ends = [slot.left, slot.right].map((x) => ({ x, y }))
     const isAmbiguous = others.some((other) => ends.some((end) => distance(other, end) < distance(node, end)))
     const covered = links.filter(([from, to]) => segmentTouchesRect(slot, from, to)).length
-    return covered + (isAmbiguous ? COST.ambiguous : 0) + (touchesPartitionLine(slot, cracks) ? COST.crack : 0)
+    return covered + (isAmbiguous ? COST.ambiguous : 0)
   }
   let best: { readonly card: Shape; readonly slot: Rect; readonly cost: number } | undefined
   for (const card of cards) {

@@ -10,8 +10,8 @@ interface NodePoint extends Point {
 interface ReceiptSize {
   readonly width: number
   readonly height: number
-  /** Extra space that the card needs when its writes are lost: it is then drawn ripped, with a count. */
-  readonly overhang: { readonly above: number; readonly beside: number; readonly below: number }
+  /** The space above the card for the count of its writes. */
+  readonly overhang: number
   /** The margin (`x`, `y`) around the card that links should avoid, and the penalty for each link that enters it. */
   readonly occlusion: Point & { readonly cost: number }
 }
@@ -20,7 +20,7 @@ interface ReceiptSize {
 const receiptSize = (width: number): ReceiptSize => ({
   width,
   height: 3.6,
-  overhang: { above: 0.9, beside: 1.1, below: 0.9 },
+  overhang: 0.9,
   occlusion: { x: 0, y: 0, cost: 1 },
 })
 export const RECEIPT_CARD_SIZES: readonly ReceiptSize[] = [9.6, 7.8].map(receiptSize)
@@ -30,11 +30,11 @@ export const NARROW_RECEIPT_CARD_SIZE = receiptSize(6.6)
 export const MINI_RECEIPT_CARD_SIZE: ReceiptSize = {
   width: 3.1,
   height: 1.7,
-  overhang: { above: 0, beside: 1, below: 0.5 },
+  overhang: 0,
   occlusion: { x: 3, y: 1, cost: 4 },
 }
 
-/** Penalty for a position that lacks room for the card's `overhang`, which is drawn when writes are lost. */
+/** Penalty for a position that lacks room for the card's `overhang`. */
 const CLIPPED_COST = 20
 
 /** Penalty for each step down the list of preferred card positions. One link crossing the card costs 1. */
@@ -100,18 +100,12 @@ export function placeAtRiskWritesCard(
     .toSorted((a, b) => a.cost - b.cost)[0]?.rect
 }
 
-const withOverhang = (
-  { left, top, right, bottom }: Rect,
-  { overhang }: ReceiptSize,
-  { small }: StageElementSizes,
-): Rect => ({
-  left,
-  top: top - overhang.above * small,
-  right: right + overhang.beside * small,
-  bottom: bottom + overhang.below * small,
+const withOverhang = (card: Rect, { overhang }: ReceiptSize, { small }: StageElementSizes): Rect => ({
+  ...card,
+  top: card.top - overhang * small,
 })
 
-/** Returns the largest area that a client's write card in `slot` can cover, which is when it shows a loss. */
+/** Returns the area that a client's write card in `slot` covers, with its count. */
 export const getReceiptCardBounds = (slot: Rect, sizes: StageElementSizes): Rect =>
   withOverhang(
     slot,

@@ -15,6 +15,14 @@ export const CROWN_HEIGHT = 37
 /** Space around a server's circle for the timer arc and the selection ring, in multiples of `sizes.unit`. */
 export const NODE_RIM_WIDTH = 9
 
+/** The width of the highlight's rings and arrows. */
+export const getMarkStrokeWidth = ({ unit, small }: StageElementSizes): number => Math.max(7 * unit, small * 0.32)
+
+const RING_GAP_PX = 2.5
+
+/** Returns how far the highlight's ring extends beyond its node. */
+export const getRingExtent = (sizes: StageElementSizes): number => RING_GAP_PX + getMarkStrokeWidth(sizes)
+
 export function getClientNameRect({ x, y }: Point, sizes: StageElementSizes): Rect {
   const { client, unit } = sizes
   const px = getClientNameFontSize(sizes)

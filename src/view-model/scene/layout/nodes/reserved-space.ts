@@ -13,7 +13,7 @@ export interface StoredItemsLayoutSlot extends Point {
   readonly width: number
   /** Free height, measured down from the top of the first row. */
   readonly depth: number
-  /** The free height, ignoring the space reserved for clients' lists of at-risk or lost writes. */
+  /** The free height, ignoring the space reserved for clients' lists of at-risk writes. */
   readonly maxDepth?: number
   /** Horizontal range that a row near the edge of the stage may use if it is too wide to be centered. */
   readonly stretch?: Pick<Rect, 'left' | 'right'>
@@ -21,7 +21,7 @@ export interface StoredItemsLayoutSlot extends Point {
   readonly lowerWidth?: number
 }
 
-/** Space reserved around a node for its stored items, its text and a client's list of at-risk or lost writes. */
+/** Space reserved around a node for its stored items, its text and a client's list of at-risk writes. */
 export interface ReservedSpace {
   readonly cells: StoredItemsLayoutSlot
   readonly text: TextLabelSlot
@@ -38,6 +38,9 @@ const MAX_LINES = 2
 const MIN_WIDTH_EM = 4.4
 const MAX_WIDTH_EM = 22
 const MAX_STRETCH_EM = 26
+/** A row that would be narrower than this crosses the crack instead. */
+const MIN_CLIPPED_WIDTH_EM = 7
+const CLIP_FRACTIONS = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2, 0.1]
 
 /** Returns zero-size areas for a node's stored items and text, so that neither is drawn. */
 export const emptyNodeLabelAreas = ({ x, y }: Point): ReservedSpace => ({
@@ -119,15 +122,16 @@ export function clipStoredItemsAtPartition(
   sizes: StageElementSizes,
 ): ReservedSpace {
   const { stretch, ...cells } = slots.cells
-  const row = getStoredItemsRect(cells, sizes)
-  if (!stretch || !touchesPartitionLine({ ...row, ...stretch }, cracks)) return slots
-  const shorter = [0.8, 0.6, 0.4, 0.2]
-    .map((fraction) => ({
-      left: row.left + (stretch.left - row.left) * fraction,
-      right: row.right + (stretch.right - row.right) * fraction,
-    }))
-    .find((range) => !touchesPartitionLine({ ...row, ...range }, cracks))
-  return { ...slots, cells: { ...cells, ...(shorter && { stretch: shorter }) } }
+  const row = { ...getStoredItemsRect(cells, sizes), ...stretch }
+  const isClear = (a: number, b: number) =>
+    !touchesPartitionLine({ ...row, left: Math.min(a, b) - sizes.gap, right: Math.max(a, b) + sizes.gap }, cracks)
+  if (cells.width === 0 || cells.towards !== 'below' || isClear(row.left, row.right)) return slots
+
+  const pullBack = (edge: number) =>
+    CLIP_FRACTIONS.map((fraction) => cells.x + (edge - cells.x) * fraction).find((x) => isClear(cells.x, x)) ?? cells.x
+  const clear = { left: pullBack(row.left), right: pullBack(row.right) }
+  const isWideEnough = clear.right - clear.left >= MIN_CLIPPED_WIDTH_EM * sizes.small
+  return { ...slots, cells: isWideEnough ? { ...cells, stretch: clear } : cells }
 }
 
 const getFreeWidthBelow = ({ cells, text }: ReservedSpace): number =>
@@ -204,7 +208,7 @@ function getAvailableWidth(
   return half * 2 < MIN_WIDTH_EM * small ? 0 : half * 2
 }
 
-/** Returns the rectangles reserved around a node for its stored items, text and list of at-risk or lost writes. */
+/** Returns the rectangles reserved around a node for its stored items, text and list of at-risk writes. */
 export function getNodeSlotRects(slots: ReservedSpace | undefined, sizes: StageElementSizes): readonly Rect[] {
   if (!slots) return []
   const { cells, text, receipt } = slots

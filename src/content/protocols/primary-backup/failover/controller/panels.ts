@@ -91,7 +91,7 @@ function getIsrTable(input: StateTableInput): StateTable {
   return {
     ...table,
     columns: [...table.columns, { label: 'in ISR' }],
-    rows: table.rows.map(({ label, cells }) => ({ label, cells: [...cells, describeMembership(label)] })),
+    rows: table.rows.map((row) => ({ ...row, cells: [...row.cells, describeMembership(row.label)] })),
     legend: { confirmed: 'up to the high watermark', open: 'not known to be committed' },
     footnote: `${table.footnote} The ISR is the controller’s.`,
   }

@@ -145,7 +145,14 @@ function findOffline(context: Context): OwnFinding | undefined {
   const nodes = getMetadataAt(at, context)?.isr ?? []
   const describe = () =>
     `there is no primary, because ${names(...nodes)} was the last in-sync replica, and without unclean election no other server can take over`
-  return { kind: 'blocked', at, subject: { type: 'leader' }, nodes, events: note && [note.id], describe }
+  const others = getRunningServers(at, context)
+    .filter(isBroker)
+    .flatMap(({ id }) => (nodes.includes(id) ? [] : id))
+  const labels = [
+    { text: 'last in-sync replica', detail: 'no primary without it', isNotice: true },
+    { nodes: others, text: 'cannot take over' },
+  ]
+  return { kind: 'blocked', at, subject: { type: 'leader' }, nodes, events: note && [note.id], describe, labels }
 }
 
 const isUnderMinimum = ({ context: { metadata, members } }: Broker, { config }: Context) =>
@@ -165,6 +172,9 @@ function findUnderMinimum(context: Context): OwnFinding | undefined {
     text: `no new write can be committed, because the ISR has only ${names(...metadata.isr)}, and the minimum is ${getMinIsr(config, members)}`,
     remark: config.acks === '1' ? 'With acks=1, writes still get an OK, but no client can read them' : undefined,
   })
+  const labels = [
+    { text: 'cannot commit', detail: `ISR of ${metadata.isr.length}, needs ${getMinIsr(config, members)}` },
+  ]
   return {
     kind: 'blocked',
     at: change.at,
@@ -172,6 +182,7 @@ function findUnderMinimum(context: Context): OwnFinding | undefined {
     nodes: [primary.id],
     events: [change.id],
     describe,
+    labels,
   }
 }
 
@@ -335,20 +346,33 @@ function explainUncommitted(statement: Statement, context: Context) {
   const { metadata, members } = primary.context
   const isTooSmall = isUnderMinimum(primary, context)
   const peers = getAwaited(isTooSmall ? members : metadata.isr, primary, request)
-  const cause = describeObstacle(
-    { node: primary.id, peers, since: request.calledAt, until: at, needs: isReplication },
-    context,
-  )
+  const wait = { node: primary.id, peers, since: request.calledAt, until: at, needs: isReplication }
+  const cause = describeObstacle(wait, context)
   if (!cause) return undefined
 
   const name = names(primary.id)
+  const labels = [
+    {
+      nodes: [primary.id],
+      text: 'cannot commit',
+      detail: `lacks ${names(...peers)}`,
+      until: getEndOfWait(statement, context),
+    },
+  ]
+  const missing = findMissing(wait, context)
   if (isTooSmall)
-    return because(fact, `${name} needs at least ${getMinIsr(config, members)} in-sync replicas, and ${cause}`)
+    return {
+      text: because(fact, `${name} needs at least ${getMinIsr(config, members)} in-sync replicas, and ${cause}`),
+      labels,
+      missing,
+    }
 
   const obstacle = describeMissingController(primary, at, context)
   return {
     text: because(fact, `${name} must wait for its whole ISR, and ${cause}`),
     remark: obstacle && `Only the controller can shrink the ISR, and ${obstacle}`,
+    labels,
+    missing,
   }
 }
 
@@ -369,7 +393,7 @@ function explainNoPrimary(statement: Statement, context: Context) {
   const reason = `only the controller can elect a new primary, and ${obstacles[0]}`
   // A server that gets the request rejects it, so silence has another cause.
   const lost = statement.kind === 'blocked' && explainLostRequest(statement, context)
-  return lost ? { text: lost, remark: reason } : because(fact, reason)
+  return lost ? { ...lost, remark: reason } : because(fact, reason)
 }
 
 /** Returns the primary that has acknowledged a write, as it was when it sent the OK. */

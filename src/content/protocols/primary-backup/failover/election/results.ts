@@ -263,6 +263,10 @@ function findConflictingWrites(context: Context): OwnFinding | undefined {
     }
   }
   const events = [first, second].flatMap(({ returnId }) => returnId ?? [])
+  const labels = [
+    { nodes: [older.id], text: 'primary', detail: `acknowledged ${formatRequest(first)}` },
+    { nodes: [newer.id], text: 'primary', detail: `acknowledged ${formatRequest(second)}` },
+  ]
   return {
     kind: 'split-brain',
     at,
@@ -270,6 +274,7 @@ function findConflictingWrites(context: Context): OwnFinding | undefined {
     nodes: [older.id, newer.id],
     events,
     describe,
+    labels,
   }
 }
 
@@ -332,7 +337,8 @@ function findVacancy(context: Context): OwnFinding | undefined {
   if (last?.note === 'steppedDown' && run.notes('steppedDown').find(({ node }) => node === last.node) === last) {
     const describe = () =>
       `${names(last.node)} stepped down without replies from a majority of the voters, and no server accepts writes`
-    return { ...vacancy, at: last.at, nodes: [last.node], events: [last.id], describe }
+    const labels = [{ text: 'stepped down', detail: 'there is no primary', isNotice: true }]
+    return { ...vacancy, at: last.at, nodes: [last.node], events: [last.id], describe, labels }
   }
   if (last) return undefined
 
@@ -342,26 +348,36 @@ function findVacancy(context: Context): OwnFinding | undefined {
     const candidate = String(refusal.values['candidate'])
     const describe = () =>
       `${names(refusal.node)} is excluded from promotion, and does not vote for ${names(candidate)}, whose log is behind`
-    return { ...vacancy, at: refusal.at, nodes: [refusal.node, candidate], events: [refusal.id], describe }
+    const labels = [{ nodes: [candidate], text: 'is not elected', detail: 'its log is behind' }]
+    return { ...vacancy, at: refusal.at, nodes: [refusal.node, candidate], events: [refusal.id], describe, labels }
   }
 
   const reason = describeNoCandidate(from, context)
-  return reason === undefined ? undefined : { ...vacancy, at: from, nodes: [], describe: () => reason }
+  const labels = [{ nodes: getRunningServers(from, context).map(({ id }) => id), text: 'has no primary' }]
+  return reason === undefined ? undefined : { ...vacancy, at: from, nodes: [], describe: () => reason, labels }
 }
 
 /** Explains a write whose primary gets replies from the arbiter, but from no server with data. */
-function explainMissingCopy({ kind, request, at }: Statement, context: Context): string | undefined {
+function explainMissingCopy({ kind, request, at }: Statement, context: Context): Wording | undefined {
   const { config, from, names, formatRequest } = context
   const since = Math.max(at, from)
   const [primary] = getPrimaries(since, context)
   if (kind !== 'blocked' || !primary || !request || !hasWrite(primary, request.op.id)) return undefined
 
   const { need } = getCommitQuorum(primary, config)
-  const arrivals = getArrivals(primary.id, { since, until: getNextActionTime(since, context) }, context)
+  const until = getNextActionTime(since, context)
+  const arrivals = getArrivals(primary.id, { since, until }, context)
   const arbiter = arrivals.find(({ message }) => message.type === 'arbiterAck')?.messageId.from
   if (need === 1 || arbiter === undefined || arrivals.some(({ message }) => message.type === 'shipAck'))
     return undefined
-  return `${names(primary.id)} needs ${need} copies to commit ${formatRequest(request)}, but only ${names(arbiter)} replies, an arbiter that votes but stores no data`
+
+  return {
+    text: `${names(primary.id)} needs ${need} copies to commit ${formatRequest(request)}, but only ${names(arbiter)} replies, an arbiter that votes but stores no data`,
+    labels: [
+      { nodes: [primary.id], text: 'cannot commit', detail: `1 copy, needs ${need}`, until },
+      { nodes: [arbiter], text: 'stores no data', isNotice: true },
+    ],
+  }
 }
 
 function explainFallback(statement: Statement, context: Context): Wording | undefined {

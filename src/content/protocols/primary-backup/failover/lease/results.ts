@@ -156,6 +156,14 @@ function findOutage(context: Context): OwnFinding | undefined {
       remark: stall,
     }
   }
+  const backups = getRunningServers(at, context)
+    .filter(hasLog)
+    .map(({ id }) => id)
+  const labels = [
+    demotion
+      ? { nodes: [demotion.node], text: 'no lease, no primary', detail: 'demoted itself' }
+      : { nodes: backups, text: 'has no primary' },
+  ]
   return {
     kind: 'blocked',
     at,
@@ -163,6 +171,7 @@ function findOutage(context: Context): OwnFinding | undefined {
     nodes: [getStore(context)],
     events: demotion && [demotion.id],
     describe,
+    labels,
   }
 }
 

@@ -3,24 +3,19 @@ import { Run } from '#runtime/run.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
-import { findViolationNodePath, getViolationSpotlight } from './violation-line.ts'
+import { findRunHighlight } from '#view-model/results/highlight.ts'
 import { advanceTestRunToMs } from '../../testing/run.ts'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
-const conflictAt = (source: Run, ms: number) => findViolationNodePath(source, advanceTestRunToMs(source, ms).moment)
+const conflictAt = (source: Run, ms: number) =>
+  findRunHighlight(source, advanceTestRunToMs(source, ms).moment).marks.find((mark) => mark.is === 'conflict')?.nodes
 
 test('connects the two nodes involved in the latest violation', () => {
   expect(conflictAt(run, 5000)).toBeUndefined()
   expect(conflictAt(run, 5600)).toEqual(['n1', 'n2'])
   // No line while the caption cue is about something else.
   expect(conflictAt(run, 6100)).toBeUndefined()
-  expect(conflictAt(run, 9000)).toEqual(['c1', 'n1'])
-})
-
-test('keeps all stored data undimmed if a client is in the conflict', () => {
-  expect(getViolationSpotlight(['c1', 'n1'], run).stores).toBe(true)
-  expect(getViolationSpotlight(['n1', 'n2'], run).stores).toBe(false)
 })
 
 test('in an edited run, shows the line as long as the violation lasts', () => {

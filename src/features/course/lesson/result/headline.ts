@@ -1,0 +1,60 @@
+/** What the caption and Why? may say of a result. They leave out all that could answer an open question. */
+import { resultLabels } from '#core/engine/protocol/results.ts'
+import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
+import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { getPlainCaption, type StageCaption } from '#view-model/narration/caption.ts'
+import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { isSpoiler, MILD_KINDS, type Remark, type Result } from '#view-model/results/result.ts'
+import { toViolationResult } from '#view-model/results/violation-result.ts'
+import { getViolatedProperties } from '#view-model/narration/verdict-summary.ts'
+import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
+import { formatViolationTime } from '#view-model/scene/text/format.ts'
+
+/** A result as the main text of a caption. */
+export interface Headline {
+  readonly result: Result
+  readonly name: string | undefined
+  /** The short forms of the remarks that must not be missed. */
+  readonly tags: readonly string[]
+  readonly hasWhy: boolean
+}
+
+export interface CaptionModel extends StageCaption {
+  readonly headline?: Headline | undefined
+}
+
+const hasOpenQuestion = (player: Player): boolean =>
+  getUnansweredQuestions(player.run().plan, player.session()).length > 0
+
+/** The name of a scenario's end compares it with the original run. */
+export const getResultName = ({ kind, isEnding }: Result, player: Player): string | undefined =>
+  isEnding && hasOpenQuestion(player) ? undefined : resultLabels[kind]
+
+export const getShownRemarks = ({ remarks }: Result, player: Player): readonly Remark[] =>
+  hasOpenQuestion(player) ? remarks.filter((remark) => !isSpoiler(remark)) : remarks
+
+export const toHeadline = (result: Result, player: Player): Headline => ({
+  result,
+  name: getResultName(result, player),
+  tags: [...new Set(getShownRemarks(result, player).flatMap(({ tag }) => tag ?? []))],
+  hasWhy: !MILD_KINDS.has(result.kind) || result.remarks.length > 0,
+})
+
+/** Returns the run's own caption. A violation looks like the result of a fault. */
+export function buildNarration(player: Player): CaptionModel {
+  const run = player.run()
+  const { moment } = player.getState()
+  const caption = getPlayerCaption(player)
+  const verdict = caption.check && getViolatedProperties(run, moment).find(({ check }) => check === caption.check)
+  if (!verdict) return caption
+
+  const isAuthored = getCaptionCues(run.plan).length > 0
+  if (isOutcomeHidden(player)) return isAuthored ? caption : getPlainCaption('A question follows.')
+
+  const result = toViolationResult(verdict, run, moment)
+  const heading = `${getPropertyName(verdict)} · violated at ${formatViolationTime(verdict, run.plan)}`
+  const named = { ...caption, heading, headline: toHeadline(result, player) }
+  return isAuthored ? named : { ...named, text: result.sentence, detail: '' }
+}

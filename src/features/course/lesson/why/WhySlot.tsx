@@ -1,0 +1,24 @@
+import { useEffect } from 'react'
+import { getShownRunEntry } from '#runtime/player/run-list.ts'
+import { hasSameEvents } from '#runtime/player/pacer.ts'
+import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { dismissWhy, useWhyStore, type Why } from '#ui/state/why.ts'
+
+const WhyPanel = lazyComponent<'WhyPanel', { why: Why }>(() => import('./WhyPanel.tsx'), 'WhyPanel')
+
+/** Shows Why? while it is open. It closes when its run changes, or when the user asks for something else in its place. */
+export function WhySlot() {
+  const player = usePlayer()
+  const { why } = useWhyStore()
+  const isOfRun = why?.player === player && hasSameEvents(getShownRunEntry(why.origin).run.plan, player.run().plan)
+  useEffect(() => (isOfRun ? undefined : dismissWhy()), [why, isOfRun])
+
+  const inspectorKey = useUiStore((ui) =>
+    JSON.stringify([ui.tab, ui.isInspectorOpen, ui.tab === 'node' && ui.selection]),
+  )
+  useEffect(() => dismissWhy, [inspectorKey])
+
+  return isOfRun && <WhyPanel why={why} />
+}

@@ -1,0 +1,19 @@
+import { loadResultRules } from '#content/protocol-displays.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getRunKey } from '#ui/state/result-worker.ts'
+import { showWhy } from '#ui/state/why.ts'
+import type { Result } from '#view-model/results/result.ts'
+import { listSteps } from '#view-model/results/why/steps.ts'
+import { listCueSteps } from './cue-steps.ts'
+
+/** Lists the events that led to a result. Without a result, it lists a scenario's main captions. */
+export async function openWhy(player: Player, result: Result | undefined): Promise<void> {
+  const run = player.run()
+  const { protocol, scenario } = run.plan
+  // The rules describe the original algorithm.
+  const rules = protocol.isChanged ? undefined : await loadResultRules(scenario.protocol)
+  if (getRunKey(player.run().plan) !== getRunKey(run.plan)) return
+
+  const steps = result ? listSteps(result, run, rules) : listCueSteps(run)
+  showWhy({ player, result, steps, origin: player.session() })
+}

@@ -1,0 +1,17 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { renderStaticStage } from './static-stage.ts'
+import { advanceTestRunToMs } from './testing/run.ts'
+
+const run = await loadLibraryRunForTest('E3')
+const BOX = { width: 700, height: 400, scale: 1 }
+
+test('a still picture shows the lost writes, unless it hides the outcome', async () => {
+  const { at } = advanceTestRunToMs(run, 9000).moment
+  const shown = await renderStaticStage(run, at, BOX)
+  const hidden = await renderStaticStage(run, at, BOX, { spoilerGuard: { hidden: new Set() } })
+
+  expect(shown.markup).toContain('10 writes lost')
+  expect(hidden.markup).not.toContain('mark-plate')
+})

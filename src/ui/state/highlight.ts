@@ -1,0 +1,82 @@
+/** The one result that a player's caption, figures and timeline show. */
+import { isSameJsonValue } from '#lib/json-equality.ts'
+import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { toHighlight } from '#view-model/results/highlight.ts'
+import type { Result } from '#view-model/results/result.ts'
+import { findViolationResult } from '#view-model/results/violation-result.ts'
+import { isTrueAt, NO_HIGHLIGHT, type Highlight, type Mark } from '#view-model/scene/highlight.ts'
+import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
+
+/** Each source is asked about the playhead, and returns `undefined` if the caption there is about something else. */
+interface Sources {
+  /** The result of the user's edit, which is `null` until it is known. */
+  readonly edit?: (() => Result | null | undefined) | undefined
+  /** The marks of the chosen step of Why? */
+  readonly step?: (() => readonly Mark[] | undefined) | undefined
+}
+
+interface Shown {
+  sources: Sources
+  highlight: Highlight
+  readonly listeners: Set<() => void>
+}
+
+const getShown = memoizeWeak((_: Player): Shown => ({ sources: {}, highlight: NO_HIGHLIGHT, listeners: new Set() }))
+
+export function setHighlightSources(player: Player, sources: Sources): void {
+  const shown = getShown(player)
+  shown.sources = { ...shown.sources, ...sources }
+  for (const listener of shown.listeners) listener()
+}
+
+/** Returns the result of the user's edit, or else the run's own violation. */
+export function getShownResult(player: Player): Result | undefined {
+  const ofEdit = getShown(player).sources.edit?.()
+  if (ofEdit !== undefined) return ofEdit ?? undefined
+  if (isOutcomeHidden(player)) return undefined
+
+  return findViolationResult(player.run(), player.getState().moment, () => getPlayerCaption(player))
+}
+
+function findHighlight(player: Player): Highlight {
+  const marks = getShown(player).sources.step?.()
+  if (marks) return { marks, earlier: [] }
+
+  const result = getShownResult(player)
+  return !result && isOutcomeHidden(player) ? NO_HIGHLIGHT : toHighlight(result, player.run(), player.getState().moment)
+}
+
+const highlightCache = createWeakCache<Highlight>()
+
+/** Returns the same object while the highlight is unchanged. It runs the checkers, so do not call it in every frame. */
+export function getHighlight(player: Player): Highlight {
+  const shown = getShown(player)
+  const next = highlightCache(player, [player.session(), player.getState(), shown.sources], () => findHighlight(player))
+
+  if (!isSameJsonValue(next, shown.highlight)) shown.highlight = next
+  return shown.highlight
+}
+
+/** Calls `onChange` with each new highlight, but not with the present one. Returns an unsubscribe function. */
+export function subscribeHighlight(player: Player, onChange: (highlight: Highlight) => void): () => void {
+  let last = getHighlight(player)
+  const poll = (): undefined => {
+    const next = getHighlight(player)
+    if (next === last) return
+    last = next
+    onChange(next)
+  }
+
+  const { listeners } = getShown(player)
+  listeners.add(poll)
+  const cleanups = [
+    () => listeners.delete(poll),
+    subscribeThrottled(player, poll),
+    // A mark must not outlast its truth until the next poll.
+    player.onFrame((at) => last.marks.every((mark) => isTrueAt(mark, at)) || poll()),
+  ]
+  return () => cleanups.forEach((cleanup) => cleanup())
+}

@@ -1,0 +1,69 @@
+/** The state of Why?, which lists the events that led to a result. */
+import { create } from 'zustand'
+import type { Player } from '#runtime/player/player.ts'
+import { seekToMoment, type PlayerSession } from '#runtime/player/session.ts'
+import type { Result } from '#view-model/results/result.ts'
+import type { Step } from '#view-model/results/why/steps.ts'
+import { setHighlightSources } from './highlight.ts'
+
+export interface Why {
+  readonly player: Player
+  /** A scenario that ends without a violation has only steps. */
+  readonly result: Result | undefined
+  readonly steps: readonly Step[]
+  /** The session in which it was opened. Closing returns there from a step. */
+  readonly origin: PlayerSession
+  /** The index of the step that was chosen last. */
+  readonly chosen?: number
+}
+
+export const useWhyStore = create<{ readonly why: Why | undefined }>()(() => ({ why: undefined }))
+
+export const useIsWhyOpen = (): boolean => useWhyStore(({ why }) => why !== undefined)
+
+/** Returns the chosen step, as long as the playhead rests on it. */
+export function getShownStep({ player, steps, chosen = -1 }: Why): Step | undefined {
+  const { moment, status } = player.getState()
+  const step = steps[chosen]
+  return status !== 'playing' && step?.at === moment.at && step.step === moment.step ? step : undefined
+}
+
+export function showWhy(why: Why): void {
+  useWhyStore.setState({ why })
+  setHighlightSources(why.player, { step: () => getShownStep(why)?.marks })
+}
+
+export function chooseStep(why: Why, chosen: number): void {
+  const step = why.steps[chosen]
+  if (!step) return
+
+  why.player.pause()
+  why.player.seekToMoment({ at: step.at, step: step.step })
+  showWhy({ ...why, chosen })
+}
+
+/** Closes the list, and leaves the playhead where it is. */
+export function dismissWhy(): void {
+  const { why } = useWhyStore.getState()
+  if (!why) return
+
+  useWhyStore.setState({ why: undefined })
+  setHighlightSources(why.player, { step: undefined })
+}
+
+/** Closes the list, and returns from a step to the result. */
+export function closeWhy(why: Why): void {
+  const { player, origin } = why
+  if (getShownStep(why)) {
+    const session = seekToMoment(player.session(), origin.moment, origin.exactAt)
+    player.setSession({ ...session, placed: origin.placed, stop: origin.stop }, false)
+  }
+  dismissWhy()
+}
+
+/** Follows a clicker through the steps. The list closes beyond either end. */
+export function stepThroughWhy(why: Why, direction: 1 | -1): void {
+  const next = (why.chosen ?? -1) + direction
+  if (why.steps[next]) chooseStep(why, next)
+  else closeWhy(why)
+}

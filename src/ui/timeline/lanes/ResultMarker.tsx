@@ -1,0 +1,26 @@
+import type { CSSProperties } from 'react'
+import { resultLabels } from '#core/engine/protocol/results.ts'
+import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
+import { getShownResult } from '#ui/state/highlight.ts'
+import { useHighlight } from '#ui/state/useHighlight.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { UNSAFE_KINDS, type Result } from '#view-model/results/result.ts'
+
+interface ResultMarkerProps {
+  readonly size: number
+  readonly place: (result: Result) => CSSProperties
+}
+
+/** Marks the time of the result that the figure shows. The marks of other violations then become quiet. */
+export function ResultMarker({ size, place }: ResultMarkerProps) {
+  const player = usePlayer()
+  const result = useHighlight(player).marks.length > 0 && getShownResult(player)
+  if (!result || result.marks.length === 0 || result.isEnding) return null
+
+  const { kind, since } = result
+  return (
+    <span className="lanes-result" title={resultLabels[kind]} data-kind={kind} data-at={since} style={place(result)}>
+      {UNSAFE_KINDS.has(kind) ? <ViolationIcon size={size} /> : <Icon name="flag" size={size} />}
+    </span>
+  )
+}

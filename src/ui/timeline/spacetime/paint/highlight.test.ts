@@ -1,0 +1,97 @@
+import { beforeAll, expect, test, vi } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { LabelMark, LossMark, Mark } from '#view-model/scene/highlight.ts'
+import { isRectWithin, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
+import {
+  getFollowedLeft,
+  layOutDiagram,
+  scrollDiagram,
+  type DiagramExtent,
+} from '#view-model/scene/spacetime/figure-layout.ts'
+import { fitMarks, revealMarks } from '#view-model/scene/spacetime/mark-framing.ts'
+import { layOutHighlight } from '#view-model/spacetime/highlight/layout.ts'
+import { getViewRect, type PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { getCrackAreas } from '#view-model/spacetime/paint/partitions.ts'
+import { getTexts } from '../testing/drawn-texts.ts'
+import { createRun, getInput, toSvg } from '../testing/test-painter.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('document', { createElement: () => ({ getContext: () => null }) })
+  return () => void vi.unstubAllGlobals()
+})
+
+async function markPaxos(marks: readonly Mark[], script: Scenario['script'] = []): Promise<PaintInput> {
+  const run = await createRun({ ...(await loadScenario('paxos')), script })
+  return { ...getInput(run, run.plan.endsAt), highlight: { marks, earlier: [] } }
+}
+
+const label = (node: string, since = 0): LabelMark => ({ is: 'label', look: 'wrong', node, text: 'chose X', since })
+
+const loss = (write: string, status: LossMark['status'] = 'lost'): LossMark => ({
+  is: 'loss',
+  status,
+  write,
+  text: 'x = 1',
+  client: 'c1',
+  server: 'n1',
+  response: undefined,
+  event: undefined,
+  since: 0,
+})
+
+const listPlates = (input: PaintInput) => layOutHighlight(input).callouts.flatMap(({ plate }) => plate ?? [])
+
+test('a mark names its node, even if the node has no lane', async () => {
+  const message = { is: 'message', from: 'n3', to: 'c2', text: 'response', fate: 'blocked', since: 0 } as const
+  const plates = listPlates(await markPaxos([label('n1'), label('c2'), message]))
+  expect(plates.map(({ text }) => text)).toEqual(['S1: chose X', 'Ben: chose X', 'S3 → Ben: response blocked'])
+})
+
+test.each([
+  ['S1: x = 1 lost', [loss('1')], 'x = 1'],
+  ['S1: x = 1 unavailable', [loss('1', 'unavailable')], undefined],
+  ['S1: 2 writes lost', [loss('1'), loss('2')], undefined],
+])('only a lost value is struck out: %s', async (text, marks, struck) => {
+  const [plate] = listPlates(await markPaxos(marks))
+  expect(plate?.text).toBe(text)
+  expect(plate?.struck && text.slice(plate.struck.start, plate.struck.end)).toBe(struck)
+})
+
+test('a plate stays in view, and points to an event that has scrolled away', async () => {
+  const input = await markPaxos([label('n1')])
+  const scrolled = { ...input, coords: scrollDiagram(input.coords, 500) }
+  const [callout] = layOutHighlight(scrolled).callouts
+  expect(callout?.anchor.beyond).toBe(-1)
+  expect(callout?.plate && isRectWithin(callout.plate.rect, getViewRect(scrolled))).toBe(true)
+})
+
+test('no text touches a handle, or the cracks around a lane', async () => {
+  const input = await markPaxos(
+    [label('n1'), label('n2')],
+    [{ atMs: 0, do: 'partition', sides: [['n1', 'n3', 'c1', 'c2'], ['n2']] }],
+  )
+  const handles = [{ left: 100, right: 140, top: 0, bottom: input.coords.height }]
+  const areas = [...handles, ...getCrackAreas(input, input.now)]
+  const covered = getTexts(toSvg({ ...input, handles })).filter(({ letters }) =>
+    letters.some((letter) => areas.some((area) => rectsOverlap(area, letter))),
+  )
+  expect(areas).toHaveLength(3)
+  expect(covered).toEqual([])
+})
+
+test('a figure zooms out to both halves of a violation, but playback leaves old marks behind', async () => {
+  const { model, now } = await markPaxos([])
+  const view = { width: 1080, height: 630, scale: 1, isCausal: true, hidesRoutine: true }
+  const layOut = (size: DiagramExtent) => layOutDiagram(model, size, view)
+  const extent = { columns: model.columns.width * 0.6, span: 0, headingRows: 2 }
+
+  const halves = { model, marks: [label('n1'), label('n2', now)] }
+  expect(revealMarks(halves, 0, 0, layOut(extent))).toBeGreaterThan(0)
+  expect(revealMarks(halves, 0, 0, layOut(fitMarks(halves, extent, layOut)))).toBe(0)
+
+  const old = { model, marks: [label('n1')] }
+  const followed = getFollowedLeft(model, layOut(extent).coords, now)
+  expect(revealMarks(old, followed, followed, layOut(extent))).toBe(0)
+  expect(revealMarks({ ...old, now }, followed, followed, layOut(extent))).toBe(followed)
+})

@@ -1,0 +1,51 @@
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import type { Run } from '#runtime/run.ts'
+import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
+import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import { isTrueAt, NO_HIGHLIGHT, type Highlight, type Mark } from '#view-model/scene/highlight.ts'
+import { getLossMarks } from './marks/losses.ts'
+import { getViolationMarks } from './marks/violation.ts'
+import type { Result } from './result.ts'
+import { findViolationResult } from './violation-result.ts'
+import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
+
+/** Returns the highlight of a result, with the run's other harm up to `moment`. */
+export function toHighlight(result: Result | undefined, run: Run, moment: RunMoment): Highlight {
+  if (getNodesWithHiddenState(run.plan)) return NO_HIGHLIGHT
+
+  const hasConflictLine = run.plan.scenario.stage?.thread !== false
+  const isDrawn = (mark: Mark) => isTrueAt(mark, moment.at) && (hasConflictLine || mark.is !== 'conflict')
+  const marks = result?.marks.filter(isDrawn) ?? []
+  const violations = listToldViolations(run, moment)
+    .filter(({ check }) => check !== DURABILITY_CHECK && check !== result?.check)
+    .flatMap((verdict) => getViolationMarks(verdict, run, moment))
+
+  const taken = new Set(marks.map(getPlace))
+  const earlier: Mark[] = []
+  for (const mark of [...getLossMarks(run, moment), ...violations].filter(isDrawn)) {
+    if (!taken.has(getPlace(mark))) earlier.push(mark)
+    taken.add(getPlace(mark))
+  }
+  return { marks, earlier }
+}
+
+/** A scenario's author chooses when a violation is revealed. */
+function listToldViolations(run: Run, moment: RunMoment) {
+  const { violated } = getRunVerdictSummary(run, moment)
+  const cues = getCaptionCues(run.plan)
+  if (cues.length === 0) return violated
+
+  const told = cues.findLast(({ at, isBroken }) => isBroken && at <= moment.at)
+  return told ? violated.filter(({ since = 0 }) => since <= told.at) : []
+}
+
+/** Only one mark is drawn in each place. */
+function getPlace(mark: Mark): string {
+  if (mark.is === 'label') return `node ${mark.node}`
+  return mark.is === 'loss' ? `write ${mark.write}` : mark.is
+}
+
+/** Returns the highlight for a picture that has no player, and so no result of an edit. */
+export const findRunHighlight = (run: Run, moment: RunMoment): Highlight =>
+  toHighlight(findViolationResult(run, moment), run, moment)

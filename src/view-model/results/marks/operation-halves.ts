@@ -1,0 +1,113 @@
+import type { VerdictEvidence } from '#core/checkers/verdict.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Value, ViolationHalf } from '#core/engine/protocol.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import {
+  formatOperationRecord,
+  formatOpValue,
+  formatRequest,
+  formatTransactionSteps,
+} from '#view-model/scene/text/requests.ts'
+
+/** The halves of a violation that only the clients can see, such as a stale read and the write that it missed. */
+
+export interface LocatedHalf extends ViolationHalf {
+  /** The trace id of the event that shows it. */
+  readonly event?: number | undefined
+}
+
+interface History {
+  readonly plan: RunPlan
+  readonly operations: readonly OperationRecord[]
+}
+
+type Words = Pick<ViolationHalf, 'text' | 'detail'>
+
+export function getOperationHalves(evidence: VerdictEvidence, history: History): readonly LocatedHalf[] {
+  const ids = new Set(evidence.operations)
+  const involved = history.operations.filter(({ op }) => ids.has(op.id))
+  const culprit = involved.find(({ returnId }) => returnId === evidence.trace) ?? involved.at(-1)
+  if (!culprit) return []
+
+  const toHalf = (record: OperationRecord, words?: Partial<Words>): LocatedHalf => ({
+    node: record.client,
+    event: record.outcome === 'ok' ? record.returnId : record.callId,
+    ...(record.op.key !== undefined && { items: [record.op.key] }),
+    ...describeOperation(record, history.plan),
+    ...words,
+  })
+
+  const isRead = culprit.outcome === 'ok' && getSemantics(culprit, history.plan) === 'read'
+  const earlier = isRead ? involved.filter((other) => precedes(other, culprit)) : []
+  const updates = earlier.filter((other) => getSemantics(other, history.plan) !== 'read')
+  for (const other of new Set([...updates.toReversed(), ...earlier.toReversed()])) {
+    const miss = describeMissedElement(culprit, other, history) ?? describeStaleValue(culprit, other, history)
+    if (miss) return [toHalf(other), toHalf(culprit, miss)]
+  }
+
+  const last = toHalf(culprit)
+  const others = involved
+    .filter((other) => other.client !== culprit.client || other.callId < culprit.callId)
+    .map((other) => toHalf(other))
+  const counterpart = others.findLast(({ node, text }) => node !== last.node && text !== last.text) ?? others.at(-1)
+  return counterpart ? [counterpart, last] : [last]
+}
+
+const getSemantics = (record: OperationRecord, { protocol }: RunPlan) =>
+  protocol.operations.find(({ op }) => op === record.op.op)?.semantics
+
+/** Returns true if `first` had succeeded before `second` began, on the same key. */
+const precedes = (first: OperationRecord, second: OperationRecord): boolean =>
+  first.outcome === 'ok' && first.op.key === second.op.key && (first.returnId ?? Infinity) < second.callId
+
+const toList = (value: Value | undefined): readonly Value[] => (Array.isArray(value) ? value : [])
+
+function describeMissedElement(read: OperationRecord, earlier: OperationRecord, { plan }: History) {
+  if (!Array.isArray(read.value)) return undefined
+
+  const isInsertion = ['append', 'add'].includes(getSemantics(earlier, plan) ?? '')
+  const known = isInsertion ? [earlier.op.value] : toList(earlier.value)
+  const returned = new Set(read.value.map(formatOpValue))
+  const missed = known.map(formatOpValue).find((element) => !returned.has(element))
+  return missed === undefined ? undefined : { text: `read missed ${missed}` }
+}
+
+/** A value is stale only if each write of it had ended before the write of the other value began. */
+function describeStaleValue(read: OperationRecord, earlier: OperationRecord, { plan, operations }: History) {
+  const isWrite = (record: OperationRecord) => getSemantics(record, plan) === 'write'
+  const listWritesOf = ({ op, value }: OperationRecord) =>
+    operations.filter((other) => other.op.key === op.key && other.op.value === value && isWrite(other))
+
+  const older = listWritesOf(read)
+  const newer = isWrite(earlier) ? [earlier] : listWritesOf(earlier)
+  const areKnown = newer.length > 0 && (older.length > 0 || read.value === null)
+  const isStale = areKnown && older.every((old) => newer.every((write) => precedes(old, write)))
+  if (!isStale) return undefined
+
+  // A client that has both halves needs the detail for the earlier one.
+  const hasBothHalves = earlier.client === read.client
+  return hasBothHalves ? { text: `stale read: ${formatEntry(read.op.key, read.value)}` } : { detail: 'stale' }
+}
+
+function describeOperation(record: OperationRecord, plan: RunPlan): Words {
+  const { op, outcome, value = null } = record
+  if (outcome === 'failed') return { text: `${formatRequest(op, plan)} failed` }
+  if (outcome !== 'ok') return { text: `sent ${formatRequest(op, plan)}` }
+
+  const semantics = getSemantics(record, plan)
+  if (semantics === 'txn') return describeTransaction(toList(value))
+  if (semantics === 'read') return { text: `read ${formatEntry(op.key, value)}` }
+  if (semantics === 'write') return { text: `wrote ${formatEntry(op.key, op.value)}` }
+  if (semantics === 'append') return { text: `appended ${formatOpValue(op.value)}` }
+  if (semantics === 'add') return { text: `added ${formatOpValue(op.value)}` }
+  return { text: formatOperationRecord(record, plan) }
+}
+
+const formatEntry = (key: string | undefined, value: Value = null): string =>
+  key && value !== null ? `${key} = ${formatOpValue(value)}` : formatOpValue(value)
+
+/** Names the last step of a transaction, and its first as the detail. */
+function describeTransaction(steps: readonly Value[]): Words {
+  const text = formatTransactionSteps(steps.slice(-1))
+  return steps.length > 1 ? { text, detail: `first ${formatTransactionSteps(steps.slice(0, 1))}` } : { text }
+}

@@ -1,0 +1,86 @@
+import { formatDisclaimer, type Verdict } from '#core/checkers/verdict.ts'
+import { resultLabels } from '#core/engine/protocol/results.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import { captionCueAt, getCaptionCues } from '#runtime/player/caption-pacing.ts'
+import type { Run } from '#runtime/run.ts'
+import { getStageCaption, getViolationCaption } from '#view-model/narration/caption.ts'
+import { getViolatedProperties, isForComparison } from '#view-model/narration/verdict-summary.ts'
+import { getPropertyName, getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
+import { getMarkedNodes } from '#view-model/scene/highlight.ts'
+import { getViolationMarks } from './marks/violation.ts'
+import { remark, type Remark, type Result } from './result.ts'
+import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+
+/**
+ * Returns the result of a run that has no edit to compare, such as a scenario or a counterexample. That is the violation
+ * that its caption names, or else the latest one that lasts.
+ */
+export function findViolationResult(
+  run: Run,
+  moment: RunMoment,
+  getCaption = () => getStageCaption(run, moment),
+): Result | undefined {
+  const violated = getViolatedProperties(run, moment)
+  if (violated.length === 0) return undefined
+
+  const { check } = getCaption()
+  const verdict = violated.find((other) => other.check === check) ?? findLasting(violated, run, moment)
+  return verdict && toViolationResult(verdict, run, moment)
+}
+
+const getStart = ({ again, at = 0 }: Verdict) => again?.at ?? at
+
+function findLasting(violated: readonly Verdict[], { plan }: Run, moment: RunMoment): Verdict | undefined {
+  const isAuthored = getCaptionCues(plan).length > 0
+  if (isAuthored && !captionCueAt(plan, moment.at)?.isBroken) return undefined
+
+  const isFailure = (verdict: Verdict) => isAuthored || !isForComparison(verdict, plan) || verdict.evidence.isCycle
+  const lasting = violated.filter((verdict) => verdict.until === undefined && isFailure(verdict))
+  return lasting.toSorted((a, b) => getStart(b) - getStart(a))[0]
+}
+
+/** `verdict` is the one at `moment`. */
+export function toViolationResult(verdict: Verdict, run: Run, moment: RunMoment): Result {
+  const { check, evidence } = verdict
+  const kind = getResultKind(verdict, run.plan.protocol)
+  const marks = getViolationMarks(verdict, run, moment)
+  const since = Math.max(getStart(verdict), ...marks.map((mark) => mark.since))
+  const [sentence = '', ...details] = describeFinding(verdict, run, moment)
+
+  const nodes = [...new Set(marks.flatMap(getMarkedNodes))]
+  const events = verdict.again ? [] : [evidence.messages ?? [], evidence.trace ?? []].flat()
+  return {
+    kind,
+    at: since,
+    since,
+    until: verdict.until ?? Infinity,
+    subject: { type: 'guarantee', id: check, nodes, events, request: evidence.operations?.[0] },
+    marks,
+    check,
+    faults: [],
+    isAnyway: false,
+    isEnding: false,
+    sentence,
+    text: `${resultLabels[kind]}: ${sentence}`,
+    remarks: [...remark('detail', details.join(' ')), ...describeGuarantee(verdict, run)],
+  }
+}
+
+/** Returns the sentences that say what has happened, without the verdict's caveats. */
+function describeFinding({ whyParts, ...verdict }: Verdict, run: Run, moment: RunMoment): readonly string[] {
+  const why = humanizeIdsAndTimes(verdict.again?.why ?? whyParts?.finding ?? verdict.why, run.plan)
+  const { text, detail } = getViolationCaption({ ...verdict, why }, run, moment)
+  return `${text} ${detail}`.trim().split(/(?<=\.) /)
+}
+
+function describeGuarantee(verdict: Verdict, { plan }: Run): readonly Remark[] {
+  const { disclaimer, assumption } = verdict.whyParts ?? {}
+  const property = `“${getPropertyName(verdict)}”`
+  const caveat = assumption && humanizeIdsAndTimes(assumption.text, plan)
+
+  return [
+    ...remark('violated', !disclaimer && `This violates ${property}.`),
+    ...remark('not-guaranteed', disclaimer && formatDisclaimer(disclaimer, property)),
+    ...remark(assumption?.scope === 'model' ? 'outside-model' : 'not-guaranteed', caveat),
+  ]
+}

@@ -1,0 +1,178 @@
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
+import { uniqueBy } from '#lib/lists.ts'
+import type { LabelMark, LossMark } from '#view-model/scene/highlight.ts'
+import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
+import { UNSAFE_KINDS, type Result } from '../result.ts'
+import { getConsequences, getEffects, getEvents, getLost, getTrigger, isLost } from './history.ts'
+import type { History, LostMessage, Note } from './history.ts'
+import { findTakeovers } from './leaders.ts'
+import { findNamedPremises, findPremises, getNotes, isRetry, pickDecision } from './premises.ts'
+
+/** Finds the events that show a result. The other steps are found by going back from these. */
+
+/** The events that one call has led to. */
+type Work = readonly TraceEvent[]
+
+/** Returns the evidence, most important first. */
+export function findEvidence(result: Result, history: History): readonly TraceEvent[] {
+  const loss = pickLoss(result)
+  const shown = loss ? followLostWrite(loss, history) : followSubject(result, history)
+  const takeovers = findTakeovers(result, shown, history)
+  const work = findUnfinishedWork(result, shown, history)
+  const lost = loss ? findLostCopies(loss, history) : findLostMessages(result, work, history)
+
+  const evidence = [...shown, ...takeovers, ...findLies(result, history), ...lost, ...findProgress(work, history)]
+  return evidence.length > 0 ? [...new Set(evidence)] : findViolatingStep(result, history)
+}
+
+/** Without other evidence, a violation is shown by what one of its nodes handles at that instant. */
+function findViolatingStep({ kind, since, subject }: Result, history: History): readonly TraceEvent[] {
+  const last = history.trace.findLast((event) => 'node' in event && subject.nodes.includes(event.node))
+  if (kind !== 'violation' || last?.at !== since) return []
+
+  const shown = show(last, history)
+  const trigger = getTrigger(last, history)
+  return shown.length === 0 && trigger.kind === 'deliver' ? [trigger] : shown
+}
+
+/** Returns the last lie of each Byzantine node. */
+function findLies({ kind }: Result, { notes }: History): readonly Note[] {
+  const lies = UNSAFE_KINDS.has(kind) ? notes.filter(({ note }) => note === 'byzantineLie') : []
+  return uniqueBy(lies.toReversed(), ({ node }) => node)
+}
+
+/** One write stands for all that are lost: the last one to get its OK. */
+function pickLoss({ marks }: Result): LossMark | undefined {
+  const losses = marks.filter((mark) => mark.is === 'loss')
+  return losses.toSorted((a, b) => (a.response ?? 0) - (b.response ?? 0)).at(-1)
+}
+
+/** Returns the note of the engine step of `event`, or else its response. */
+function show(event: TraceEvent, history: History, subjects: readonly string[] = []): readonly TraceEvent[] {
+  if (event.kind === 'note' || isLost(event)) return [event]
+
+  const notes = getNotes(event, history).filter((note) => !isRetry(note))
+  const decision =
+    pickDecision(
+      notes.filter((note) => mentions(note, subjects)),
+      history,
+    ) ?? pickDecision(notes, history)
+  if (decision) return [decision]
+
+  return getEffects(getTrigger(event, history), history).filter(({ kind }) => kind === 'return')
+}
+
+/** Some notes have only the number of a transaction. */
+const mentions = ({ values }: Note, subjects: readonly string[]): boolean =>
+  [...Object.values(values), `T${values['txn']}`].some((value) => subjects.includes(String(value)))
+
+const findRequest = (id: string | undefined, { requests }: History) => requests.find(({ op }) => op.id === id)
+
+function followLostWrite(loss: LossMark, history: History): readonly TraceEvent[] {
+  const [removal] = getEvents([loss.event], history)
+  const reply = showReply(loss, history)
+  if (!removal) return reply
+
+  return removal.kind === 'script' ? [removal, ...reply] : [...show(removal, history), ...reply]
+}
+
+/** The decision to reply says more than the arrival of the OK. */
+function showReply({ write, client, response }: LossMark, history: History): readonly TraceEvent[] {
+  const [ok] = getEvents([response], history)
+  const request = findRequest(write, history)
+  if (!ok || !request) return []
+
+  const notes = getConsequences(request.callId, history).filter((event) => event.kind === 'note')
+  const surprises = notes.filter(({ id, significance }) => id < ok.id && significance === 'surprising')
+  const decisions = [...getNotes(ok, history), ...findPremises(ok, history).filter((note) => mentions(note, [client]))]
+  return [decisions[0] ?? ok, ...surprises.slice(0, 1)]
+}
+
+function followSubject({ subject, marks }: Result, history: History): readonly TraceEvent[] {
+  const labels = marks.filter((mark) => mark.is === 'label')
+  const subjects = [subject.id ?? [], ...labels.map(({ items = [] }) => items)].flat()
+  const request = findRequest(subject.request, history)
+
+  // The halves of a violation are more exact than the checker's evidence.
+  const halves = labels.flatMap(({ event }) => event ?? [])
+  const marked = getEvents(halves.length > 1 ? halves : [...halves, ...subject.events.toReversed()], history)
+  const shown = marked.filter(({ kind }) => kind !== 'send').flatMap((event) => show(event, history, subjects))
+  const named = labels.flatMap((label) => explainLabel(label, history))
+  if (request) return [...shown, ...named, ...followRequest(request, history)]
+  if (named.length > 0) return [...shown, ...named]
+
+  const silent = subject.nodes.filter((id) => !shown.some((event) => 'node' in event && event.node === id))
+  return [...shown, ...silent.flatMap((id) => findLastNote(id, subjects, history) ?? [])]
+}
+
+const explainLabel = ({ look, node, items: [item = ''] = [] }: LabelMark, history: History): readonly Note[] =>
+  findNamedPremises({ id: Infinity, note: look, node, values: { item } }, history)
+
+const findLastNote = (id: NodeId, subjects: readonly string[], { notes }: History): Note | undefined =>
+  notes.findLast((note) => note.node === id && mentions(note, subjects))
+
+function followRequest(request: OperationRecord, history: History): readonly TraceEvent[] {
+  const { outcome, callId, returnId } = request
+  const responses = getEvents([returnId, findMissedWrite(request, history)?.returnId], history)
+  const shown = responses.flatMap((event) => show(event, history))
+  return outcome === 'ok' ? shown : [...shown, ...getEvents([callId], history)]
+}
+
+/** Returns the events of each request or command that has not succeeded. */
+function findUnfinishedWork({ kind }: Result, shown: readonly TraceEvent[], history: History): readonly Work[] {
+  const starts = kind === 'blocked' ? shown.map((event) => getTrigger(event, history)) : shown
+  return starts.filter((start) => start.kind === 'call').map(({ id }) => getConsequences(id, history))
+}
+
+/** Returns the last note of each node that some work has reached. Those that the protocol names come first. */
+function findProgress(work: readonly Work[], { premises }: History): readonly Note[] {
+  const latest = work.flatMap((events) => {
+    const notes = events.filter((event) => event.kind === 'note').filter((note) => !isRetry(note))
+    return uniqueBy(notes.toReversed(), ({ node }) => node)
+  })
+  return [...latest.filter(({ note }) => note in premises), ...latest]
+}
+
+/** Returns the last write that was acknowledged before a read began, unless the read returns its value. */
+function findMissedWrite(read: OperationRecord, { requests, plan }: History): OperationRecord | undefined {
+  if (read.outcome !== 'ok' || !isReadOnlyOp(read.op, plan.protocol)) return undefined
+
+  const write = requests.findLast(
+    ({ op, outcome, returnId = Infinity }) =>
+      op.key === read.op.key && !isReadOnlyOp(op, plan.protocol) && outcome === 'ok' && returnId < read.callId,
+  )
+  return write?.op.value === read.value ? undefined : write
+}
+
+function findLostMessages(result: Result, work: readonly Work[], history: History): readonly LostMessage[] {
+  const { kind, marks, subject, faults } = result
+  // The note of a timeout says which messages a new leader has missed.
+  if (kind === 'failover') return []
+
+  const request = findRequest(subject.request, history)
+  const missed = request && findMissedWrite(request, history)
+  if (missed) {
+    const copies = getLost(getConsequences(missed.callId, history), history)
+    return copies.filter(({ messageId }) => messageId.type === copies.at(-1)?.messageId.type)
+  }
+
+  const marked = getEvents(
+    marks.map((mark) => (mark.is === 'message' ? mark.send : undefined)),
+    history,
+  )
+  // A run stops after the loss of its last message, such as a token.
+  const lastSend = kind === 'blocked' && faults.length === 0 && history.trace.findLast((event) => event.kind === 'send')
+  const sources = [marked, getEvents(subject.events, history), work.flat(), lastSend ? [lastSend] : []]
+  const lost = sources.map((sends) => getLost(sends, history)).find(({ length }) => length > 0) ?? []
+  return uniqueBy(lost, ({ messageId: { from, to } }) => `${from} ${to}`)
+}
+
+/** Returns the first message to each server that would have replicated a write. */
+function findLostCopies({ write, server, client, event = Infinity }: LossMark, { lost, trace }: History) {
+  const copies = lost
+    .filter(({ id, messageId: { from, to } }) => id < event && from === server && to !== client)
+    .filter(({ send }) => JSON.stringify(trace[send]).includes(JSON.stringify(write)))
+  return uniqueBy(copies, ({ messageId }) => messageId.to)
+}

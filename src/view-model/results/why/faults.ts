@@ -1,0 +1,255 @@
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import { isFaultActiveAtEvent, type FaultInterval } from '#view-model/scene/fault-intervals.ts'
+import type { Mark } from '#view-model/scene/highlight.ts'
+import { UNSAFE_KINDS, type Result } from '../result.ts'
+import {
+  getEffects,
+  getEntry,
+  getEvents,
+  getFate,
+  getParent,
+  getStartOfWait,
+  getTrigger,
+  isLost,
+  type History,
+  type LostMessage,
+} from './history.ts'
+import { listTakeovers } from './leaders.ts'
+import { getPath } from './premises.ts'
+
+/** Finds the faults and repairs that the blame or the trace connects to a result. */
+
+interface Link {
+  readonly from: NodeId
+  readonly to: NodeId
+  readonly type?: string
+}
+
+/** The blame for a failure of safety comes from runs without each fault, so the trace has nothing to add. */
+const hasExactBlame = ({ kind, faults }: Result): boolean => UNSAFE_KINDS.has(kind) && faults.length > 0
+
+/** A result from a worker has copies of the script's entries. */
+const isBlamed = (action: TraceEvent, { faults }: Result, history: History): boolean =>
+  faults.some((fault) => JSON.stringify(fault) === JSON.stringify(getEntry(action, history)))
+
+/** Returns the faults that a result is blamed on, and those that its marks point to. */
+export function findFaultsOfResult(result: Result, history: History): readonly TraceEvent[] {
+  const blamed = history.actions.filter((action) => isBlamed(action, result, history))
+  if (hasExactBlame(result)) return blamed
+
+  return [...blamed, ...result.marks.flatMap((mark) => findFaultsOfMark(mark, history))]
+}
+
+function findFaultsOfMark(mark: Mark, history: History): readonly TraceEvent[] {
+  const now = history.trace.length
+  switch (mark.is) {
+    case 'message':
+      return mark.fate === 'unsent' || mark.fate === 'waiting' ? findObstacle(mark, now, history) : []
+    case 'label':
+      return getStarts(
+        getActiveFaults(now, history).filter((fault) => stopsNode(fault, mark.node)),
+        history,
+      )
+    case 'loss': {
+      // A wipe of the last copy loses a write only after those of the other copies.
+      const { response = Infinity, event = -1 } = mark
+      const wipes = history.actions.filter((action) => getEntry(action, history)?.do === 'wipe')
+      return wipes.some(({ id }) => id === event) ? wipes.filter(({ id }) => response < id && id <= event) : []
+    }
+    case 'conflict':
+      return []
+  }
+}
+
+/** Returns true for a message that was stopped by a fault that the result does not need, or that is over by then. */
+export function isUnrelatedLoss(event: TraceEvent, result: Result, history: History): boolean {
+  if (!isLost(event)) return false
+  if (getFate(event) === 'blocked' && findCauseOfLoss(event, history).length === 0) return true
+  if (!hasExactBlame(result)) return false
+  if (getFate(event) === 'dropped') return !result.faults.some((fault) => fault.do === 'drop' || 'reaching' in fault)
+
+  return findCauseOfLoss(event, history).some((fault) => !isBlamed(fault, result, history))
+}
+
+/** Returns the faults that have acted on `event`. `others` are the events that are told with it. */
+export function findFaultsOfEvent(event: TraceEvent, others: readonly TraceEvent[], result: Result, history: History) {
+  if (isLost(event)) return findCauseOfLoss(event, history)
+  if (hasExactBlame(result)) return []
+
+  const trigger = getTrigger(event, history)
+  const found = [
+    ...findCauseOfRestart(trigger, history),
+    ...findCauseOfTimeout(event, history),
+    ...findCauseOfTakeover(trigger, history),
+    ...getPath(event, history).flatMap((hop) => (hop.kind === 'deliver' ? findFaultsOfDelivery(hop, history) : [])),
+    ...(UNSAFE_KINDS.has(result.kind) ? findFaultsOfState(event, others, history) : []),
+  ]
+  return found.filter((fault) => !isSchedulerMove(history.plan, getEntry(fault, history)))
+}
+
+/** Adds the crash before each restart, and the repairs without which later events would contradict a fault. */
+export function withRepairs(events: readonly TraceEvent[], { kind }: Result, history: History): readonly TraceEvent[] {
+  const complete = new Set(events)
+  for (const fault of history.faults) {
+    const [start, end] = getEvents([fault.startedBy, fault.endedBy], history)
+    const repair = end?.kind === 'start' ? getParent(end, history) : end
+    if (!start || !repair) continue
+
+    if (fault.kind === 'down' && complete.has(repair)) complete.add(start)
+    // A wait would seem to be due to a fault that is over.
+    const isNeeded = () => kind === 'blocked' || events.some((event) => contradicts(event, fault, history))
+    if (complete.has(start) && isNeeded()) complete.add(repair)
+  }
+  return [...complete]
+}
+
+function contradicts(event: TraceEvent, fault: FaultInterval, history: History): boolean {
+  if (event.id < fault.endedBy || event.kind === 'script') return false
+  if (stopsNode(fault, event.node)) return true
+
+  return getPath(event, history).some((hop) => hop.kind === 'deliver' && obstructs(fault, hop.messageId))
+}
+
+const getActiveFaults = (id: number, { faults }: History) => faults.filter((fault) => isFaultActiveAtEvent(fault, id))
+
+const getStarts = (faults: readonly FaultInterval[], { trace }: History) =>
+  faults.flatMap(({ startedBy }) => trace[startedBy] ?? [])
+
+const isOfNode = ({ intervention, nodes }: FaultInterval, node: NodeId, ...kinds: InterventionKind[]): boolean =>
+  nodes[0] === node && kinds.some((kind) => kind === intervention?.do)
+
+const stopsNode = ({ kind, nodes }: FaultInterval, node: NodeId): boolean =>
+  (kind === 'down' || kind === 'paused') && nodes[0] === node
+
+function isOfLink({ intervention, nodes }: FaultInterval, link: Link, kind: 'cut' | 'lossy' | 'slowLink'): boolean {
+  if (intervention?.do !== kind) return false
+  if (intervention.type !== undefined && intervention.type !== link.type) return false
+
+  const [from, to] = nodes
+  return (from === link.from && to === link.to) || (!intervention.oneWay && from === link.to && to === link.from)
+}
+
+function blocks(fault: FaultInterval, link: Link): boolean {
+  if (fault.kind !== 'partition') return isOfLink(fault, link, 'cut')
+
+  const [from, to] = [link.from, link.to].map((id) => fault.sides?.find((side) => side.includes(id)))
+  return from !== undefined && to !== undefined && from !== to
+}
+
+const obstructs = (fault: FaultInterval, link: Link): boolean =>
+  blocks(fault, link) || stopsNode(fault, link.from) || stopsNode(fault, link.to)
+
+/** Returns the oldest fault that keeps messages from crossing a link at the event `id`. Later ones change nothing. */
+function findObstacle(link: Link, id: number, history: History): readonly TraceEvent[] {
+  const obstacles = getActiveFaults(id, history).filter((fault) => obstructs(fault, link))
+  return getStarts(obstacles.slice(0, 1), history)
+}
+
+/** A dropped message is told as its own fault, unless its sender crashed while sending. */
+function findCauseOfLoss(lost: LostMessage, history: History): readonly TraceEvent[] {
+  const { id, cause, messageId } = lost
+  const why = getFate(lost)
+  if (why === 'dropped') return getEvents([cause], history).filter((event) => getEntry(event, history)?.do === 'crash')
+
+  const explains = (fault: FaultInterval) => {
+    if (why === 'refused') return fault.kind === 'down' && stopsNode(fault, messageId.to)
+    if (why === 'waiting' && stopsNode(fault, messageId.to)) return true
+    return why === 'lost' ? isOfLink(fault, messageId, 'lossy') : blocks(fault, messageId)
+  }
+  const faults = getActiveFaults(id, history).filter(explains)
+  return getStarts(faults.slice(0, 1), history)
+}
+
+function findCauseOfRestart(trigger: TraceEvent, history: History): readonly TraceEvent[] {
+  if (trigger.kind !== 'start' || !trigger.isRestart) return []
+
+  const crashes = history.faults.filter(({ endedBy }) => endedBy === trigger.id)
+  return [...getStarts(crashes, history), ...getEvents([trigger.cause], history)]
+}
+
+/** Returns the messages that a node sent when it started the timer of `event`, and that were lost before the timeout. */
+export function findUnanswered(event: TraceEvent, history: History): readonly LostMessage[] {
+  const timer = getTrigger(event, history)
+  const start = getStartOfWait(timer, history)
+  if (event.kind !== 'note' || !start || !isAboutSilence(event, history)) return []
+
+  // An acknowledgement expects no response.
+  const sender = start.kind === 'deliver' ? start.messageId.from : undefined
+  const sends = getEffects(start, history).filter((effect) => effect.kind === 'send' && effect.messageId.to !== sender)
+  const isOfWait = (lost: LostMessage) => {
+    const trigger = getTrigger(lost, history)
+    const isReply = lost.messageId.to === event.node && trigger.kind === 'deliver'
+    return sends.some(({ id }) => id === (isReply ? trigger.send : lost.send))
+  }
+  return history.lost.filter((lost) => timer.cause < lost.id && lost.id < timer.id && isOfWait(lost))
+}
+
+const getTemplate = ({ note }: TraceEventOf<'note'>, { plan }: History) => plan.protocol.noteTemplates[note] ?? note
+
+/** Other timers only pace a node's work, and fire with or without a fault. */
+const isAboutSilence = (note: TraceEventOf<'note'>, history: History): boolean =>
+  /\b(no|not|only|times out|waited|expire[sd])\b/i.test(getTemplate(note, history))
+
+function findCauseOfTimeout(event: TraceEvent, history: History): readonly TraceEvent[] {
+  const timer = getTrigger(event, history)
+  if (event.kind !== 'note' || timer.kind !== 'timer' || !isAboutSilence(event, history)) return []
+
+  // The node waits for the nodes that it names, or else for the one whose message last started the timer.
+  const start = getParent(timer, history)
+  const named = history.plan.nodes.map(({ id }) => id).filter((id) => Object.values(event.values).includes(id))
+  const [peer] = named.length === 0 && start?.kind === 'deliver' ? [start.messageId.from] : named
+  const obstacles = peer === undefined ? [] : findObstacle({ from: peer, to: timer.node }, timer.id, history)
+  if (obstacles.length > 0) return obstacles
+
+  const shiftsTimer = (fault: FaultInterval) =>
+    isOfNode(fault, timer.node, 'pause', 'drift') && fault.startedBy < timer.id && timer.cause < fault.endedBy
+  return getStarts(history.faults.filter(shiftsTimer), history)
+}
+
+function findCauseOfTakeover({ id }: TraceEvent, history: History): readonly TraceEvent[] {
+  const takeovers = listTakeovers(history)
+  const next = takeovers.find(({ event }) => event === id)
+  const former = takeovers.findLast(({ event, group }) => event < id && group === next?.group)
+  return next && former ? findObstacle({ from: former.node, to: next.node }, id, history) : []
+}
+
+/** Returns the faults that have delayed, repeated or altered a message. */
+function findFaultsOfDelivery({ id, send, at, messageId }: TraceEventOf<'deliver'>, history: History) {
+  const sent = history.trace[send]
+  const isLate = sent?.kind === 'send' && at > sent.arrivesAt
+  const isAimedAtIt = (action: TraceEventOf<'script'>) => {
+    const entry = getEntry(action, history)
+    if (!entry || action.id > id) return false
+    if (action.nodes[0] !== messageId.from || action.nodes[1] !== messageId.to) return false
+    if ('type' in entry && entry.type !== messageId.type) return false
+
+    if (entry.do === 'hold') return isLate
+    return entry.do === 'duplicate' ? messageId.copy > 0 : entry.do === 'tamper' && action.id > send
+  }
+
+  const pauses = history.faults.filter((fault) => isLate && fault.to === at && isOfNode(fault, messageId.to, 'pause'))
+  return [...history.actions.filter(isAimedAtIt).slice(-1), ...getStarts(pauses, history)]
+}
+
+/** Returns the faults that have changed what a node knows: a wrong clock that it reads, and a loss of its memory. */
+function findFaultsOfState(event: TraceEvent, others: readonly TraceEvent[], history: History): readonly TraceEvent[] {
+  if (event.kind !== 'note') return []
+
+  // A timestamp can also come from the clock of a client that has written the key.
+  const writers = history.requests.filter(({ op }) => op.value !== undefined && op.key === event.values['key'])
+  const owners = [...new Set([event.node, ...writers.map(({ client }) => client)])]
+  const readsClock = /timestamp|clock/.test(getTemplate(event, history))
+  const isWrongClock = (fault: FaultInterval) => owners.some((id) => isOfNode(fault, id, 'skew', 'drift'))
+  const clocks = readsClock ? getActiveFaults(event.id, history).filter(isWrongClock) : []
+
+  const own = [event, ...others].filter((other) => other.kind === 'note' && other.node === event.node)
+  const interruptions = history.actions
+    .filter(
+      (action) => action.nodes[0] === event.node && ['crash', 'wipe'].includes(getEntry(action, history)?.do ?? ''),
+    )
+    .filter((action) => own.some(({ id }) => id < action.id) && own.some(({ id }) => id > action.id))
+  return [...getStarts(clocks, history), ...interruptions]
+}

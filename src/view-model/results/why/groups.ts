@@ -1,0 +1,63 @@
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getEntry, getFate, isLost, type History, type LostMessage, type Note } from './history.ts'
+
+/** The events of one step, in order. They are of one kind. */
+export type Group = readonly [TraceEvent, ...TraceEvent[]]
+
+/** Sorts events into steps. */
+export function groupEvents(events: readonly TraceEvent[], history: History): readonly Group[] {
+  const distinct = [...new Set(events)].filter((event) => !isImplied(event, events, history))
+
+  const groups: [TraceEvent, ...TraceEvent[]][] = []
+  for (const event of distinct.toSorted((a, b) => a.id - b.id)) {
+    // Nothing is merged across a fault.
+    const lastFault = groups.findLastIndex(([first]) => first.kind === 'script')
+    const open = groups.slice(event.kind === 'script' ? -1 : lastFault + 1)
+
+    const group = open.find((members) => members.every((member) => belongTogether(member, event, history)))
+    if (group) group.push(event)
+    else groups.push([event])
+  }
+  return groups
+}
+
+/** Returns true for an action that another event tells of, such as a drop or a command. */
+function isImplied(event: TraceEvent, events: readonly TraceEvent[], history: History): boolean {
+  const notes = events.filter((other) => other.kind === 'note')
+  if (event.kind === 'call') return notes.some(({ cause }) => cause === event.id)
+  if (event.kind !== 'script') return false
+
+  const [from, to] = event.nodes
+  const isDrop = (other: TraceEvent) =>
+    other.kind === 'undelivered' &&
+    other.why === 'dropped' &&
+    other.messageId.from === from &&
+    other.messageId.to === to
+  const isRestart = ({ step, note }: Note) =>
+    step === event.step && /restart/.test(history.plan.protocol.noteTemplates[note] ?? '')
+
+  const action = getEntry(event, history)?.do
+  if (action === 'byzantine') return notes.some(({ node, note }) => node === from && note === 'byzantineLie')
+  if (action === 'restart') return notes.some(isRestart)
+  return action === 'drop' && events.some(isDrop)
+}
+
+function belongTogether(a: TraceEvent, b: TraceEvent, history: History): boolean {
+  if (a.kind === 'note' && b.kind === 'note') return a.node === b.node ? a.step === b.step : isSameDecision(a, b)
+  if (isLost(a) && isLost(b)) return isSameLoss(a, b)
+  if (a.kind !== 'script' || b.kind !== 'script') return false
+
+  const [first, second] = [a, b].map((action) => getEntry(action, history)?.do)
+  const isOfOneNode = a.nodes.length === 1 && b.nodes.join() === a.nodes.join()
+  return a.at === b.at || isOfOneNode || (first === second && a.nodes.length === 1)
+}
+
+const isSameDecision = (a: Note, b: Note): boolean =>
+  a.note === b.note && JSON.stringify(a.values) === JSON.stringify(b.values)
+
+function isSameLoss(a: LostMessage, b: LostMessage): boolean {
+  if ((getFate(a) === 'dropped') !== (getFate(b) === 'dropped')) return false
+
+  const { type, from, to } = a.messageId
+  return type === b.messageId.type && (from === b.messageId.from || to === b.messageId.to)
+}

@@ -1,0 +1,125 @@
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import type { TraceEventOf } from '#core/engine/trace.ts'
+import { capitalize, joinWithAnd, plural } from '#lib/format-text.ts'
+import { groupBy } from '#lib/lists.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { formatList, getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+import { UNSAFE_KINDS, type Result } from '../result.ts'
+import type { Group } from './groups.ts'
+import { getEntry, getFate, isLost, type History, type LostMessage, type Note } from './history.ts'
+
+type Action = TraceEventOf<'script'>
+
+export function describeGroup(group: Group, history: History): string {
+  const [first] = group
+  const notes = group.filter((event) => event.kind === 'note')
+  const losses = group.filter(isLost)
+  const actions = group.filter((event) => event.kind === 'script')
+
+  if (first.kind === 'note') return describeNotes(first, notes, history)
+  if (isLost(first)) return describeLosses(first, losses, history)
+  if (first.kind === 'deliver') return describeDelivery(first, history)
+  if (first.kind === 'start') return describeFirstLeader(first.node, history)
+  return first.kind === 'script' ? describeActions(actions, history) : narrateEvent(first, history)
+}
+
+/** Returns the result's sentence. A failure of safety needs no reason if several decisions among `groups` give it. */
+export function describeHarm({ kind, sentence }: Result, groups: readonly Group[]): string {
+  const text = getFirstSentence(sentence)
+  const isExplained = UNSAFE_KINDS.has(kind) && groups.filter(([first]) => first.kind === 'note').length > 2
+  return isExplained ? text.replace(/, because .*/, '.') : text
+}
+
+const getFirstSentence = (text: string): string => text.replace(/(?<=\.) [A-Z].*/, '')
+
+function formatNames(ids: readonly NodeId[], { plan }: History): string {
+  const order = plan.nodes.map(({ id }) => id)
+  const sorted = [...new Set(ids)].toSorted((a, b) => order.indexOf(a) - order.indexOf(b))
+  return formatList(sorted.map((id) => getNodeNameInSentence(plan, id)))
+}
+
+function describeFirstLeader(id: NodeId, { plan, roles }: History): string {
+  const role = roles.find(({ node, kind }) => node === id && kind === 'leader')
+  const [title] = (role?.label ?? 'leader').toLowerCase().split(' ')
+  return `${getNodeName(plan, id)} starts as the ${title}.`
+}
+
+/** The notes are those of one engine step, or the same note of several nodes. */
+function describeNotes(first: Note, notes: readonly Note[], history: History): string {
+  const others = notes.map(({ node }) => node).filter((node) => node !== first.node)
+  if (others.length === 0) return notes.map((note) => narrateEvent(note, history)).join(' ')
+
+  const text = narrateEvent(first, history)
+  const [before, predicate = '', ...rest] = text.split(getNodeName(history.plan, first.node))
+  const isOnlySubject = before === '' && predicate.startsWith(' ') && rest.length === 0
+  if (isOnlySubject) return `Each of ${formatNames([first.node, ...others], history)}${predicate}`
+
+  return `${text} ${capitalize(formatNames(others, history))} ${plural(others.length, 'does', 'do')} the same.`
+}
+
+const formatType = (type: string, { plan }: History): string =>
+  getIdLabel(plan.protocol, 'messages', type).replace(/ message$/, '')
+
+function describeDelivery({ messageId: { from, to, type } }: TraceEventOf<'deliver'>, history: History): string {
+  const [sender, receiver] = [from, to].map((id) => getNodeNameInSentence(history.plan, id))
+  return `The “${formatType(type, history)}” message from ${sender} reaches ${receiver}.`
+}
+
+function describeLosses(first: LostMessage, losses: readonly LostMessage[], history: History): string {
+  const formatEnds = (end: 'from' | 'to') =>
+    formatNames(
+      losses.map(({ messageId }) => messageId[end]),
+      history,
+    )
+  const type = formatType(first.messageId.type, history)
+  const subject = `The “${type}” message from ${formatEnds('from')}`
+
+  return getFate(first) === 'dropped'
+    ? `${subject} to ${formatEnds('to')} is dropped.`
+    : `${subject} does not reach ${formatEnds('to')}.`
+}
+
+/** The verb phrases for one node and for several. */
+const NODE_ACTIONS: Partial<Record<InterventionKind, readonly [string, string]>> = {
+  crash: ['crashes', 'crash'],
+  restart: ['restarts', 'restart'],
+  wipe: ['loses its disk', 'lose their disks'],
+  pause: ['is paused', 'are paused'],
+  resume: ['resumes', 'resume'],
+}
+
+function getVerbs(action: Action, history: History): readonly [string, string] | undefined {
+  const entry = getEntry(action, history)
+  if (entry?.do === 'crash' && entry.reaching) return ['crashes while sending', 'crash while sending']
+  return entry && NODE_ACTIONS[entry.do]
+}
+
+/** Nodes to which the same things happen share a sentence: `S1 and S2 crash and restart.` */
+function describeActions(actions: readonly Action[], history: History): string {
+  const listVerbs = ({ nodes: [node] }: Action) =>
+    actions
+      .filter(({ nodes }) => nodes[0] === node)
+      .map((action) => getVerbs(action, history))
+      .filter((verbs) => verbs !== undefined)
+  const alike = groupBy(actions, (action) => (getVerbs(action, history) ? listVerbs(action).join() : action.id))
+
+  const sentences = [...alike.values()].flatMap((same) => {
+    const [first] = same
+    if (!first || !getVerbs(first, history)) return same.map((action) => describeOtherAction(action, history))
+
+    const nodes = [...new Set(same.flatMap((action) => action.nodes.slice(0, 1)))]
+    const predicate = joinWithAnd(listVerbs(first).map((verbs) => plural(nodes.length, ...verbs)))
+    return `${capitalize(formatNames(nodes, history))} ${predicate}.`
+  })
+  return [...new Set(sentences)].join(' ')
+}
+
+function describeOtherAction(action: Action, history: History): string {
+  const partition = history.faults.find(({ kind, startedBy }) => kind === 'partition' && startedBy === action.id)
+  if (partition?.sides?.length !== 2) return narrateEvent(action, history)
+
+  const sides = partition.sides.map((side) => formatList(side.map((id) => getNodeNameInSentence(history.plan, id))))
+  return `A partition separates ${sides.join(' from ')}.`
+}
