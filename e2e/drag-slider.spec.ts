@@ -11,7 +11,7 @@ import { presetLink } from './presets.ts'
 /** Dragging the faults of a scenario on the time slider. */
 
 const END_MS = 13_000
-const NONE_LOST = 'no acknowledged write is lost'
+const NONE_LOST = /no acknowledged write is lost/i
 
 const handle = (page: Page, name: RegExp): Locator => page.locator('.slider-handles').getByRole('slider', { name })
 const heal = (page: Page): Locator => handle(page, /^Heal/)
@@ -45,7 +45,7 @@ test.describe('on a laptop', () => {
   test('dragging the heal saves the lost writes, in one undo step and with a link', async ({ page }) => {
     await openFailover(page)
     await dragHeal(page, 11_500)
-    await expect(narration(page)).toContainText(/24 writes by Ana .*9\.4\d? s, 18 acknowledged writes/)
+    await expect(narration(page)).toContainText('Lost write: 24 writes by Ana')
     const early = await getHealPoint(page, 5350)
     await page.mouse.move(early.x, early.y)
     await expect(narration(page)).toContainText(NONE_LOST)

@@ -94,7 +94,7 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
     await expect(question(page)).toBeHidden()
     await press(page, 'End')
     await expectDown(page, 'S2')
-    await expect(narration(page)).toContainText('no acknowledged write is lost')
+    await expect(narration(page)).toContainText('Failover: S1 lost and regained')
     await press(page, 'PageDown')
     await expect(narration(page)).toContainText('Correct:')
   })

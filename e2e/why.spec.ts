@@ -18,7 +18,7 @@ for (const [name, device] of Object.entries({ laptop, phone })) {
     test('a lost write has a large name, and Why? leads through its steps', async ({ page }) => {
       await openApp(page, LOST_WRITE)
       await expect(result(page, 'lost-write')).toBeVisible()
-      await expect(narration(page)).toContainText('Not guaranteed')
+      await expect(narration(page)).toContainText('Property not guaranteed')
       const sentencePx = await getFontPx(page, '.caption-sentence')
       expect(sentencePx).toBeGreaterThanOrEqual(18)
       expect(await getFontPx(page, '.caption-name')).toBeGreaterThan(sentencePx)

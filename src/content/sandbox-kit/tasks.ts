@@ -57,6 +57,37 @@ export interface Limit extends SandboxTask {
   readonly answer: string
   /** The slug of the sandbox whose algorithm is the textbook's remedy. */
   readonly remedy?: string
+  /** The caption and the marks of a limit that needs no fault and `violates` no check. */
+  readonly result?: LimitResult | LimitResultFinder
+}
+
+/** Its texts stay while the run goes on, so they are in the past tense. They can use the placeholders of their event. */
+interface LimitResult {
+  /** One sentence of at most 150 characters. */
+  readonly sentence: string
+  readonly labels: readonly LimitLabel[]
+  /** The event that shows the result, in place of the last note among the steps. */
+  readonly event?: TraceEvent
+}
+
+/** Looks for a result that the steps alone do not prove. It gets their events, and the trace up to the playhead. */
+export type LimitResultFinder = (
+  steps: readonly TraceEvent[],
+  trace: readonly TraceEvent[],
+  nodes: readonly { readonly id: NodeId }[],
+) => LimitResult | undefined
+
+export interface LimitLabel {
+  /** About 20 characters, such as `discarded {what}`. */
+  readonly text: string
+  readonly detail?: string
+  /** The transaction or key, for a figure that draws those in place of nodes. */
+  readonly item?: string
+  readonly look?: 'notice' | 'wrong'
+  /** The event at whose node it is drawn. Default: that of the result. */
+  readonly event?: TraceEvent
+  /** The node, if it has no event to show. */
+  readonly node?: NodeId
 }
 
 export type TaskStep = TaskAction | TaskEvent | { readonly waitMs: number }
@@ -152,6 +183,9 @@ export const note =
     (typeof filter === 'function'
       ? filter(event, action)
       : Object.entries(filter).every(([key, value]) => (key === 'node' ? event.node : event.values[key]) === value))
+
+export const listNotes = (events: readonly TraceEvent[], ...names: readonly string[]): readonly Note[] =>
+  events.filter((event) => event.kind === 'note').filter((event) => names.includes(event.note))
 
 /** Tests that a note is from the node that the previous action was aimed at. For a message, that is its receiver. */
 export const atTarget = ({ node }: Note, action: TraceEvent | undefined): boolean =>

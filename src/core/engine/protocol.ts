@@ -337,7 +337,7 @@ export interface ViolationHalf {
   readonly items?: readonly string[]
   /** The node's latest note with a lane label and these values shows it. Default: the step that violated the guarantee. */
   readonly noteValues?: Readonly<Record<string, string | number>>
-  /** Limits `noteValues` to the notes with these ids. */
+  /** Limits `noteValues` to the notes with these ids, which need no lane label. */
   readonly noteIds?: readonly string[]
   /** The id of the request that `text` is about. It is the default `detail`. */
   readonly request?: string | undefined

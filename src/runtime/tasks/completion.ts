@@ -12,6 +12,8 @@ import { getTaskActions, getTaskSteps, hasSettings, isTaskAction } from './steps
 /** The attempt that has completed a task, and the facts that its answer can quote. */
 export interface TaskCompletion {
   readonly attempt: TaskAttempt
+  /** The events of the task's steps. */
+  readonly events: readonly TraceEvent[]
   readonly lastNote: TraceEventOf<'note'> | undefined
   readonly measure: number | null
 }
@@ -96,6 +98,6 @@ function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun):
     ? violations.some(({ check }) => check === violates)
     : violations.every(({ isNotGuaranteed }) => isNotGuaranteed)
   return isAsExpected
-    ? { attempt, lastNote: found.findLast((event) => event.kind === 'note'), measure: value }
+    ? { attempt, events: found, lastNote: found.findLast((event) => event.kind === 'note'), measure: value }
     : undefined
 }

@@ -14,6 +14,8 @@ import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 interface Sources {
   /** The result of the user's edit, which is `null` until it is known. */
   readonly edit?: (() => Result | null | undefined) | undefined
+  /** The result of the chosen limit, if it needs no fault. */
+  readonly limit?: (() => Result | undefined) | undefined
   /** The marks of the chosen step of Why? */
   readonly step?: (() => readonly Mark[] | undefined) | undefined
 }
@@ -24,7 +26,11 @@ interface Shown {
   readonly listeners: Set<() => void>
 }
 
-const getShown = memoizeWeak((_: Player): Shown => ({ sources: {}, highlight: NO_HIGHLIGHT, listeners: new Set() }))
+const getShown = memoizeWeak((_player: Player): Shown => ({
+  sources: {},
+  highlight: NO_HIGHLIGHT,
+  listeners: new Set(),
+}))
 
 export function setHighlightSources(player: Player, sources: Sources): void {
   const shown = getShown(player)
@@ -32,13 +38,22 @@ export function setHighlightSources(player: Player, sources: Sources): void {
   for (const listener of shown.listeners) listener()
 }
 
-/** Returns the result of the user's edit, or else the run's own violation. */
+const limitCache = createWeakCache<Result | undefined>()
+
+export function getLimitResult(player: Player): Result | undefined {
+  const { sources } = getShown(player)
+  if (!sources.limit || isOutcomeHidden(player)) return undefined
+  return limitCache(player, [player.session(), player.getState(), sources], sources.limit)
+}
+
+/** Returns the result of the user's edit or of the chosen limit, or else the run's own violation. */
 export function getShownResult(player: Player): Result | undefined {
   const ofEdit = getShown(player).sources.edit?.()
   if (ofEdit !== undefined) return ofEdit ?? undefined
   if (isOutcomeHidden(player)) return undefined
 
-  return findViolationResult(player.run(), player.getState().moment, () => getPlayerCaption(player))
+  const { moment } = player.getState()
+  return getLimitResult(player) ?? findViolationResult(player.run(), moment, () => getPlayerCaption(player))
 }
 
 function findHighlight(player: Player): Highlight {

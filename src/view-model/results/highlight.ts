@@ -19,13 +19,18 @@ export function toHighlight(result: Result | undefined, run: Run, moment: RunMom
   const marks = result?.marks.filter(isDrawn) ?? []
   const violations = listToldViolations(run, moment)
     .filter(({ check }) => check !== DURABILITY_CHECK && check !== result?.check)
-    .flatMap((verdict) => getViolationMarks(verdict, run, moment))
+    .map((verdict) => getViolationMarks(verdict, run, moment))
 
   const taken = new Set(marks.map(getPlace))
   const earlier: Mark[] = []
-  for (const mark of [...getLossMarks(run, moment), ...violations].filter(isDrawn)) {
-    if (!taken.has(getPlace(mark))) earlier.push(mark)
-    taken.add(getPlace(mark))
+  for (const harm of [getLossMarks(run, moment), ...violations]) {
+    const drawn = harm.filter(isDrawn)
+    const free = drawn.filter((mark) => !taken.has(getPlace(mark)))
+    // Without one of its halves, a conflict would end at a label about something else.
+    const shown = free.length < drawn.length ? free.filter((mark) => mark.is !== 'conflict') : free
+
+    earlier.push(...shown)
+    for (const mark of shown) taken.add(getPlace(mark))
   }
   return { marks, earlier }
 }

@@ -13,6 +13,9 @@ export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([
   'pending',
 ])
 
+/** Returns true if Why? lists the events that led to such a result. */
+export const hasSteps = (kind: ResultKind): boolean => kind === 'delayed' || !MILD_KINDS.has(kind)
+
 /** These are failures of safety. No repair undoes them. */
 export const UNSAFE_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'split-brain', 'violation'])
 
@@ -45,11 +48,11 @@ export interface Remark {
 }
 
 const TAGS: Partial<Record<RemarkKind, string>> = {
-  'not-guaranteed': 'Not guaranteed',
+  'not-guaranteed': 'Property not guaranteed',
   'outside-model': 'Outside the system model',
 }
 
-/** Returns a list with the remark, if it has a text. */
+/** Returns a list with the remark, or an empty list if there is nothing to say. */
 export const remark = (kind: RemarkKind, text: string | false | undefined, tag = TAGS[kind]): readonly Remark[] =>
   text ? [{ kind, text, tag }] : []
 
@@ -70,6 +73,8 @@ interface ResultSubject extends Subject {
 /** A result as a page shows it. The sentences are only for display: everything else about it is in the other fields. */
 export interface Result {
   readonly kind: ResultKind
+  /** Replaces the name of its kind. */
+  readonly name?: string
   /** The time from which it is shown. */
   readonly at: Micros
   /** The time from which the run shows it. It is before `at` if only a remark is new. */
@@ -77,7 +82,7 @@ export interface Result {
   /** After this time, it may no longer describe the run. */
   readonly until: Micros
   readonly subject: ResultSubject
-  /** What the figures draw, most important first. */
+  /** The marks that the figures draw, most important first. */
   readonly marks: readonly Mark[]
   /** The id of the violated check. */
   readonly check: string | undefined

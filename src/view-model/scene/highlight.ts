@@ -101,6 +101,8 @@ export function getMarkedNodes(mark: Mark): readonly NodeId[] {
   }
 }
 
+export const getMessageLook = ({ fate }: MessageMark): LabelLook => (fate === 'sent' ? 'notice' : 'waiting')
+
 const FATE_LABELS: Readonly<Record<MessageMark['fate'], string>> = {
   blocked: 'blocked',
   dropped: 'dropped',

@@ -281,4 +281,8 @@ const toSmallNode = (model: NodeViewModel): NodeViewModel => ({
   store: NO_STORE,
   countdown: undefined,
 })
-const withoutRows = memoizeWeak((store: NodeViewModel['store']) => store.filter(({ as }) => as !== 'row'))
+
+/** The table that shows a log also shows the writes that it has lost. */
+const withoutRows = memoizeWeak((store: NodeViewModel['store']) =>
+  store.filter(({ as, groups }) => as !== 'row' && groups.every(({ state }) => state !== 'lost')),
+)

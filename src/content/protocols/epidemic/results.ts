@@ -20,6 +20,7 @@ const CLOCK_USE = 'gossip uses a clock only to start each cycle, so a wrong cloc
 const MAX_NAMED_NODES = 4
 
 export const results: ResultRules<State, Config> = {
+  premises: { countedOut: { 'planted|hears': ['name'] } },
   question: () => 'Does each rumor reach every running node?',
 
   clocks: () => CLOCK_USE,

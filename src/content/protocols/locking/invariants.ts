@@ -190,7 +190,9 @@ const noDirtyReads = defineInvariant<readonly Access[]>(
     const next = trackAccesses(accesses, fact)
     if (!write || write.isCommitted || write.txn === txn) return [next]
     const why = `${txn} on ${site} read ${key}, which ${write.txn} had written but not committed.`
-    return [next, violationAt(fact, why, `${txn} read uncommitted ${key}`, `written by ${write.txn}`)]
+    const words = { text: `${txn} read uncommitted ${key}`, detail: `written by ${write.txn}` }
+    const half = { ...words, node: site, items: [txn], noteIds: [note], noteValues: { txn, key } }
+    return [next, { why, nodes: [site], entries: [txn], halves: [half] }]
   },
 )
 

@@ -46,7 +46,10 @@ export const results: ResultRules<State, Config> = {
     timesOut: { waits: ['txn'] },
     detects: { waits: ['txn'] },
     waits: { grants: ['key', 'txn=blockers'] },
-    grants: {},
+    dies: { grants: ['key', 'txn=older'], restarts: ['txn'] },
+    wounds: { grants: ['key', 'txn'] },
+    grants: { unlocksEarly: ['key'] },
+    unlocksEarly: { writes: ['txn', 'key'] },
   },
   question: () => 'Does every transaction get its locks and end?',
 

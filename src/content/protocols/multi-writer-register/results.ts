@@ -27,6 +27,7 @@ type Context = ResultContext<State, Config>
 export const results: ResultRules<State, Config> = {
   premises: {
     saysOkAndDrops: { stamps: ['what=held'] },
+    keepsBoth: { stamps: ['what'], 'stamps|asksFirst': ['what=held'] },
     replaces: { stamps: ['what'], 'stamps|asksFirst': ['what=held'] },
     drops: { stamps: ['what'], 'stamps|asksFirst': ['what=held'] },
   },

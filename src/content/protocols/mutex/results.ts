@@ -245,7 +245,9 @@ function findBlockedNextRequest(context: Context): OwnFinding | undefined {
     const at = Math.max(stoppedAt, run.notes('enters').findLast((note) => note.node === id)?.at ?? 0)
     const describe = () =>
       `${names(id)}’s next request needs ${describePermissions(node, context)}, but ${describeStopped(getNeededNodes(node), at, context)}`
-    return { ...toBlocked(at, describe, context), nodes: [id], labels: [{ text: 'cannot enter next time' }] }
+    const stopped = getNeededNodes(node).filter((other) => getNode(other, at, context)?.up !== 'up')
+    const labels = [{ text: 'cannot enter next time' }, { nodes: stopped, text: 'cannot respond' }]
+    return { ...toBlocked(at, describe, context), nodes: [id], labels }
   }
   return undefined
 }

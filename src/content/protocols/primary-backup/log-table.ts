@@ -36,6 +36,7 @@ function describeOutcomes(
   const acked = writes.flatMap(([id, entry]) => (outcomes.get(id) === 'ok' ? formatEntry(entry) : []))
 
   if (writes.length === 0) return null
+  if (writes.every(([id]) => outcomes.get(id) === 'open')) return 'waits'
   if (acked.length === 0) return 'no OK'
   if (acked.length < writes.length) return `${acked.join(', ')} OK`
   if (writes.length === 1) return 'got OK'

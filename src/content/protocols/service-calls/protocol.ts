@@ -58,7 +58,7 @@ const paidOnce: Invariant<PaymentServers, State> = {
       first === after.id
         ? [{ node: first, text: `${charge} twice` }]
         : [
-            { node: first, text: charge },
+            { node: first, text: charge, noteIds: ['paid'], noteValues: { amount: payment.amount } },
             { node: after.id, text: `${charge} again` },
           ]
     return { state, violation: { why, nodes: [...new Set([first, after.id])], ops: [payment.id], halves } }

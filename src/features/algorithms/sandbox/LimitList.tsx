@@ -6,7 +6,9 @@ import type { Limit } from '#content/sandbox-kit/tasks.ts'
 import { getLimits } from '#runtime/tasks/steps.ts'
 import { Prose } from '#ui/components/Prose.tsx'
 import { openExplore } from '#ui/state/actions/inspector.ts'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { setHighlightSources } from '#ui/state/highlight.ts'
+import { usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { findLimitResult } from './limit-result.ts'
 import { closeLimits, LIMITS_TITLE } from './limits.ts'
 import { describeReset, getShownSetup } from './task-changes.ts'
 import { TaskControls } from './TaskControls.tsx'
@@ -55,8 +57,19 @@ export function LimitList({ sandbox, isCompact }: TaskListProps) {
   )
 }
 
+/** Lets the caption and the figures show the limit's result. */
+function useLimitResult(sandbox: AlgorithmSandbox, limit: Limit): void {
+  const player = usePlayer()
+  useEffect(() => {
+    setHighlightSources(player, { limit: () => findLimitResult(player, sandbox, limit) })
+    return () => setHighlightSources(player, { limit: undefined })
+  }, [player, sandbox, limit])
+}
+
 /** Shows the answer only while the run shows the failure, so that the limit can be tried again. */
 function ChosenLimit({ sandbox, limit }: { sandbox: AlgorithmSandbox; limit: Limit }) {
+  useLimitResult(sandbox, limit)
+
   const { origin } = useWorkspace()
   const findAnswer = useAnswerFinder(sandbox)
   const answer = usePlayerSelector((player) => findAnswer(player, limit))

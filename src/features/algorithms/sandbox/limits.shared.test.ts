@@ -19,6 +19,7 @@ import { findViolationResult } from '#view-model/results/violation-result.ts'
 import { listSteps } from '#view-model/results/why/steps.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
+import { findLimitResult } from './limit-result.ts'
 import { showTask } from './task-actions.ts'
 import { findTaskAnswer } from './task-progress.ts'
 import { isTaskSelected } from './task-selection.ts'
@@ -33,6 +34,7 @@ async function play(slug: string, sandbox: AlgorithmSandbox, limit: Limit) {
   await showTask(player, sandbox, limit)
   const answer = playUntilDone(player, sandbox, limit)
   const doneAt = player.getState().at
+  const ofLimit = findLimitResult(player, sandbox, limit)
 
   const captions = Array.from({ length: READING_SECONDS }, () => {
     const caption = getPlayerCaption(player)
@@ -41,14 +43,17 @@ async function play(slug: string, sandbox: AlgorithmSandbox, limit: Limit) {
     return { ...caption, moment }
   })
   const violation = captions.find(({ heading }) => heading.includes('violated'))
+  const lastOfLimit = findLimitResult(player, sandbox, limit)
   const lastAnswer = findTaskAnswer(player, sandbox, limit, isTaskSelected)
 
   const run = player.run()
   const result = run.plan.script.some(isFault) ? user.answer.results.at(-1) : undefined
   const drawn =
-    result ?? findViolationResult(run, (violation ?? player.getState()).moment, violation && (() => violation))
+    result ??
+    ofLimit ??
+    findViolationResult(run, (violation ?? player.getState()).moment, violation && (() => violation))
   const why = drawn ? listSteps(drawn, run, user.rules) : []
-  return { answer, run, result, drawn, why, doneAt, violation, lastAnswer }
+  return { answer, run, result, ofLimit, lastOfLimit, drawn, why, doneAt, violation, lastAnswer }
 }
 
 /** Returns true if `run` has the failure that the demonstration `shown` has at `doneAt`. Ignores how it came about. */
@@ -81,13 +86,13 @@ const withRulesOn = (run: Run): Run =>
   change(run, { rulesOff: [], script: run.plan.script.filter((entry) => entry.do !== 'set') })
 
 function formatLimit(limit: Limit, played: Awaited<ReturnType<typeof play>>): string {
-  const { answer, run, result, drawn, why, violation } = played
+  const { answer, run, result, ofLimit, drawn, why, violation } = played
   const { title, text, size, knobs, rulesOff, remedy } = limit
   const lines = {
     Task: text,
     Setup: (size ?? knobs ?? rulesOff) && JSON.stringify({ size, ...knobs, rulesOff }),
     Steps: run.plan.script.map((entry) => describeIntervention(entry, run.plan)).join('; '),
-    Result: result ? formatResult(result) : violation?.text,
+    Result: result ? formatResult(result) : (ofLimit?.text ?? violation?.text),
     Marks: drawn && formatMarks(getFirstMarks(drawn), run.plan),
     Why: why.map((step, index) => `${index + 1}. ${step.text}`).join('\n       '),
     Answer: answer,
@@ -118,7 +123,7 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('the limits of %s', async
     const blocks = typeof sandbox.limits === 'string' ? [sandbox.limits] : []
     for (const limit of limits) {
       const played = await play(slug, sandbox, limit)
-      const { answer, run, result, doneAt, violation, lastAnswer } = played
+      const { answer, run, result, ofLimit, lastOfLimit, doneAt, violation, lastAnswer } = played
       const check = (value: unknown, claim: string) => expect.soft(value, `${limit.title}: ${claim}`).toBeTruthy()
       const fails = (other: Run) => hasFailure(limit, other, run, doneAt)
       blocks.push(formatLimit(limit, played))
@@ -128,6 +133,8 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('the limits of %s', async
       check(!limit.violates || (result ?? violation), 'the caption shows the violation')
       check(fails(run), 'the run has the failure')
       if (limit.rulesOff) check(!fails(withRulesOn(run)), 'the rule prevents the failure')
+      if (limit.result) check(ofLimit && lastOfLimit?.text === ofLimit.text, 'its result stays until it is read')
+      if (ofLimit) check(ofLimit.sentence.length <= 150, 'its result fits the caption')
       if (!result) continue
 
       check(!fails(withoutFaults(run)), 'the failure needs a fault')

@@ -11,8 +11,9 @@ import './lanes.css'
 
 /** With more faults than this, only the latest are marked. */
 const MAX_FAULT_MARKS = 12
+const MAX_VIOLATION_MARKS = 4
 
-/** The timeline as a slider, with marks for the faults and the first violation that have been played, and the result. */
+/** The timeline as a slider, with marks for the faults and the first violations that have been played, and the result. */
 export function PlayheadTrack() {
   const { run, lanes } = useLanes()
   const handle = useRef<HTMLSpanElement>(null)
@@ -41,7 +42,7 @@ export function PlayheadTrack() {
   const handleTimes = run.plan.protocol.tape
     ? []
     : run.plan.script.filter(isMovable).map(({ atMs }) => msToMicros(atMs))
-  const violatedAt = Math.min(...lanes.violations.map(({ at }) => at))
+  const violationTimes = [...new Set(lanes.violations.map(({ at }) => at))].slice(0, MAX_VIOLATION_MARKS)
   return (
     <div className="lanes lanes-track" aria-hidden="true">
       <span ref={progress} className="lanes-progress" />
@@ -53,11 +54,11 @@ export function PlayheadTrack() {
             <Icon name={icon} size={14} />
           </span>
         ))}
-      {violatedAt < Infinity && (
-        <span className="lanes-violation" title="Violation" {...place(violatedAt)}>
+      {violationTimes.map((at) => (
+        <span key={at} className="lanes-violation" title="Violation" {...place(at)}>
           <ViolationIcon size={20} />
         </span>
-      )}
+      ))}
       <ResultMarker size={22} place={({ since }) => place(since).style} />
       <span ref={handle} className="lanes-playhead" />
     </div>

@@ -17,9 +17,9 @@ export function ResultMarker({ size, place }: ResultMarkerProps) {
   const result = useHighlight(player).marks.length > 0 && getShownResult(player)
   if (!result || result.marks.length === 0 || result.isEnding) return null
 
-  const { kind, since } = result
+  const { kind, since, name = resultLabels[kind] } = result
   return (
-    <span className="lanes-result" title={resultLabels[kind]} data-kind={kind} data-at={since} style={place(result)}>
+    <span className="lanes-result" title={name} data-kind={kind} data-at={since} style={place(result)}>
       {UNSAFE_KINDS.has(kind) ? <ViolationIcon size={size} /> : <Icon name="flag" size={size} />}
     </span>
   )

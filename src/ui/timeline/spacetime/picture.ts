@@ -7,6 +7,7 @@ import { findRunHighlight } from '#view-model/results/highlight.ts'
 import type { MountedEssayFigure } from '#ui/stage/essay-figure.ts'
 import type { StaticStageMarkup } from '#ui/stage/static-stage.ts'
 import { bindDiagramToPlayer, drawSvgDiagram, type SvgDiagramOptions } from './svg-diagram.ts'
+import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
 
 /** Pictures of the diagram as SVG, for essays, thumbnails and exported images. They need no DOM. */
 
@@ -43,15 +44,24 @@ export function renderStaticDiagram(
 /** Keeps the diagram of a player's run in `svg`, as a figure in an essay. */
 export function mountEssayDiagram(svg: SVGSVGElement, player: Player): MountedEssayFigure {
   let focus: readonly NodeId[] | undefined
+  let highlight = getHighlight(player)
   const { redraw, dispose } = bindDiagramToPlayer(svg, player, (run, moment, box, options) =>
-    drawDiagram(run, moment, box, { ...options, focus }),
+    drawDiagram(run, moment, box, { ...options, focus, highlight }),
   )
+  const unsubscribe = subscribeHighlight(player, (next) => {
+    highlight = next
+    redraw()
+  })
+
   svg.dataset['figure'] = 'static'
   return {
     pointAt(node) {
       focus = node === undefined ? undefined : [node]
       redraw()
     },
-    unmount: dispose,
+    unmount() {
+      unsubscribe()
+      dispose()
+    },
   }
 }

@@ -32,9 +32,17 @@ function blameAction(result: Candidate, context: Context): Candidate {
   if (result.isAnyway || isOtherEdit) return result
 
   const isOfRepair = result.context === context && MILD_KINDS.has(result.kind)
-  if (repaired.length === 0 || isOfRepair) return { ...result, faults: simultaneous }
+  if (repaired.length === 0 || isOfRepair) return { ...result, faults: keepNeeded(simultaneous, result) }
   if (needsRepair(result, context)) return { ...result, faults: [...repaired, ...simultaneous] }
   return { ...result, faults: repaired }
+}
+
+/** A failure of safety may need only some of the faults that were placed together. */
+function keepNeeded(faults: readonly Intervention[], result: Candidate): readonly Intervention[] {
+  if (faults.length < 2 || result.check === undefined || !UNSAFE_KINDS.has(result.kind)) return faults
+
+  const needed = findBlame(result, result.context)
+  return needed?.length ? needed : faults
 }
 
 /** A repair is not blamed for what its fault causes anyway. */

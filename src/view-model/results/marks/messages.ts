@@ -21,7 +21,7 @@ export function markMessages(named: readonly MissingMessage[] | undefined, resul
   return marks.length > 0 ? marks : markDelayedMessage(result)
 }
 
-/** Of a message that is sent again and again, the figure shows the latest attempt before the result. */
+/** If a message is sent repeatedly, the figure shows its latest attempt before the result. */
 function chooseAttempt(attempts: readonly MissingMessage[], { since }: Candidate): MissingMessage | undefined {
   const [first] = attempts
   const alike = attempts.filter(({ from, message }) => from === first?.from && message.type === first.message.type)

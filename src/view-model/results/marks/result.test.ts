@@ -1,6 +1,8 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
+import { simulateToTime } from '#runtime/player/session.ts'
 import { isTrueAt } from '#view-model/scene/highlight.ts'
+import { toHighlight } from '../highlight.ts'
 import { formatMarks } from '../testing/format-marks.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'
 
@@ -20,6 +22,17 @@ test('a client waits only until its timeout, while the server keeps waiting', as
   expect(first).toContain('Ana [waiting]')
   expect(last).not.toContain('Ana [waiting]')
   expect(last).toContain('S1 [waiting] cannot commit')
+})
+
+test('an earlier conflict does not end at the label of another result', async () => {
+  const user = (await open('bully')).cutOff(['n2']).wait(5).act({ do: 'slow', node: 'n2', delayMs: 30 })
+  const result = user.answer.results.at(-1)
+  const run = user.player.run()
+  const { marks, earlier } = toHighlight(result, run, simulateToTime(run.timeline, result?.at ?? 0))
+
+  expect(formatMarks([...marks, ...earlier], run.plan)).toMatchInlineSnapshot(
+    `"P2 [notice] 60 ms late (to learn the election’s result); P4 [wrong] coordinator"`,
+  )
 })
 
 test('a failover uses the protocol’s word for the leader', async () => {

@@ -178,11 +178,11 @@ function findEvent({ node, noteValues, noteIds }: LocatedHalf, { verdict, run, s
 
   const cause = trace[verdict.evidence.trace ?? -1]
   const isInStep = ({ at, step }: Note) => at === since && (verdict.again !== undefined || step === cause?.step)
-  const isLabeled = ({ note }: Note) => run.plan.protocol.laneLabels?.[note] !== undefined
+  const isEligible = ({ note }: Note) => noteIds !== undefined || run.plan.protocol.laneLabels?.[note] !== undefined
   const hasValues = ({ values }: Note) =>
     Object.entries(noteValues ?? {}).every(([key, value]) => values[key] === value)
 
-  const labeled = notes.filter(isLabeled).filter(noteValues ? hasValues : isInStep)
-  const outcome = labeled.findLast((note) => getLabelKind(note, run) === 'outcome')
-  return outcome ?? labeled.at(-1) ?? notes.findLast(isInStep)
+  const fitting = notes.filter(isEligible).filter(noteValues ? hasValues : isInStep)
+  const outcome = fitting.findLast((note) => getLabelKind(note, run) === 'outcome')
+  return outcome ?? fitting.at(-1) ?? notes.findLast(isInStep)
 }

@@ -5,10 +5,20 @@ import { uniqueBy } from '#lib/lists.ts'
 import type { LabelMark, LossMark } from '#view-model/scene/highlight.ts'
 import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
 import { UNSAFE_KINDS, type Result } from '../result.ts'
-import { getConsequences, getEffects, getEvents, getLost, getTrigger, isLost } from './history.ts'
+import { followDelay } from './delays.ts'
+import {
+  findRequest,
+  getConsequences,
+  getEffects,
+  getEvents,
+  getLost,
+  getMarkedSends,
+  getTrigger,
+  isLost,
+} from './history.ts'
 import type { History, LostMessage, Note } from './history.ts'
-import { findTakeovers } from './leaders.ts'
-import { findNamedPremises, findPremises, getNotes, isRetry, pickDecision } from './premises.ts'
+import { findStepDown, findTakeovers } from './leaders.ts'
+import { changesSubject, findNamedPremises, findPremises, getNotes, isRetry, pickDecision } from './premises.ts'
 
 /** Finds the events that show a result. The other steps are found by going back from these. */
 
@@ -17,9 +27,14 @@ type Work = readonly TraceEvent[]
 
 /** Returns the evidence, most important first. */
 export function findEvidence(result: Result, history: History): readonly TraceEvent[] {
+  if (result.kind === 'delayed') return followDelay(result, history)
+
   const loss = pickLoss(result)
   const shown = loss ? followLostWrite(loss, history) : followSubject(result, history)
-  const takeovers = findTakeovers(result, shown, history)
+  const takeovers = [...findTakeovers(result, shown, history), ...findStepDown(result, history)]
+  // What two leaders do in their roles does not explain why there are two.
+  if (result.kind === 'split-brain' && takeovers.length > 1) return [...takeovers, ...findLies(result, history)]
+
   const work = findUnfinishedWork(result, shown, history)
   const lost = loss ? findLostCopies(loss, history) : findLostMessages(result, work, history)
 
@@ -68,8 +83,6 @@ function show(event: TraceEvent, history: History, subjects: readonly string[] =
 const mentions = ({ values }: Note, subjects: readonly string[]): boolean =>
   [...Object.values(values), `T${values['txn']}`].some((value) => subjects.includes(String(value)))
 
-const findRequest = (id: string | undefined, { requests }: History) => requests.find(({ op }) => op.id === id)
-
 function followLostWrite(loss: LossMark, history: History): readonly TraceEvent[] {
   const [removal] = getEvents([loss.event], history)
   const reply = showReply(loss, history)
@@ -96,9 +109,13 @@ function followSubject({ subject, marks }: Result, history: History): readonly T
   const request = findRequest(subject.request, history)
 
   // The halves of a violation are more exact than the checker's evidence.
-  const halves = labels.flatMap(({ event }) => event ?? [])
-  const marked = getEvents(halves.length > 1 ? halves : [...halves, ...subject.events.toReversed()], history)
-  const shown = marked.filter(({ kind }) => kind !== 'send').flatMap((event) => show(event, history, subjects))
+  const halves = labels.flatMap(({ event }) => getEvents([event], history))
+  const others = halves.length > 1 ? [] : getEvents(subject.events.toReversed(), history)
+  const shown = [...halves, ...others]
+    .filter((event) => event.kind !== 'send')
+    .flatMap((event) => show(event, history, subjects))
+    .filter((event) => halves.includes(event) || !halves.some((half) => digresses(event, half)))
+
   const named = labels.flatMap((label) => explainLabel(label, history))
   if (request) return [...shown, ...named, ...followRequest(request, history)]
   if (named.length > 0) return [...shown, ...named]
@@ -106,6 +123,10 @@ function followSubject({ subject, marks }: Result, history: History): readonly T
   const silent = subject.nodes.filter((id) => !shown.some((event) => 'node' in event && event.node === id))
   return [...shown, ...silent.flatMap((id) => findLastNote(id, subjects, history) ?? [])]
 }
+
+/** One engine step can handle several keys or transactions. */
+const digresses = (event: TraceEvent, half: TraceEvent): boolean =>
+  event.kind === 'note' && half.kind === 'note' && event.step === half.step && changesSubject(event, half)
 
 const explainLabel = ({ look, node, items: [item = ''] = [] }: LabelMark, history: History): readonly Note[] =>
   findNamedPremises({ id: Infinity, note: look, node, values: { item } }, history)
@@ -158,10 +179,7 @@ function findLostMessages(result: Result, work: readonly Work[], history: Histor
     return copies.filter(({ messageId }) => messageId.type === copies.at(-1)?.messageId.type)
   }
 
-  const marked = getEvents(
-    marks.map((mark) => (mark.is === 'message' ? mark.send : undefined)),
-    history,
-  )
+  const marked = getMarkedSends(marks, history)
   // A run stops after the loss of its last message, such as a token.
   const lastSend = kind === 'blocked' && faults.length === 0 && history.trace.findLast((event) => event.kind === 'send')
   const sources = [marked, getEvents(subject.events, history), work.flat(), lastSend ? [lastSend] : []]

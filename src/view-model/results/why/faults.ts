@@ -2,10 +2,13 @@ import type { InterventionKind } from '#core/engine/faults/interventions.ts'
 import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 import { isFaultActiveAtEvent, type FaultInterval } from '#view-model/scene/fault-intervals.ts'
 import type { Mark } from '#view-model/scene/highlight.ts'
 import { UNSAFE_KINDS, type Result } from '../result.ts'
 import {
+  findRequest,
+  getConsequences,
   getEffects,
   getEntry,
   getEvents,
@@ -28,7 +31,7 @@ interface Link {
   readonly type?: string
 }
 
-/** The blame for a failure of safety comes from runs without each fault, so the trace has nothing to add. */
+/** The blame for a failure of safety comes from runs without each fault, so the trace has little to add. */
 const hasExactBlame = ({ kind, faults }: Result): boolean => UNSAFE_KINDS.has(kind) && faults.length > 0
 
 /** A result from a worker has copies of the script's entries. */
@@ -40,7 +43,22 @@ export function findFaultsOfResult(result: Result, history: History): readonly T
   const blamed = history.actions.filter((action) => isBlamed(action, result, history))
   if (hasExactBlame(result)) return blamed
 
-  return [...blamed, ...result.marks.flatMap((mark) => findFaultsOfMark(mark, history))]
+  return [
+    ...blamed,
+    ...result.marks.flatMap((mark) => findFaultsOfMark(mark, history)),
+    ...findDuplications(result, history),
+  ]
+}
+
+/** Returns the faults that have repeated the request of a violation. */
+function findDuplications({ kind, subject }: Result, history: History): readonly TraceEvent[] {
+  const request = findRequest(subject.request, history)
+  if (kind !== 'violation' || !request) return []
+
+  return getConsequences(request.callId, history)
+    .filter((event) => event.kind === 'deliver')
+    .filter(({ messageId }) => messageId.from === request.client && messageId.copy > 0)
+    .flatMap((copy) => findFaultsOfDelivery(copy, history))
 }
 
 function findFaultsOfMark(mark: Mark, history: History): readonly TraceEvent[] {
@@ -77,13 +95,17 @@ export function isUnrelatedLoss(event: TraceEvent, result: Result, history: Hist
 /** Returns the faults that have acted on `event`. `others` are the events that are told with it. */
 export function findFaultsOfEvent(event: TraceEvent, others: readonly TraceEvent[], result: Result, history: History) {
   if (isLost(event)) return findCauseOfLoss(event, history)
-  if (hasExactBlame(result)) return []
 
   const trigger = getTrigger(event, history)
+  const ofTakeover = findCauseOfTakeover(trigger, history)
+  const isOfNetwork = (fault: TraceEvent) => ['partition', 'cut'].includes(getEntry(fault, history)?.do ?? '')
+  // The blamed faults would be enough, but in this run another one may have cut off the former leader.
+  if (hasExactBlame(result)) return result.kind === 'split-brain' ? ofTakeover.filter(isOfNetwork) : []
+
   const found = [
     ...findCauseOfRestart(trigger, history),
     ...findCauseOfTimeout(event, history),
-    ...findCauseOfTakeover(trigger, history),
+    ...ofTakeover,
     ...getPath(event, history).flatMap((hop) => (hop.kind === 'deliver' ? findFaultsOfDelivery(hop, history) : [])),
     ...(UNSAFE_KINDS.has(result.kind) ? findFaultsOfState(event, others, history) : []),
   ]
@@ -94,7 +116,7 @@ export function findFaultsOfEvent(event: TraceEvent, others: readonly TraceEvent
 export function withRepairs(events: readonly TraceEvent[], { kind }: Result, history: History): readonly TraceEvent[] {
   const complete = new Set(events)
   for (const fault of history.faults) {
-    const [start, end] = getEvents([fault.startedBy, fault.endedBy], history)
+    const [start, end] = getEvents([fault.startedBy, getEnd(fault, history)], history)
     const repair = end?.kind === 'start' ? getParent(end, history) : end
     if (!start || !repair) continue
 
@@ -104,6 +126,12 @@ export function withRepairs(events: readonly TraceEvent[], { kind }: Result, his
     if (complete.has(start) && isNeeded()) complete.add(repair)
   }
   return [...complete]
+}
+
+/** A partition lasts through one with the same sides that replaces it. */
+function getEnd({ sides, endedBy }: FaultInterval, history: History): number {
+  const same = sides && history.faults.find((next) => next.startedBy === endedBy && isSameJsonValue(next.sides, sides))
+  return same ? getEnd(same, history) : endedBy
 }
 
 function contradicts(event: TraceEvent, fault: FaultInterval, history: History): boolean {
@@ -213,7 +241,33 @@ function findCauseOfTakeover({ id }: TraceEvent, history: History): readonly Tra
   const takeovers = listTakeovers(history)
   const next = takeovers.find(({ event }) => event === id)
   const former = takeovers.findLast(({ event, group }) => event < id && group === next?.group)
-  return next && former ? findObstacle({ from: former.node, to: next.node }, id, history) : []
+  if (!next || !former) return []
+
+  const link = { from: former.node, to: next.node }
+  const obstacles = findObstacle(link, id, history)
+  return obstacles.length > 0 ? obstacles : findCauseOfSilence(link, id, history)
+}
+
+/** Returns the fault that has blocked a repeated message, such as a heartbeat, if nothing has crossed the link since. */
+function findCauseOfSilence({ from, to }: Link, id: number, history: History): readonly TraceEvent[] {
+  const isOnLink = (event: TraceEvent) =>
+    event.id < id && 'messageId' in event && event.messageId.from === from && event.messageId.to === to
+
+  const heardId = history.trace.findLast((event) => event.kind === 'deliver' && isOnLink(event))?.id ?? -1
+  const missed = history.lost.filter((lost) => lost.id > heardId && isOnLink(lost) && getFate(lost) === 'blocked')
+  const repeated = missed.find(({ messageId }, index) => messageId.type === missed[index + 1]?.messageId.type)
+  return repeated ? findCauseOfLoss(repeated, history) : []
+}
+
+/** Returns true for the delivery of a message that one of the result's faults has slowed or held. */
+export function isDelayedByFault(event: TraceEvent, result: Result, history: History): boolean {
+  if (event.kind !== 'deliver') return false
+
+  const { send, messageId } = event
+  const slows = (fault: FaultInterval) =>
+    isOfNode(fault, messageId.to, 'slow') || isOfLink(fault, messageId, 'slowLink')
+  const slowdowns = getStarts(getActiveFaults(send, history).filter(slows), history)
+  return [...slowdowns, ...findFaultsOfDelivery(event, history)].some((fault) => isBlamed(fault, result, history))
 }
 
 /** Returns the faults that have delayed, repeated or altered a message. */

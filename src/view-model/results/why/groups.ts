@@ -10,15 +10,20 @@ export function groupEvents(events: readonly TraceEvent[], history: History): re
 
   const groups: [TraceEvent, ...TraceEvent[]][] = []
   for (const event of distinct.toSorted((a, b) => a.id - b.id)) {
-    // Nothing is merged across a fault.
-    const lastFault = groups.findLastIndex(([first]) => first.kind === 'script')
-    const open = groups.slice(event.kind === 'script' ? -1 : lastFault + 1)
+    const lastBarrier = groups.findLastIndex((members) => members.some((member) => mustPrecede(member, event)))
+    const open = groups.slice(event.kind === 'script' ? -1 : lastBarrier + 1)
 
     const group = open.find((members) => members.every((member) => belongTogether(member, event, history)))
     if (group) group.push(event)
     else groups.push([event])
   }
   return groups
+}
+
+/** No event is merged across a fault, and no note across an earlier decision of its node. */
+function mustPrecede(earlier: TraceEvent, event: TraceEvent): boolean {
+  if (earlier.kind === 'script') return true
+  return earlier.kind === 'note' && event.kind === 'note' && earlier.node === event.node && earlier.step < event.step
 }
 
 /** Returns true for an action that another event tells of, such as a drop or a command. */

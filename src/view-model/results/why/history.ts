@@ -8,6 +8,7 @@ import type { OperationRecord } from '#core/engine/world.ts'
 import { partitionPoint } from '#lib/lists.ts'
 import type { Run } from '#runtime/run.ts'
 import { getFaultIntervals, type FaultInterval } from '#view-model/scene/fault-intervals.ts'
+import type { Mark } from '#view-model/scene/highlight.ts'
 
 export type Note = TraceEventOf<'note'>
 /** A message that has not arrived. On a reliable link, it only stalls. */
@@ -56,6 +57,12 @@ export function readHistory({ plan, timeline }: Run, moment: RunMoment, premises
 /** Leaves out the events that have not happened yet. */
 export const getEvents = (ids: readonly (number | undefined)[], { trace }: History): readonly TraceEvent[] =>
   ids.flatMap((id) => trace[id ?? -1] ?? [])
+
+export const getMarkedSends = (marks: readonly Mark[], { trace }: History): readonly TraceEvent[] =>
+  marks.filter((mark) => mark.is === 'message').flatMap(({ send = -1 }) => trace[send] ?? [])
+
+export const findRequest = (id: string | undefined, { requests }: History): OperationRecord | undefined =>
+  requests.find(({ op }) => op.id === id)
 
 export const getEntry = (event: TraceEvent, { plan }: History): Intervention | undefined =>
   event.kind === 'script' ? plan.script[event.line] : undefined

@@ -5,12 +5,14 @@ import { UNSAFE_KINDS, type Result } from '../result.ts'
 import { getEffects, getEvents, getTrigger, type History } from './history.ts'
 import { findPremises, getNotes, pickDecision } from './premises.ts'
 
+const isLeading = ({ kind, up }: RoleChange): boolean => kind === 'leader' && up !== 'down'
+
 /** Returns the role changes in which a node becomes a leader. */
 export function listTakeovers({ roles }: History): readonly RoleChange[] {
   const leaders = new Set<NodeId>()
   const takeovers: RoleChange[] = []
   for (const change of roles) {
-    const isLeader = change.kind === 'leader' && change.up !== 'down'
+    const isLeader = isLeading(change)
     if (isLeader && !leaders.has(change.node)) takeovers.push(change)
 
     if (isLeader) leaders.add(change.node)
@@ -44,6 +46,20 @@ function chooseTakeovers({ kind, subject }: Result, evidence: readonly TraceEven
     return events.some((event) => event.step >= former.step && actsAsLeader(former.node, event, history))
   }
   return takeovers.filter(replacesActor).slice(-1)
+}
+
+/** Returns the note with which a running leader gave up its role before a failover. */
+export function findStepDown({ kind, subject }: Result, history: History): readonly TraceEvent[] {
+  const takeovers = kind === 'failover' ? listTakeovers(history) : []
+  const next = takeovers.findLast(({ node }) => subject.nodes.includes(node))
+  const former = next && takeovers.findLast(({ step, group }) => step < next.step && group === next.group)
+  if (!former) return []
+
+  const end = history.roles.find((role) => role.node === former.node && role.step > former.step && !isLeading(role))
+  if (end?.up !== 'up' || end.step >= next.step) return []
+
+  const triggers = getEvents([end.event], history).filter((event) => event.kind === 'deliver' || event.kind === 'timer')
+  return triggers.flatMap((trigger) => getNotes(trigger, history).slice(0, 1))
 }
 
 /** Returns true if `id` is a leader at an event, and is its node or the sender of the message that it handles. */

@@ -10,7 +10,7 @@ const MAX_HOPS = 6
 /** Two notes that differ in one of these values are about different things. */
 const SUBJECT_VALUES = ['txn', 'text', 'key', 'task', 'request', 'slot', 'peer']
 
-const changesSubject = (a: Note, b: Note): boolean =>
+export const changesSubject = (a: Note, b: Note): boolean =>
   SUBJECT_VALUES.some((name) => name in a.values && name in b.values && a.values[name] !== b.values[name])
 
 const isRoutine = ({ significance }: Note): boolean => significance === 'routine'

@@ -3,7 +3,7 @@ import type { Result } from '../result.ts'
 import { findEvidence } from './evidence.ts'
 import { findFaultsOfEvent, findFaultsOfResult, findUnanswered, isUnrelatedLoss, withRepairs } from './faults.ts'
 import { groupEvents, type Group } from './groups.ts'
-import { getEffects, getLost, getTrigger, isLost, type History } from './history.ts'
+import { findRequest, getEffects, getLost, getTrigger, isLost, type History } from './history.ts'
 import { findPremises, findReason, getPath } from './premises.ts'
 import { describeGroup } from './sentences.ts'
 
@@ -24,7 +24,7 @@ export function selectEvents(result: Result, history: History, room: number): re
   let told = withRepairs(findFaultsOfResult(result, history), result, history)
 
   function tell(event: TraceEvent): boolean {
-    if (isUnrelatedLoss(event, result, history)) return false
+    if (isUnrelatedLoss(event, result, history) || precedesRequest(event, result, history)) return false
 
     const events = [...told, event, ...findFaultsOfEvent(event, told, result, history)]
     const complete = withRepairs(events, result, history)
@@ -46,6 +46,12 @@ export function selectEvents(result: Result, history: History, room: number): re
   return groupEvents(told, history).slice(-room)
 }
 
+/** Earlier work does not explain why a response is missing. */
+function precedesRequest({ id }: TraceEvent, { kind, subject }: Result, history: History): boolean {
+  const request = findRequest(subject.request, history)
+  return kind === 'outcome-unknown' && request !== undefined && id < request.callId
+}
+
 /** Takes from each list in turn, so that both halves of a violation get their share of the steps. */
 function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
   const ranked = lists.flatMap((list) => list.map((item, rank) => ({ item, rank })))
@@ -53,6 +59,7 @@ function interleave<Item>(lists: readonly (readonly Item[])[]): readonly Item[] 
 }
 
 function goBack(event: TraceEvent, result: Result, history: History): readonly TraceEvent[] {
+  if (result.kind === 'delayed') return []
   // The reason for sending a lost message matters only if a node waits for it.
   if (isLost(event)) return result.kind === 'blocked' ? findPremises(event, history) : []
   if (result.kind === 'failover') return findPremises(event, history)

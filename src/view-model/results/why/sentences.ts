@@ -4,9 +4,9 @@ import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
 import { capitalize, joinWithAnd, plural } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
+import { formatDuration } from '#view-model/scene/text/durations.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import { formatList, getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
-import { UNSAFE_KINDS, type Result } from '../result.ts'
 import type { Group } from './groups.ts'
 import { getEntry, getFate, isLost, type History, type LostMessage, type Note } from './history.ts'
 
@@ -24,15 +24,6 @@ export function describeGroup(group: Group, history: History): string {
   if (first.kind === 'start') return describeFirstLeader(first.node, history)
   return first.kind === 'script' ? describeActions(actions, history) : narrateEvent(first, history)
 }
-
-/** Returns the result's sentence. A failure of safety needs no reason if several decisions among `groups` give it. */
-export function describeHarm({ kind, sentence }: Result, groups: readonly Group[]): string {
-  const text = getFirstSentence(sentence)
-  const isExplained = UNSAFE_KINDS.has(kind) && groups.filter(([first]) => first.kind === 'note').length > 2
-  return isExplained ? text.replace(/, because .*/, '.') : text
-}
-
-const getFirstSentence = (text: string): string => text.replace(/(?<=\.) [A-Z].*/, '')
 
 function formatNames(ids: readonly NodeId[], { plan }: History): string {
   const order = plan.nodes.map(({ id }) => id)
@@ -62,9 +53,12 @@ function describeNotes(first: Note, notes: readonly Note[], history: History): s
 const formatType = (type: string, { plan }: History): string =>
   getIdLabel(plan.protocol, 'messages', type).replace(/ message$/, '')
 
-function describeDelivery({ messageId: { from, to, type } }: TraceEventOf<'deliver'>, history: History): string {
-  const [sender, receiver] = [from, to].map((id) => getNodeNameInSentence(history.plan, id))
-  return `The “${formatType(type, history)}” message from ${sender} reaches ${receiver}.`
+function describeDelivery({ at, messageId }: TraceEventOf<'deliver'>, history: History): string {
+  const { from, to, type, sentAt } = messageId
+  const [sender, receiver = ''] = [from, to].map((id) => getNodeNameInSentence(history.plan, id))
+  const message = `the “${formatType(type, history)}” message from ${sender}`
+  const delay = formatDuration(at - sentAt, history.plan.protocol)
+  return `${capitalize(receiver)} handles ${message}, ${delay} after it was sent.`
 }
 
 function describeLosses(first: LostMessage, losses: readonly LostMessage[], history: History): string {
@@ -110,16 +104,21 @@ function describeActions(actions: readonly Action[], history: History): string {
     if (!first || !getVerbs(first, history)) return same.map((action) => describeOtherAction(action, history))
 
     const nodes = [...new Set(same.flatMap((action) => action.nodes.slice(0, 1)))]
-    const predicate = joinWithAnd(listVerbs(first).map((verbs) => plural(nodes.length, ...verbs)))
+    const predicate = joinPhrases(listVerbs(first).map((verbs) => plural(nodes.length, ...verbs)))
     return `${capitalize(formatNames(nodes, history))} ${predicate}.`
   })
   return [...new Set(sentences)].join(' ')
 }
+
+/** Returns `crashes, restarts and crashes again`. */
+const joinPhrases = (phrases: readonly string[]): string =>
+  joinWithAnd(phrases.map((phrase, index) => (phrases.indexOf(phrase) < index ? `${phrase} again` : phrase)))
 
 function describeOtherAction(action: Action, history: History): string {
   const partition = history.faults.find(({ kind, startedBy }) => kind === 'partition' && startedBy === action.id)
   if (partition?.sides?.length !== 2) return narrateEvent(action, history)
 
   const sides = partition.sides.map((side) => formatList(side.map((id) => getNodeNameInSentence(history.plan, id))))
-  return `A partition separates ${sides.join(' from ')}.`
+  const replacesOther = history.faults.some(({ kind, endedBy }) => kind === 'partition' && endedBy === action.id)
+  return `${replacesOther ? 'The partition now' : 'A partition'} separates ${sides.join(' from ')}.`
 }

@@ -1,12 +1,25 @@
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
+import type { Micros } from '#core/engine/protocol.ts'
+import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
 import type { Result } from '../result.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'
+import { findViolationResult } from '../violation-result.ts'
 import { listSteps } from './steps.ts'
 
 function explain(user: SandboxUser, changes: Partial<Result> = {}) {
   const result = { ...structuredClone(user.answer.results.at(-1) as Result), ...changes }
   const steps = listSteps(result, user.player.run(), user.rules)
   return { result, steps, texts: steps.map(({ text }) => text) }
+}
+
+function explainViolation({ player, rules }: SandboxUser, at: Micros): string {
+  const run = player.run()
+  const result = findViolationResult(run, simulateToTime(run.timeline, at))
+  assert(result)
+
+  const steps = listSteps(result, run, rules)
+  return steps.map(({ text }) => text).join(' ')
 }
 
 /** The skew of S3's clock has no part in the loss. */
@@ -48,6 +61,65 @@ describe('the steps of Why?', () => {
         "3 of 5 servers voted for S3, so it becomes the leader of term 2.",
       ]
     `)
+  })
+
+  it('tell why a running leader has stepped down', async () => {
+    const user = await SandboxUser.open('raft')
+    user.wait(15).act({ do: 'cut', from: 'n2', to: 'n4', oneWay: true })
+
+    expect(explain(user).texts.join(' ')).toMatch(/S4 .* starts an election .* S2 sees a higher term/)
+  })
+
+  it('have the partition of a split brain that a restart completes', async () => {
+    const user = await SandboxUser.open('primary-backup')
+    user.wait(15).act({ do: 'crash', node: 'n2' }).wait(5).cutOff(['n1', 'c1'])
+    const { result, texts } = explain(user.wait(10).act({ do: 'restart', node: 'n2' }))
+
+    expect(result.kind).toBe('split-brain')
+    expect(texts).toContain('A partition separates S1 and Ana from S2, S3 and Ben.')
+  })
+
+  it('have each crash that blocks the next request', async () => {
+    const user = await SandboxUser.open('lamport-mutex')
+    user.wait(30).act({ do: 'crash', node: 'n1' }).wait(4).act({ do: 'crash', node: 'n2' })
+
+    expect(explain(user).texts.join(' ')).toMatch(/S1( and S2)? crash/)
+  })
+
+  it('lead from a fault through a late message to a late response', async () => {
+    const user = await SandboxUser.open('two-phase-commit')
+
+    expect(explain(user.wait(25).act({ do: 'slow', node: 'n2', delayMs: 160 })).texts).toMatchInlineSnapshot(`
+      [
+        "S2 now takes 160 ms longer than usual to handle each event.",
+        "Ana makes a request: transfer 5.",
+        "S2 handles the “Prepare” message from S1, 299 ms after it was sent.",
+        "S1 has received yes votes from all 2 participants, so it commits T2.",
+        "Ana gets an OK for “transfer 5”.",
+        "Ana’s “transfer 5” succeeds 173 ms later than without this fault, because S2 is slow.",
+      ]
+    `)
+  })
+
+  it('keep to the key of a dirty read', async () => {
+    const user = await SandboxUser.open('two-phase-locking', { schedule: 'w1(y) r3(y) r3(z) r1(x) - - - c1' }, [
+      'strict',
+    ])
+    const text = explainViolation(user, user.wait(30).player.getState().at)
+
+    expect(text).toMatch(/writes y.* gives up its lock on y.* reads y/)
+    expect(text).not.toMatch(/\bz\b/)
+  })
+
+  it.each([
+    ['both charges of a payment', 'A5', /Cashier 1 charges .* Cashier 2 charges/],
+    ['a repeated fault', 'C8', /lose their disks again/],
+    ['the duplication of a request', 'F16', /duplicated/],
+  ])('tell of %s', async (_, id, pattern) => {
+    const user = await SandboxUser.open(id)
+    const reveal = getCaptionCues(user.player.run().plan).find(({ isBroken }) => isBroken)
+
+    expect(explainViolation(user, reveal?.at ?? 0)).toMatch(pattern)
   })
 
   it('are none for a harmless result', async () => {

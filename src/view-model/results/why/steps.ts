@@ -6,11 +6,11 @@ import { uniqueBy } from '#lib/lists.ts'
 import { simulateToTime } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
 import { getMarkedNodes, type Mark } from '#view-model/scene/highlight.ts'
-import { MILD_KINDS, type Result } from '../result.ts'
+import { hasSteps, type Result } from '../result.ts'
 import type { Group } from './groups.ts'
 import { getEntry, getFate, isLost, readHistory, type History } from './history.ts'
 import { selectEvents } from './selection.ts'
-import { describeGroup, describeHarm } from './sentences.ts'
+import { describeGroup } from './sentences.ts'
 
 const MIN_STEPS = 3
 const MAX_STEPS = 7
@@ -25,9 +25,9 @@ export interface Step {
   readonly marks: readonly Mark[]
 }
 
-/** Returns the few events that led to harm or to a failover, in order. A harmless result has none. */
+/** Returns the few events that led to harm, a delay or a failover, in order. A harmless result has none. */
 export function listSteps(result: Result, run: Run, rules: ResultRules | undefined): readonly Step[] {
-  if (MILD_KINDS.has(result.kind)) return []
+  if (!hasSteps(result.kind)) return []
 
   const moment = simulateToTime(run.timeline, result.since)
   const history = readHistory(run, moment, rules?.premises)
@@ -40,7 +40,7 @@ export function listSteps(result: Result, run: Run, rules: ResultRules | undefin
     return [...toSteps(all).slice(0, -1), toLastStep(describeGroup(last, history))]
 
   const causes = all.length < MAX_STEPS ? all : selectEvents(result, history, MAX_STEPS - 1)
-  return [...toSteps(causes), toLastStep(describeHarm(result, causes))]
+  return [...toSteps(causes), toLastStep(result.sentence)]
 }
 
 /** These results are a single event. */

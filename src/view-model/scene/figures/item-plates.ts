@@ -1,13 +1,13 @@
 /** Draws the highlight in a figure that has no nodes. A plate names its subject, and is as near to it as possible. */
 import {
   formatMessageMark,
+  getMessageLook,
   LOOK_COLORS,
   NO_HIGHLIGHT,
   type LabelMark,
   type Mark as HighlightMark,
 } from '../highlight.ts'
 import { clamp, isRectWithin, rectAround, rectsOverlap, type Point, type Rect } from '../layout/geometry.ts'
-import { getMessageLook } from '../layout/highlight/highlight-layout.ts'
 import { listPlateShapes } from '../layout/highlight/plate-shapes.ts'
 import { toLossPlate, type PlateText } from '../layout/highlight/plate-texts.ts'
 import { getRectCenter } from '../layout/occupied-areas.ts'

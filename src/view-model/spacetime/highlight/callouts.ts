@@ -1,4 +1,4 @@
-/** What each mark says, and the place that it points at. */
+/** The words of each mark, and the place that it points at. */
 import type { NodeId } from '#core/engine/protocol.ts'
 import { groupBy } from '#lib/lists.ts'
 import {
@@ -22,7 +22,7 @@ export interface Callout extends Spot {
   /** The node that it is about. That of a message has none. */
   readonly node?: NodeId
   readonly color: (typeof LOOK_COLORS)[LabelMark['look']]
-  /** It starts with the node's name, because the lane's name is far away, and some nodes have no lane. */
+  /** Starts with the node's name, because the lane's name is far away, and some nodes have no lane. */
   readonly text: string
   readonly detail?: string | undefined
   /** The part of the text that is struck out. */

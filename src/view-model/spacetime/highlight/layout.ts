@@ -24,7 +24,7 @@ import { PlatePlacer } from './plate-placer.ts'
 import { listForms, type Plate } from './plate.ts'
 
 /** The point in the view at which a callout is attached. */
-export interface Anchor extends Point {
+interface Anchor extends Point {
   /** -1 or 1 if the marked event is beyond the left or the right edge, and otherwise 0. */
   readonly beyond: number
   readonly radius: number

@@ -13,7 +13,7 @@ import type { Plate, PlateForm } from './plate.ts'
 
 type Line = readonly Point[]
 
-/** What the plates keep clear of. */
+/** The areas that the plates keep clear of. */
 export interface Obstacles {
   /** Cracks, handles and the symbols of marks. */
   readonly areas: readonly Rect[]

@@ -31,6 +31,10 @@ const unluckyCoins: Limit = {
   never: ['decides'],
   answer:
     'Ben-Or terminates only with probability 1: round 4 begins with no decision, and the expected rounds can be exponential in n.',
+  result: {
+    sentence: '{node} began round {round} before any node had decided, although no node had failed.',
+    labels: [{ text: 'began round {round}', detail: 'without a decision' }],
+  },
 }
 
 const noMajority: Limit = {

@@ -1,5 +1,14 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { note, repeat, wait, type Limit, type MessageSelector, type TaskAction } from '#content/sandbox-kit/tasks.ts'
+import {
+  note,
+  repeat,
+  wait,
+  listNotes,
+  type Limit,
+  type LimitResultFinder,
+  type MessageSelector,
+  type TaskAction,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'FLP impossibility',
@@ -35,6 +44,18 @@ const bivalentRound = [
   wait(12),
 ]
 
+/** The result ends with the first proposal of round 4, so that the caption narrates the user's further moves. */
+const findUndecidedNodes: LimitResultFinder = (_steps, trace) => {
+  const starts = listNotes(trace, 'reports').filter(({ values }) => values['round'] === 4)
+  const later = listNotes(trace.slice(starts.at(-1)?.id), 'proposesValue', 'proposesNothing')
+  if (later.length > 0 || listNotes(trace, 'decides').length > 0) return undefined
+
+  return {
+    sentence: 'No node crashed, but the order of delivery alone kept both decisions possible for three rounds.',
+    labels: starts.map((event) => ({ event, text: 'undecided', detail: 'after 3 rounds' })),
+  }
+}
+
 const endlessRun: Limit = {
   title: 'A schedule that never decides',
   text: 'Keep the run bivalent for three rounds. Could you go on forever?',
@@ -44,6 +65,7 @@ const endlessRun: Limit = {
   answer:
     'FLP: if deterministic, asynchronous consensus tolerates a crash, some schedule delivers every message and never decides.',
   remedy: 'ben-or',
+  result: findUndecidedNodes,
 }
 
 export const sandbox: AlgorithmSandbox = {

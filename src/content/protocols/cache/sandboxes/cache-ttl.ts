@@ -17,6 +17,10 @@ const staleRead: Limit = {
   steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
   answer: 'A TTL only bounds staleness: a write does not invalidate the copies, so {node} still returns its old copy.',
   remedy: 'cache-invalidation',
+  result: {
+    sentence: '{node} returned the old {key} = {value} after a newer write, because its copy had not expired.',
+    labels: [{ text: 'returned {key} = {value}', detail: 'a stale copy', look: 'wrong' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -22,6 +22,10 @@ const copysetFails: Limit = {
   solution: repeat(20, click('Cut power')),
   answer:
     'Copysets make data loss rarer but larger: if all machines of one copyset fail, every chunk of that copyset is lost.',
+  result: {
+    sentence: 'Machines {set} form a copyset and failed together, so every chunk of that copyset was lost.',
+    labels: [{ text: 'lost a copyset', detail: 'machines {set}', look: 'wrong' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

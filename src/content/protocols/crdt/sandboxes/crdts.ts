@@ -2,7 +2,18 @@ import { sum, type WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
 import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, cutOff, heal, note, repeat, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
+import {
+  click,
+  cutOff,
+  heal,
+  note,
+  repeat,
+  succeeds,
+  wait,
+  listNotes,
+  type Limit,
+  type LimitResultFinder,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'CRDTs',
@@ -42,6 +53,18 @@ function missesIncrement({ operations }: WorldSnapshot): boolean {
   return Number(read.value) < sum(changes)
 }
 
+const findNegativeMerge: LimitResultFinder = ([clicked], trace) => {
+  const merges = listNotes(trace.slice(clicked?.id), 'merged')
+  const event = merges.find(({ values }) => String(values['after']).includes('x = -'))
+  if (!event) return undefined
+
+  return {
+    event,
+    sentence: 'Each replica checked the limit of 0 against only its own state, so a merge took {node} to {after}.',
+    labels: [{ text: 'merged to {after}', detail: 'below 0', look: 'wrong' }],
+  }
+}
+
 const invariant: Limit = {
   title: 'No global invariants',
   text: 'After Set up, each replica refuses to go below 0. Quickly click Decrement 8 times.',
@@ -51,6 +74,7 @@ const invariant: Limit = {
   measure: { id: 'leastCount', max: -1 },
   answer:
     'CRDTs guarantee convergence, but not invariants: each replica checks only its own state, so the merged counter goes below 0.',
+  result: findNegativeMerge,
 }
 
 const staleRead: Limit = {

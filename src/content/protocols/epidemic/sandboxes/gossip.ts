@@ -1,6 +1,16 @@
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { anyServer, click, crash, note, repeat, type Limit, type TaskEvent } from '#content/sandbox-kit/tasks.ts'
+import {
+  anyServer,
+  click,
+  crash,
+  note,
+  repeat,
+  listNotes,
+  type Limit,
+  type LimitResultFinder,
+  type TaskEvent,
+} from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Gossip',
@@ -20,6 +30,24 @@ const hearsNewRumor: TaskEvent = (event, action, trace) => {
   return planted?.kind === 'note' && planted.values['name'] === event.values['name']
 }
 
+/** A rumor is dead once every node that knows it has stopped spreading it. */
+const findDeadRumor: LimitResultFinder = ([clicked], trace, nodes) => {
+  const later = trace.slice(clicked?.id)
+  const rumor = listNotes(later, 'planted')[0]?.values['name']
+  const ofRumor = (...names: string[]) => listNotes(later, ...names).filter(({ values }) => values['name'] === rumor)
+
+  const informed = new Set(ofRumor('planted', 'hears').map(({ node }) => node))
+  const missed = nodes.map(({ id }) => id).filter((node) => !informed.has(node))
+  const event = ofRumor('countedOut')[informed.size - 1]
+  if (!event || missed.length === 0) return undefined
+
+  return {
+    event,
+    sentence: `Every node that knew {name} stopped spreading it, so it never reached ${missed.length} of the ${nodes.length} nodes.`,
+    labels: missed.map((node) => ({ node, text: 'missed {name}' })),
+  }
+}
+
 const residue: Limit = {
   title: 'A rumor dies out',
   text: 'Set Stopping rule to counter, with k = 1, and click New rumor. Do all nodes hear it?',
@@ -29,6 +57,7 @@ const residue: Limit = {
   measure: { id: 'residuePct', min: 1 },
   answer:
     'Rumor mongering does not guarantee delivery: a rumor can die out, and so far the average one has missed {measure}% of nodes.',
+  result: findDeadRumor,
 }
 
 export const sandbox: AlgorithmSandbox = {

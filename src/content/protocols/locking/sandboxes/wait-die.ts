@@ -18,10 +18,14 @@ const repeatedAborts: Limit = {
   title: 'Repeated aborts',
   text: 'Set Schedule to w1(x) w2(x) - - - - - - c1. Press Play. Does T2 die without a deadlock?',
   knobs: { schedule: 'w1(x) w2(x) - - - - - - c1' },
-  steps: [note('dies'), note('dies')],
+  steps: [note('dies', { txn: 'T2' }), note('dies', { txn: 'T2#2', older: 'T1' })],
   answer:
     'Wait-die compares ages and never looks for a cycle, so a younger transaction dies at every retry while an older one has the lock.',
   remedy: 'wound-wait',
+  result: {
+    sentence: 'T2 died a second time without any deadlock, because the older {older} still held the lock on {key}.',
+    labels: [{ text: 'T2 kept dying', detail: 'without a deadlock', item: 'T2', look: 'wrong' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

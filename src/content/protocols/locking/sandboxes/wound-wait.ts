@@ -21,10 +21,14 @@ const needlessAbort: Limit = {
   title: 'Abort without a deadlock',
   text: 'Set Schedule to w2(x) w1(x) - - c2. Press Play. Was the abort necessary?',
   knobs: { schedule: 'w2(x) w1(x) - - c2' },
-  steps: [note('wounds'), note('aborts')],
+  steps: [note('wounds', { txn: 'T2', older: 'T1' }), note('aborts', { txn: 'T2' })],
   answer:
     'Wound-wait compares ages and never looks for a cycle, so it aborts a younger lock holder even if there is no deadlock.',
   remedy: 'central-deadlock-detection',
+  result: {
+    sentence: '{txn} was aborted only because an older transaction wanted its lock: there was no cycle.',
+    labels: [{ text: '{txn} was aborted', detail: 'without a deadlock', item: '{txn}', look: 'wrong' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

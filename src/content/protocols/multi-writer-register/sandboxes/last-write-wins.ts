@@ -38,6 +38,11 @@ const concurrentWrites: Limit = {
   answer:
     'Last write wins keeps only one of two conflicting writes: {what} has a lower timestamp than {held}, so {node} discards it.',
   remedy: 'version-vectors',
+  result: {
+    sentence:
+      '{node} silently discarded {what}: of two conflicting writes, only the one with the higher timestamp survives.',
+    labels: [{ text: 'discarded {what}', detail: 'kept {held}' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -22,6 +22,10 @@ const conflict: Limit = {
   answer:
     'Version vectors only detect conflicts: {what} and {held} are concurrent, so {node} keeps both for a client to merge.',
   remedy: 'crdts',
+  result: {
+    sentence: '{node} could not order {what} and {held}, so it left the conflict for a client to resolve.',
+    labels: [{ text: 'kept both values', detail: '{what} and {held}' }],
+  },
 }
 
 const siblingExplosion: Limit = {
@@ -31,6 +35,10 @@ const siblingExplosion: Limit = {
   steps: [click('Read'), succeeds('read'), click('Write'), note('keepsBoth'), succeeds('write')],
   never: ['supersedes'],
   answer: 'A write without a causal context replaces nothing, so it becomes one more sibling.',
+  result: {
+    sentence: '{what} had no causal context, so it replaced nothing, and {node} kept it as one more sibling.',
+    labels: [{ text: 'added a sibling', detail: '{what}' }],
+  },
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -53,6 +53,11 @@ const multiShard: Limit = {
   steps: [click('Read all shards'), note('stopsAll'), click('Read'), note('waits', { client: 'c1' })],
   answer:
     'Serial execution assumes short calls on one shard: a multi-shard call blocks every shard, and a busy shard queues other calls.',
+  result: {
+    sentence:
+      '{client}’s call had to wait at {node}, because a shard runs one call at a time, and a multi-shard call takes a turn on every shard.',
+    labels: [{ text: 'queued {client}’s call' }],
+  },
 }
 
 const shardLost: Limit = {

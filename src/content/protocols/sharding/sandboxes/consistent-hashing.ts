@@ -2,7 +2,7 @@ import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
 import type { ControllerState, State } from '../nodes.ts'
-import { click, crash, note, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, note, listNotes, type Limit, type LimitResultFinder } from '#content/sandbox-kit/tasks.ts'
 import { findFaultTarget } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -40,12 +40,24 @@ const writeAtTarget: TrafficRound = (count, world, action) => {
   return [{ op: 'write', key: key ?? getKey(count), value: count, to: pickRunningServer(world, 0, 'c1') }]
 }
 
+const findOnlyReceiver: LimitResultFinder = ([, left, settled], trace) => {
+  const [event, ...others] = listNotes(trace.slice(left?.id, settled?.id), 'takes')
+  if (!event || others.length > 0) return undefined
+
+  return {
+    event,
+    sentence: '{node} was the next shard on the ring, so it took all of {from}’s keys and then had {has}.',
+    labels: [{ text: 'took all {from}’s keys', detail: 'then had {has}' }],
+  }
+}
+
 const unevenLoad: Limit = {
   title: 'Uneven load',
   text: 'When no keys are moving, click Remove shard. Who gets its keys?',
   steps: [click('Remove shard'), note('leaves'), note('settled')],
   answer:
     'Without virtual nodes, the load is not spread evenly: all keys of that shard move to the next shard on the ring.',
+  result: findOnlyReceiver,
 }
 
 const shardCrash: Limit = {

@@ -1,6 +1,7 @@
 import type { Op } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { click, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { findLostUpdate, findWriteSkew } from './shared/anomalies.ts'
 
 export const algorithm: Algorithm = {
   name: 'Isolation levels',
@@ -46,6 +47,7 @@ const allowsWriteSkew: Limit = {
   answer:
     'Snapshot isolation allows write skew: it checks only for write conflicts, so transactions that write different rows both commit.',
   remedy: 'two-phase-locking',
+  result: findWriteSkew,
 }
 
 const allowsLostUpdate: Limit = {
@@ -56,6 +58,7 @@ const allowsLostUpdate: Limit = {
   answer:
     'Read committed does not prevent a lost update: both transactions commit, and the later write overwrites the earlier one.',
   remedy: 'two-phase-locking',
+  result: findLostUpdate,
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -7,7 +7,8 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useHighlight } from '#ui/state/useHighlight.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { buildNarration } from '../result/headline.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
@@ -48,6 +49,8 @@ function solvesGoal(workspace: Workspace): boolean {
 }
 
 function NarrationCaption() {
+  // Choosing a limit changes the result, but not the player.
+  useHighlight(usePlayer())
   const { status, at } = usePlayerState()
   const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
   // Only a caption that appears during playback is animated.

@@ -1,16 +1,18 @@
-/** What the caption and Why? may say of a result. They leave out all that could answer an open question. */
+/** The texts of a result in the caption and in Why?, without those that could answer an open question. */
+import type { RunPlan } from '#core/engine/plan.ts'
 import { resultLabels } from '#core/engine/protocol/results.ts'
 import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
 import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
+import { getLimitResult } from '#ui/state/highlight.ts'
 import { getPlainCaption, type StageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
-import { isSpoiler, MILD_KINDS, type Remark, type Result } from '#view-model/results/result.ts'
+import { hasSteps, isSpoiler, type Remark, type Result } from '#view-model/results/result.ts'
 import { toViolationResult } from '#view-model/results/violation-result.ts'
-import { getViolatedProperties } from '#view-model/narration/verdict-summary.ts'
+import { getViolatedProperties, isForComparison, type ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
 import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
-import { formatViolationTime } from '#view-model/scene/text/format.ts'
+import { formatTime, formatViolationTime } from '#view-model/scene/text/format.ts'
 
 /** A result as the main text of a caption. */
 export interface Headline {
@@ -29,8 +31,8 @@ const hasOpenQuestion = (player: Player): boolean =>
   getUnansweredQuestions(player.run().plan, player.session()).length > 0
 
 /** The name of a scenario's end compares it with the original run. */
-export const getResultName = ({ kind, isEnding }: Result, player: Player): string | undefined =>
-  isEnding && hasOpenQuestion(player) ? undefined : resultLabels[kind]
+export const getResultName = ({ kind, name, isEnding }: Result, player: Player): string | undefined =>
+  isEnding && hasOpenQuestion(player) ? undefined : (name ?? resultLabels[kind])
 
 export const getShownRemarks = ({ remarks }: Result, player: Player): readonly Remark[] =>
   hasOpenQuestion(player) ? remarks.filter((remark) => !isSpoiler(remark)) : remarks
@@ -39,11 +41,27 @@ export const toHeadline = (result: Result, player: Player): Headline => ({
   result,
   name: getResultName(result, player),
   tags: [...new Set(getShownRemarks(result, player).flatMap(({ tag }) => tag ?? []))],
-  hasWhy: !MILD_KINDS.has(result.kind) || result.remarks.length > 0,
+  hasWhy: hasSteps(result.kind) || result.remarks.length > 0,
 })
 
-/** Returns the run's own caption. A violation looks like the result of a fault. */
+const formatViolationHeading = (verdict: ReadableVerdict, plan: RunPlan): string =>
+  `${getPropertyName(verdict)} · violated at ${formatViolationTime(verdict, plan)}`
+
+function toLimitCaption(result: Result, player: Player): CaptionModel {
+  const run = player.run()
+  const caption = { ...getPlainCaption(result.sentence), headline: toHeadline(result, player) }
+  const verdict = getViolatedProperties(run, player.getState().moment).find(({ check }) => check === result.check)
+  if (!verdict) return { ...caption, heading: `At ${formatTime(result.since, run.plan)}` }
+
+  const tone = isForComparison(verdict, run.plan) ? 'plain' : 'broken'
+  return { ...caption, tone, heading: formatViolationHeading(verdict, run.plan) }
+}
+
+/** Returns the run's own caption. A violation or a completed limit looks like the result of a fault. */
 export function buildNarration(player: Player): CaptionModel {
+  const ofLimit = getLimitResult(player)
+  if (ofLimit) return toLimitCaption(ofLimit, player)
+
   const run = player.run()
   const { moment } = player.getState()
   const caption = getPlayerCaption(player)
@@ -54,7 +72,7 @@ export function buildNarration(player: Player): CaptionModel {
   if (isOutcomeHidden(player)) return isAuthored ? caption : getPlainCaption('A question follows.')
 
   const result = toViolationResult(verdict, run, moment)
-  const heading = `${getPropertyName(verdict)} · violated at ${formatViolationTime(verdict, run.plan)}`
+  const heading = formatViolationHeading(verdict, run.plan)
   const named = { ...caption, heading, headline: toHeadline(result, player) }
   return isAuthored ? named : { ...named, text: result.sentence, detail: '' }
 }

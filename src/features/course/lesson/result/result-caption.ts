@@ -1,13 +1,14 @@
 import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getAddedInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault, isPlayheadAtEnd } from '#runtime/player/session.ts'
+import { isPlayheadAtEnd } from '#runtime/player/session.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
+import { hasActedSince, isSteppedTo } from '#view-model/results/moving-on.ts'
 import { UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { buildNarration, getResultName, toHeadline, type CaptionModel } from './headline.ts'
@@ -135,20 +136,4 @@ function findLimit(player: Player, answer: FaultAnswer | undefined): Remark | un
 
   const isCutShort = answer.isCutShort && isPlayheadAtEnd(player.session())
   return isCutShort ? toRemark('The run ends too soon to show the whole effect. Press Play to continue it.') : undefined
-}
-
-/** Returns true if the user has stepped to an event after the time `since`, and wants to read about that event. */
-function isSteppedTo(player: Player, since: Micros): boolean {
-  const { status, moment } = player.getState()
-  const { at } = player.run().timeline.momentOfStep(moment.step)
-  return status === 'paused' && at === moment.at && at > since && !getPlacedFault(player.session())
-}
-
-/** Returns true if the user has sent a request or changed a setting after the time `since`. */
-function hasActedSince(player: Player, since: Micros): boolean {
-  const log = getTrafficLog(player)
-  return getAddedInterventions(player.run().plan).some((entry) => {
-    const at = msToMicros(entry.atMs)
-    return at > since && at <= player.getState().at && log.getOrigin(entry) === undefined
-  })
 }

@@ -60,7 +60,9 @@ function listRemarks({ player, result, steps }: Why): readonly string[] {
   return remarks.filter(({ kind }) => kind !== 'blame' || steps.length === 0).map(({ text }) => text)
 }
 
-const scrollIntoView = (element: HTMLElement | null) => void element?.scrollIntoView({ block: 'nearest' })
+const scrollIntoView = (element: HTMLElement | null) => {
+  element?.scrollIntoView({ block: 'nearest' })
+}
 
 function StepList({ why }: { why: Why }) {
   const shown = getShownStep(why)

@@ -5,6 +5,7 @@ import { showWhy } from '#ui/state/why.ts'
 import type { Result } from '#view-model/results/result.ts'
 import { listSteps } from '#view-model/results/why/steps.ts'
 import { listCueSteps } from './cue-steps.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 /** Lists the events that led to a result. Without a result, it lists a scenario's main captions. */
 export async function openWhy(player: Player, result: Result | undefined): Promise<void> {
@@ -15,5 +16,6 @@ export async function openWhy(player: Player, result: Result | undefined): Promi
   if (getRunKey(player.run().plan) !== getRunKey(run.plan)) return
 
   const steps = result ? listSteps(result, run, rules) : listCueSteps(run)
+  useUiStore.getState().openDrawer(null)
   showWhy({ player, result, steps, origin: player.session() })
 }

@@ -3,7 +3,7 @@ import { getArrowheadPath, pauseGlyph, undeliveredGlyphs } from '#view-model/dra
 import { roundToTenth } from '#view-model/drawing/rounding.ts'
 import { distance, lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
 import type { ConflictLine } from '#view-model/scene/layout/highlight/conflict-lines.ts'
-import { getMessageLook } from '#view-model/scene/layout/highlight/highlight-layout.ts'
+import { getMessageLook } from '#view-model/scene/highlight.ts'
 import type { MessageArrow } from '#view-model/scene/layout/highlight/message-arrows.ts'
 import type { NodeRing } from '#view-model/scene/layout/highlight/rings.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'

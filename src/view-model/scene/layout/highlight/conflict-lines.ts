@@ -26,7 +26,7 @@ const CLEARANCE_PX = 3
 const BENDS = [0.1, 0.2, 0.3, 0.4, 0.55, 0.7, 0.9]
 /** Positions to try for the icon, as fractions along the line, best first. */
 const ICON_POSITIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82]
-/** Penalties for each point on a node or a text, for the bend, and for having no room for the icon. */
+/** Penalties for each point on a node or a label, for the bend, and for having no room for the icon. */
 const COST = { crossing: 12, bend: 14, noIcon: 4 }
 
 export const getConflictIconRect = (center: Point): Rect => rectAround(center, ICON_RADIUS, ICON_RADIUS)

@@ -1,5 +1,5 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import { formatMessageMark, type Highlight, type LabelLook, type Mark, type MessageMark } from '../../highlight.ts'
+import { formatMessageMark, getMessageLook, type Highlight, type Mark, type MessageMark } from '../../highlight.ts'
 import { getMessageFlightPath } from '../../network/flight-path.ts'
 import { rectAround, type Circle, type Point } from '../geometry.ts'
 import { getMarkStrokeWidth } from '../nodes/extents.ts'
@@ -76,8 +76,6 @@ export function layOutHighlight(
   const plates = addPlates(listWantedPlates(highlight, arrows, board), before, board)
   return { rings, arrows, conflicts, plates, areas: board.occupied.slice(graph.occupied.length) }
 }
-
-export const getMessageLook = ({ fate }: MessageMark): LabelLook => (fate === 'sent' ? 'notice' : 'waiting')
 
 const getRingArea = (ring: NodeRing): OccupiedStageArea =>
   ring.client ? rectAround(ring, ring.radius, ring.radius) : circularOccupiedArea(ring, ring.radius)

@@ -258,7 +258,7 @@ function findConflictingWrites(context: Context): OwnFinding | undefined {
   const describe = () => {
     const [left, right] = [first, second].map((write) => `${names(write.client)}’s ${formatRequest(write)}`)
     return {
-      text: `${names(older.id, newer.id)} are both primary, so ${names(older.id)} acknowledged ${left} and ${names(newer.id)} acknowledged ${right}`,
+      text: `${names(older.id, newer.id)} are both primary; ${names(older.id)} acknowledged ${left} and ${names(newer.id)} acknowledged ${right}`,
       remark: `${names(older.id)} ${describeEarlyReply(older.id, first.returnedAt ?? at, context)}, and only one of the two writes can survive`,
     }
   }

@@ -1,0 +1,99 @@
+/** The result of a limit that needs no fault, and so has no edit to explain. */
+import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Limit, LimitLabel } from '#content/sandbox-kit/tasks.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getAddedInterventions, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { isPlayheadAtEnd } from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
+import { findTaskCompletion, type TaskCompletion } from '#runtime/tasks/completion.ts'
+import { getViolatedProperties, isForComparison } from '#view-model/narration/verdict-summary.ts'
+import { hasActedSince, isSteppedTo } from '#view-model/results/moving-on.ts'
+import { remark, type Result } from '#view-model/results/result.ts'
+import { toViolationResult } from '#view-model/results/violation-result.ts'
+import type { LabelMark } from '#view-model/scene/highlight.ts'
+import { fillNoteTemplate, humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { findTaskAnswer, getTaskContext } from './task-progress.ts'
+
+/** Returns the limit's result at the playhead, from its completion until the user or the run moves on. */
+export function findLimitResult(player: Player, sandbox: AlgorithmSandbox, limit: Limit): Result | undefined {
+  const run = player.run()
+  const { moment } = player.getState()
+  if (isUneditedRun(run.plan) || getAddedInterventions(run.plan).some(isFault)) return undefined
+
+  const answer = findTaskAnswer(player, sandbox, limit)
+  const completion = answer && findTaskCompletion(getTaskContext(player, sandbox, limit), run, moment)
+  if (!completion) return undefined
+
+  const result = findNewViolation(limit, completion, run, moment) ?? findOwnResult(limit, completion, run, moment)
+  if (!result || hasMovedOn(player, result)) return undefined
+
+  const name = limit.title
+  const sentence = result.sentence.replace(`${name}: `, '')
+  // Why? takes the place of the list that has the answer.
+  const remarks = [...result.remarks, ...remark('detail', answer)]
+  return { ...result, name, sentence, text: `${name}: ${sentence}`, remarks }
+}
+
+function hasMovedOn(player: Player, { at, until, check }: Result): boolean {
+  const run = player.run()
+  const { moment } = player.getState()
+  if (moment.at >= until || hasActedSince(player, at)) return true
+  if (isSteppedTo(player, at) && !isPlayheadAtEnd(player.session())) return true
+
+  const failures = getViolatedProperties(run, moment).filter((verdict) => !isForComparison(verdict, run.plan))
+  return failures.some((failure) => failure.check !== check && (failure.since ?? 0) > at)
+}
+
+/** A violation from before the user's attempt is about other requests than those on screen. */
+function findNewViolation({ violates }: Limit, { attempt }: TaskCompletion, run: Run, moment: RunMoment) {
+  const verdict = getViolatedProperties(run, moment).find(({ check }) => check === violates)
+  const result = verdict && toViolationResult(verdict, run, moment)
+  return result && result.since >= (attempt[0]?.at ?? 0) ? result : undefined
+}
+
+function findOwnResult(limit: Limit, { events, lastNote }: TaskCompletion, run: Run, moment: RunMoment) {
+  const { timeline, plan } = run
+  const trace = timeline.trace.slice(0, timeline.traceCount(moment))
+  const wording = typeof limit.result === 'function' ? limit.result(events, trace, plan.nodes) : limit.result
+  if (!wording) return undefined
+
+  const main = wording.event ?? lastNote
+  const shown = events.map((event) => (event === lastNote && main ? main : event))
+  const since = Math.max(...[...events, ...shown].map(({ at }) => at))
+
+  const fill = (template: string, event: TraceEvent | undefined) =>
+    humanizeIdsAndTimes(event?.kind === 'note' ? fillNoteTemplate(template, event) : template, plan)
+
+  const toMark = ({ text, detail, item, event = main, look = 'notice', ...label }: LimitLabel): LabelMark => ({
+    is: 'label',
+    look,
+    node: label.node ?? (event && 'node' in event ? event.node : ''),
+    text: fill(text, event),
+    detail: detail && fill(detail, event),
+    items: item ? [fill(item, event)] : undefined,
+    event: label.node ? undefined : event?.id,
+    since,
+  })
+
+  const marks = wording.labels.map(toMark)
+  const nodes = marks.map(({ node }) => node)
+  const sentence = fill(wording.sentence, main)
+  return {
+    kind: 'different-result',
+    at: since,
+    since,
+    until: Infinity,
+    subject: { type: 'guarantee', id: limit.title, nodes, events: shown.map(({ id }) => id), request: undefined },
+    marks,
+    check: undefined,
+    faults: [],
+    isAnyway: false,
+    isEnding: false,
+    sentence,
+    text: sentence,
+    remarks: [],
+  } satisfies Result
+}
