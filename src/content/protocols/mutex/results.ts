@@ -54,9 +54,12 @@ function clocks({ config }: Context): string {
 
 export const results: ResultRules<State, Config> = {
   premises: {
-    waiting: { 'asksCoordinator|multicasts|asksVoters|wantsToken|!enters': ['node'] },
+    waiting: {
+      'asksCoordinator|multicasts|asksVoters|wantsToken|!enters': ['node'],
+      'grants|grantsNext|!becomesFree': [],
+    },
     wrong: { regenerates: [] },
-    queues: { 'grants|grantsNext': ['to=holder'], asksCoordinator: ['node=from'] },
+    queues: { asksCoordinator: ['node=from'] },
     grantsNext: { asksCoordinator: ['node=to'] },
     asksVoters: {},
     passesToken: {},

@@ -15,7 +15,7 @@ describe('no-duplicate-effects', () => {
     expect(run.verdict(CHECK, run.inputAt(50))).toEqual({
       check: CHECK,
       title: 'At-most-once execution',
-      halves: [{ node: 'n1', text: 'executed twice', request: 'w1' }],
+      halves: [{ node: 'n1', text: 'executed again', request: 'w1' }],
       holds: false,
       at: 30_000,
       why: 'c1’s append of 7 to k took effect a second time on n1 at 30 ms.',

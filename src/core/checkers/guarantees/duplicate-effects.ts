@@ -21,7 +21,7 @@ export function createDuplicateEffectsChecker(duplicates: RunStepReducer<Duplica
       const record = input.operations.find((other) => other.op.id === op)
       const subject = record === undefined ? op : describeOperationRecord(record)
       const why = `${subject} took effect a second time on ${node} at ${formatMicrosAsMs(at)}.`
-      const halves = [{ node, text: 'executed twice', request: op }]
+      const halves = [{ node, text: 'executed again', request: op }]
       return { holds: false, at, why, evidence: { operations: [op], nodes: [node], trace }, halves }
     },
   }
