@@ -6,7 +6,7 @@ import { scenario } from '#content/protocols/primary-backup/scenarios/write-conc
 import { scenario as e1 } from '#content/protocols/primary-backup/scenarios/asynchronous-replication.ts'
 import { Run } from '#runtime/run.ts'
 import { createPlayer, type Player } from './player.ts'
-import { getMessageSlowMotion, FAULT_ANIMATION_MS, getEventSlowMotion } from './slow-motion.ts'
+import { getMessageSlowMotion, FAULT_ANIMATION_MS, getEventSlowMotion, getLossSlowMotion } from './slow-motion.ts'
 
 const FRAME_MS = 16
 const opening = () => Run.create(applyScenarioVariant(scenario, 'opening'), protocol)
@@ -27,6 +27,15 @@ function playUntil(player: Player, atMs: number): number {
 }
 
 describe('slow motion', () => {
+  test('takes about two seconds for a lost write', () => {
+    const player = startPlayer(Run.create(e1, protocol))
+    const interval = getLossSlowMotion(1_500_000, player.run().plan)
+    player.slowDown([interval])
+
+    playUntil(player, interval.from / 1000)
+    expect(playUntil(player, interval.to / 1000)).toBeGreaterThan(1900)
+  })
+
   test('holds playback during the partition animation', () => {
     const player = startPlayer(opening())
     playUntil(player, 3050)

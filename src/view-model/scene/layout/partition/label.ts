@@ -25,7 +25,8 @@ export const listPartitionLabelSlots = memoizeWeak(
       ]),
     ]
     const gap = 14 * Math.max(sizes.unit, 0.6)
-    const half = sizes.small * 0.7
+    // The margin keeps the label clear of a crack that is almost level.
+    const half = sizes.small * 0.7 + gap / 2
     const isFree = (slot: TextLabelSlot) => isStageRectUnoccupied(getTextSlotRect(slot, sizes), taken, box)
     return HEIGHT_FRACTIONS.flatMap((fraction) => {
       const y = Math.min(Math.max(fraction * box.height, sizes.small), box.height - sizes.small * 1.4)
