@@ -35,6 +35,7 @@ describe('getStageCaption', () => {
   test('shows a violation with the guarantee’s title and the time', () => {
     expect(captionAt(4960)).toEqual({
       tone: 'broken',
+      check: 'one-writer-at-once',
       heading: 'Single writer: no split brain (not guaranteed) · violated at 4.96 s',
       text: 'S1 and S2 have both been primary since 4.96 s.',
       detail: '',

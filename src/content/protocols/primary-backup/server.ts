@@ -150,7 +150,8 @@ export class Server extends ProtocolNode<typeof spec> {
     else if (!this.isBatching) this.scheduleBatch()
 
     const isWaiting = this.unacked.at(-1)?.id === id
-    this.note(isWaiting ? 'waitsForCopies' : 'repliesAlone', { client, key, value: String(value) }, 'routine')
+    const values = { client, key, value: String(value ?? 'nothing') }
+    this.note(isWaiting ? 'waitsForCopies' : 'repliesAlone', values, 'routine')
   }
 
   /** Returns the highest local row id plus one (MySQL's AUTO_INCREMENT). May reuse the id of an unreplicated row. */
