@@ -179,7 +179,7 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await roomButton(cem, 'Try it yourself').tap()
     await expect(cem.getByText('You are working on your own run.')).toBeVisible()
     await killByKey(cem, 'S2')
-    await expect(cem.locator('.toast')).toContainText('Crash S2')
+    await expect(cem.locator('.toast')).toContainText('Kill S2')
   })
 
   await test.step('opens the exercise on every phone and lists the submissions', async () => {

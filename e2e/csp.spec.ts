@@ -3,7 +3,7 @@ import { doneButton } from './pages/compare.ts'
 import { embedScrubber } from './pages/embed.ts'
 import { checkerVerdict } from './pages/library.ts'
 import { runBatch } from './pages/batch.ts'
-import { dropFile, laptop, openApp, openDrawer, press, waitUntilReady } from './pages/app-shell.ts'
+import { dropFile, laptop, openApp, openDrawer, press, waitUntilReady, openShareSection } from './pages/app-shell.ts'
 import { download } from './pages/share.ts'
 import { timelineViews, tabs } from './pages/inspector.ts'
 import { raftElection } from './pages/site.ts'
@@ -51,7 +51,7 @@ test('no view, export, batch run, history check or embed violates the CSP', asyn
     await waitUntilReady(page)
     await press(page, 'Escape')
   }
-  await openDrawer(page, 'Share')
+  await openShareSection(page, 'Export as image')
   for (const kind of ['SVG', 'PNG']) await download(page, `Save the figure as ${kind}`)
   await press(page, 'Escape')
   await runBatch(page, '100')

@@ -55,7 +55,7 @@ test.describe('on a laptop', () => {
 
     await undoButton(page).click()
     await expect(heal(page)).toHaveAttribute('aria-valuenow', '9405')
-    await expect(undoButton(page)).toHaveCount(0)
+    await expect(undoButton(page)).toBeDisabled()
 
     await page.goto('about:blank')
     await openApp(page, link)

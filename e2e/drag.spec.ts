@@ -27,7 +27,7 @@ test('on a scaled slide, a crash follows the pointer, and a digit drops a number
   await page.setViewportSize({ width: 960, height: 540 })
   const duringVotes = await dragCrashToVotes(page, '?theme=projector')
   await page.mouse.up()
-  expect((await getCenter(handle(page, /^Crash S1/))).x).toBeCloseTo(duringVotes.x, -1)
+  expect((await getCenter(handle(page, /^Kill S1/))).x).toBeCloseTo(duringVotes.x, -1)
 
   await toolButton(page, 'Drop').click()
   await expect(diagram(page).getByRole('button', { name: /^Drop/ }).filter({ hasText: '2' })).toBeInViewport()
@@ -41,7 +41,7 @@ test.describe('on a laptop', () => {
   test('a crash happens where Kill is used, follows a drag, and is in the link', async ({ page, browser }) => {
     const duringVotes = await dragCrashToVotes(page)
     await page.mouse.up()
-    expect((await getCenter(handle(page, /^Crash S1/))).x).toBeCloseTo(duringVotes.x, -1)
+    expect((await getCenter(handle(page, /^Kill S1/))).x).toBeCloseTo(duringVotes.x, -1)
     expect(await findAxeViolations(page)).toEqual([])
 
     const { link, checksum } = await getShareLink(page)
@@ -61,8 +61,8 @@ test.describe('on a laptop', () => {
     await expect(result(page, 'tolerated')).toBeVisible()
 
     await page.keyboard.press('Tab')
-    await handle(page, /^Crash S1/).press('ArrowLeft')
-    await expect(handle(page, /^Crash S1 while sending/)).toBeFocused()
+    await handle(page, /^Kill S1/).press('ArrowLeft')
+    await expect(handle(page, /^Kill S1 while sending/)).toBeFocused()
   })
 
   test('a partition starts where its stroke begins, and its end can be dragged in', async ({ page }) => {
@@ -97,7 +97,6 @@ test.describe('on a phone', () => {
 
   test('a finger drags a crash', async ({ page }) => {
     await openFinished(page, 'two-phase-commit')
-    await page.getByRole('button', { name: 'Faults', exact: true }).tap()
     await toolButton(page, 'Kill').tap()
     const decision = await findEvent(page, /S1 sends .*Commit/)
     const finger = await createFinger(page)

@@ -1,9 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
 import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
-import { laptop, openApp, openDrawer } from './pages/app-shell.ts'
+import { laptop, openApp, openShareSection } from './pages/app-shell.ts'
 import { openTimeline } from './pages/playback.ts'
 import { download, readDownload } from './pages/share.ts'
 import { nodeCircle, node } from './pages/stage.ts'
+import { openTab } from './pages/inspector.ts'
 
 test.use(laptop)
 
@@ -28,7 +29,7 @@ test('the graph, the table, the lanes, an export and the worksheet follow the co
   await expect(node(page, 'S4').locator('.pause-icon')).toHaveCSS('stroke', colors.paused)
   await expect(nodeCircle(page, 'S5')).toHaveCSS('fill', colors.byzantine)
 
-  await page.getByRole('button', { name: 'State', exact: true }).click()
+  await openTab(page, 'State')
   await expect(page.locator('table [data-look="byzantine"]').first()).toHaveCSS('background-color', colors.byzantine)
 
   await openTimeline(page)
@@ -36,7 +37,7 @@ test('the graph, the table, the lanes, an export and the worksheet follow the co
   await expect(page.locator('.lane-paused')).toHaveCSS('stroke', colors.paused)
   await expect(page.locator('.lane-byzantine')).toHaveCSS('fill', colors.byzantine)
 
-  await openDrawer(page, 'Share')
+  await openShareSection(page, 'Export as image')
   const svg = (await readDownload(await download(page, 'Save the figure as SVG'))).toString('utf8')
   for (const color of Object.values(colors)) expect(svg).toContain(color)
   expect(svg, 'the mixed fill of the crashed node').toContain('rgb(228, 128, 188)')

@@ -18,6 +18,7 @@ import {
   openApp,
   openDrawer,
   waitUntilReady,
+  openShareSection,
 } from './pages/app-shell.ts'
 import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from './pages/share.ts'
 import { guaranteeItem } from './pages/inspector.ts'
@@ -57,7 +58,7 @@ test.describe('the single-file build', () => {
     await playToEnd(other)
     await expect(guaranteeItem(other, 'Durability of acknowledged writes')).toContainText('violated')
     await runBatch(other, '100')
-    await openDrawer(other, 'Share')
+    await openShareSection(other, 'Export as image')
     const svg = await readDownload(await download(other, 'Save the figure as SVG'))
     expect(svg.toString('utf8')).toContain('url(data:font/woff2;base64,')
     await other.keyboard.press('Escape')
@@ -285,7 +286,7 @@ test.describe('the service worker, under a subpath', () => {
 
   test('reports a download that a captive portal interrupts, and caches none of its responses', async ({ page }) => {
     await visit(page)
-    const share = await openDrawer(page, 'Share')
+    const share = await openShareSection(page, 'Download')
     await waitUntilReady(page)
     host.intercept((response, path, pass) => (path.endsWith('sw.js') ? pass() : captivePortal(response)))
     await share.getByRole('button', { name: 'Make available offline' }).click()

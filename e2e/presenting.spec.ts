@@ -75,7 +75,8 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
 
   await test.step('the arrows and the period work after a click', async () => {
     await nodeCircle(page, 'S3').click()
-    await press(page, 'ArrowDown')
+    await expect(page.getByRole('menu')).toBeVisible()
+    await press(page, 'Escape', 'ArrowDown')
     await expect(narration(page)).toContainText('Correct:')
     await choosePresentationAction(page, 'Toggle dark mode')
     await expect(page.getByRole('menu')).toBeHidden()

@@ -95,6 +95,9 @@ async function openDrawer(driver: BrowserDriver, name: string, whileOpen = async
 
 export const expectChecksumMatchesCli = (driver: BrowserDriver): Promise<void> =>
   openDrawer(driver, 'Share', async () => {
+    await waitInPage(driver, () => document.querySelector('textarea[aria-label=Link]') !== null)
+    const isFolded = await driver.evaluate(() => document.querySelector('.panel details[open]') === null)
+    if (isFolded) await driver.click('//summary[.="Export as image"]')
     // Wait for video codec detection, which once crashed WebKitGTK.
     await waitInPage(driver, () =>
       [...document.querySelectorAll('button')].some(({ ariaLabel, textContent }) =>

@@ -99,6 +99,20 @@ export async function openDrawer(page: Page, name: DrawerName, method: 'click' |
   return drawer(page, name)
 }
 
+/** Opens a drawer's folded section. It may be open already, because it keeps its state while the drawer is closed. */
+export async function unfold(panel: Locator, title: string): Promise<Locator> {
+  const summary = panel.locator('summary', { hasText: title })
+  if (await summary.evaluate((element) => !element.closest('details')?.open)) await summary.click()
+  return panel
+}
+
+export async function unfoldAll(panel: Locator): Promise<void> {
+  for (const title of await panel.locator('summary:visible').allTextContents()) await unfold(panel, title)
+}
+
+export const openShareSection = async (page: Page, title: 'Embed' | 'Export as image' | 'Download'): Promise<Locator> =>
+  unfold(await openDrawer(page, 'Share'), title)
+
 /** Simulates dropping a file on the page. Pass `events` to simulate only the drag. */
 export const dropFile = (page: Page, name: string, text: string, events: readonly string[] = ['drop']): Promise<void> =>
   dropFiles(page, { [name]: text }, events)

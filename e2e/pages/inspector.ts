@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { chooseNodeAction } from './stage.ts'
 
 /** Page object for the inspector panel and the timeline views. */
 
@@ -49,11 +50,18 @@ export const latencyDot = (page: Page, name: RegExp): Locator =>
     .getByRole('button', { name })
 export const chartLane = (view: Locator): Locator => view.locator('.chart-lane')
 
-export const nodeActionButton = (page: Page, name: string | RegExp): Locator =>
-  inspector(page).getByRole('button', { name })
+export const showNodeState = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Show state/)
 
 export const stateTable = (page: Page, title?: string | RegExp): Locator =>
   page.getByRole('region', { name: 'State table' }).getByRole('table', title ? { name: title } : {})
+
+/** Shows or hides the state table beside the figure, and leaves the State tab, which has the same table. */
+export async function toggleTableBesideFigure(page: Page): Promise<void> {
+  await openTab(page, 'State')
+  await inspector(page).getByRole('checkbox', { name: 'Show beside the figure' }).click()
+  await openTab(page, 'Guarantees')
+  await tab(page, 'Guarantees').blur()
+}
 
 export const deleteButtons = (page: Page): Locator => inspector(page).getByRole('button', { name: /^Delete/ })
 /** The input for the time of an intervention, in ms. */

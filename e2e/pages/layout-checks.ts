@@ -102,7 +102,7 @@ export async function findOverflowingControls(page: Page): Promise<readonly stri
 /** Returns the text of questions, answers and toolbar buttons that overflow their box. */
 export const findClippedText = (page: Page): Promise<readonly string[]> =>
   page
-    .locator('.caption-box, .caption-detail, .answers, .answer, .next-steps, .page-tools > .tool')
+    .locator('.caption-box, .caption-detail, .answers, .answer, .next-steps, .own-tools, .tool')
     .evaluateAll((elements) => {
       const isClipped = (element: Element) =>
         element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1

@@ -28,8 +28,8 @@ export async function continueRun(page: Page): Promise<void> {
   await page.keyboard.press('Space')
 }
 
-/** The Undo button in the caption that describes the last user edit. */
-export const undoButton = (page: Page): Locator => narration(page).getByRole('button', { name: /^Undo/ })
+/** The Undo button in the toolbar below the caption. */
+export const undoButton = (page: Page): Locator => page.locator('.page-tools').getByRole('button', { name: 'Undo' })
 
 export const why = (page: Page): Locator => page.getByRole('region', { name: 'Why?' })
 export async function openWhy(page: Page): Promise<void> {

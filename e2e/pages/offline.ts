@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { openDrawer } from './app-shell.ts'
+import { openShareSection } from './app-shell.ts'
 
 /** Waits until the service worker controls the page, and has cached its document and all the assets that it has used. */
 export const waitUntilCached = (page: Page): Promise<void> => expect.poll(() => page.evaluate(findUncached)).toEqual([])
@@ -16,7 +16,7 @@ async function findUncached(): Promise<string[]> {
 }
 
 export async function makeAvailableOffline(page: Page): Promise<void> {
-  const share = await openDrawer(page, 'Share')
+  const share = await openShareSection(page, 'Download')
   await share.getByRole('button', { name: 'Make available offline' }).click()
   await expect(share).toContainText('Every page now opens in this browser')
   await page.keyboard.press('Escape')

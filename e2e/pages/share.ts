@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Download, type Locator, type Page } from '@playwright/test'
-import { drawer, notice, openDrawer, toast } from './app-shell.ts'
+import { drawer, notice, openDrawer, toast, openShareSection } from './app-shell.ts'
 import { openRunList, timeButton } from './playback.ts'
 
 export const linkField = (page: Page): Locator =>
@@ -37,7 +37,7 @@ export const waitForAutosave = (page: Page): Promise<void> =>
   expect(page.locator('html')).not.toHaveAttribute('data-autosave-pending')
 
 export async function openSavedWorkPanel(page: Page): Promise<Locator> {
-  await openDrawer(page, 'Share')
+  await openShareSection(page, 'Download')
   await page.getByRole('button', { name: 'Saved work…' }).click()
   const saved = drawer(page, 'Saved work')
   await expect(saved).toBeVisible()

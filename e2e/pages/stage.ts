@@ -22,8 +22,6 @@ export const messageEndMark = (page: Page, reason: string): Locator =>
 export const crack = (page: Page): Locator => page.locator('.stage .crack')
 export const partitionTime = (page: Page): Locator => page.locator('.stage .partition-time')
 export const cutStroke = (page: Page): Locator => page.locator('.stage .stroke')
-/** The ⋯ menu button next to the selected element. */
-export const menuHandle = (page: Page): Locator => page.locator('.stage .menu-button')
 export const menu = (page: Page): Locator => page.getByRole('menu')
 export const menuItem = (page: Page, name: string | RegExp): Locator => page.getByRole('menuitem', { name })
 
@@ -36,16 +34,24 @@ export const expectDown = (within: Page | Locator | FrameLocator, name: string):
 export const expectUp = (within: Page | Locator, name: string): Promise<void> =>
   expect(node(within, name)).not.toHaveAccessibleName(/crashed/i)
 
-export async function chooseNodeAction(page: Page, name: string, action: RegExp): Promise<void> {
-  await nodeCircle(page, name).click({ button: 'right' })
+/** Chooses an entry of the open menu, under More if necessary. */
+export async function chooseAction(page: Page, action: RegExp): Promise<void> {
+  await expect(menu(page)).toBeVisible()
+  for (const submenu of [/^More/, /^Send a request/]) {
+    if (!(await menuItem(page, action).isVisible())) await menuItem(page, submenu).click()
+  }
   await menuItem(page, action).click()
 }
-export const killNode = (page: Page, name: string): Promise<void> =>
-  chooseNodeAction(page, name, /^Kill|^Crash(?! while)/)
+
+export async function chooseNodeAction(page: Page, name: string, action: RegExp): Promise<void> {
+  await nodeCircle(page, name).click()
+  await chooseAction(page, action)
+}
+export const killNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Kill$/)
 export const restartNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Restart/)
 export const pauseNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Pause/)
 export const isolateNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Isolate/)
-export const healNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Heal/)
+export const healNode = (page: Page, name: string): Promise<void> => chooseNodeAction(page, name, /^Heal(?! and)/)
 
 /** Crashes a node with the keyboard, which also works where a pointer cannot reach it. */
 export async function killByKey(page: Page, name: string): Promise<void> {
@@ -63,7 +69,7 @@ export const getMessageCenter = (page: Page): Promise<Point> => getCenter(messag
 export const getLinkCenter = (page: Page, a: string, b: string): Promise<Point> =>
   getCenter(link(page, a, b).locator('.wire'))
 
-/** Clicks a link, which cuts it or heals it. */
+/** Clicks a link, which opens its menu or applies the active tool. */
 export async function clickLink(page: Page, a: string, b: string): Promise<void> {
   const { x, y } = await getLinkCenter(page, a, b)
   await page.mouse.click(x, y)

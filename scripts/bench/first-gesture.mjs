@@ -126,14 +126,16 @@ export const bench = withSite(async function* ({ browser, url }) {
       for (let round = 0; round < repetitions; round++) results.push(await measureVisit(browser, url, visit, slowdown))
       const effectMs = median(results, 'effectMs')
       yield { label: `${name}, CPU ×${slowdown}`, value: effectMs, unit: 'ms' }
-      yield {
-        label: '  over the time until the whole page is ready',
-        value: effectMs / median(results, 'readyMs'),
-        unit: '×',
-      }
+      const readyMs = median(results, 'readyMs')
+      yield { label: '  over the time until the whole page is ready', value: effectMs / readyMs, unit: '×' }
+      yield { label: '  time until the whole page is ready', value: readyMs, unit: 'ms' }
       yield { label: '  downloads before the effect', value: median(results, 'requests'), unit: 'requests', atMost: 12 }
       yield { label: '  their size', value: median(results, 'kB'), unit: 'kB', atMost: 250 }
-      yield { label: '  including the downloads in progress', value: median(results, 'requestedKB'), unit: 'kB' }
+      yield {
+        label: '  including the downloads in progress',
+        value: median(results, 'requestedKB'),
+        unit: 'kB',
+      }
     }
   }
 })

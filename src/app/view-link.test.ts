@@ -42,7 +42,7 @@ test('the default view adds nothing to a link', async () => {
 
 test('a link keeps the table, the chart, the tab and the selected node', async () => {
   const selection = { kind: 'node', id: 'n2' } as const
-  const panels = { isStateTableOpen: true, timeView: 'charts', tab: 'node', selection } as const
+  const panels = { isStateTableOpen: true, timeView: 'charts', tab: 'node', selection, inspectedNode: 'n2' } as const
   useUiStore.setState(panels)
   const link = await share(await openPresetScenario('E3'))
 

@@ -32,9 +32,10 @@ export const findScenarioId = (reference: string): string | undefined => idsByFi
 export const toScenarioId = (reference: string): string => findScenarioId(reference) ?? reference
 
 /** The ids of all built-in scenarios, sorted by letter and then by number: A1, A2, …, A10, B1. */
-export const scenarioIds: readonly string[] = Object.values(idsByFile).toSorted((a, b) =>
-  getSortKey(a) < getSortKey(b) ? -1 : 1,
-)
+export const scenarioIds: readonly string[] = Object.values(idsByFile)
+  .map((id) => ({ id, key: getSortKey(id) }))
+  .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+  .map(({ id }) => id)
 
 /**
  * Loads a scenario by its name, path or id, a recording by its id, or a sandbox by an id such as `raft-5`. A name that

@@ -75,7 +75,7 @@ async function getWorkspaceEntry(workspace: Workspace, createLink = createShownL
   return { page, fullPage, fullLink }
 }
 
-/** Saves the open run's URL in the browser history. With `isOwn`, a reload shows no third-party warning. */
+/** Saves the open run's URL in the browser history. With `isOwn`, a reload does not treat it as a shared link. */
 async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStale = () => false): Promise<void> {
   const { onboardingStep, isPresenting } = useUiStore.getState()
   if (onboardingStep === 'stage' || !isAtWorkspaceEntry()) return
@@ -90,17 +90,20 @@ async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStal
   saveLastVisitedScenario(getShownRunSource(workspace).origin.id, fullPage ?? page)
 }
 
+function isOwnRun({ origin, parentPage, isReceived, shareLinkHasCustomText }: Workspace): boolean {
+  if (shareLinkHasCustomText || useLecturePosition.getState().lecture) return false
+
+  const isOwnSandbox = origin.sandbox !== undefined && !isReceived
+  return isOwnSandbox || origin.program !== undefined || parentPage !== undefined
+}
+
 /** Keeps the URL in sync with the workspace while playback is stopped, and in a sandbox always. Returns a cleanup function. */
 export function syncUrlWithWorkspace(workspace: Workspace): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStopped = false
   claimEntryForWorkspace()
 
-  const write = () => {
-    const hasOwnText = workspace.origin.program !== undefined || workspace.parentPage !== undefined
-    const isOwn = hasOwnText && !workspace.shareLinkHasCustomText && !useLecturePosition.getState().lecture
-    void updateWorkspaceEntry(workspace, isOwn, () => isStopped)
-  }
+  const write = () => void updateWorkspaceEntry(workspace, isOwnRun(workspace), () => isStopped)
   const scheduleWrite = () => {
     clearTimeout(timer)
     timer = setTimeout(write, DEBOUNCE_MS)

@@ -37,7 +37,14 @@ async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: Open
   // Render once, so that the page never shows the previous run under the new path.
   flushSync(() => {
     useWorkspaceStore.setState({ workspace, verifyLink: createLinkVerifier(workspace) })
-    useUiStore.setState({ selection: null, menu: null, notice: null, graphMainFor: null, onboardingStep })
+    useUiStore.setState({
+      selection: null,
+      pseudocodeNode: undefined,
+      menu: null,
+      notice: null,
+      graphMainFor: null,
+      onboardingStep,
+    })
     if (!keepsExplore) closeExplore()
     showLinkedView(workspace)
     showPageFromUrl()

@@ -8,7 +8,6 @@ import type { HandInFormProps } from '#features/teach/lecture/exercise/HandInFor
 import { canOpenDrawer, showReadOnlyToast } from '#ui/state/selectors/read-only-recording.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 
-const FaultsPanel = lazyComponent<'FaultsPanel', object>(() => import('#ui/stage/menu/FaultsPanel.tsx'), 'FaultsPanel')
 const BatchPanel = lazyComponent(() => import('#features/simulator/batch/BatchPanel.tsx'), 'BatchPanel')
 const RunsPanel = lazyComponent<'RunsPanel', object>(
   () => import('#features/simulator/runs/RunsPanel.tsx'),
@@ -46,7 +45,6 @@ function SubmitDrawer() {
 }
 
 const drawers = {
-  faults: <FaultsPanel />,
   batch: <BatchPanel />,
   runs: <RunsPanel />,
   compare: <ComparePanel />,

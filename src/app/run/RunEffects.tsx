@@ -3,7 +3,7 @@ import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.t
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { syncNarrationMode } from '#features/course/lesson/store.ts'
 import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
-import { StageTargetMenu } from '#ui/stage/menu/StageTargetMenu.tsx'
+import { MenuSlot } from './parts/MenuSlot.tsx'
 import { trackLearnerProgress } from '#features/course/lesson/progress-tracker.ts'
 import { persistLecturePosition } from '#features/teach/lecture/playback/position-sync.ts'
 import { trackCurrentSlide } from '#features/teach/lecture/playback/slide-sync.ts'
@@ -49,7 +49,7 @@ export function RunEffects({ isShown }: { isShown: boolean }) {
   )
   return (
     <>
-      <StageTargetMenu />
+      {isShown && <MenuSlot />}
       {!isWelcome && !isTextSlide && <RunAnnouncer />}
       {(isPresenting || hasPresentation) && <PresentationLayer />}
     </>

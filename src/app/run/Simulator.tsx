@@ -85,11 +85,20 @@ function PageView({ page }: { page: RunPage }) {
   )
 }
 
+/** Whether the Node tab is on screen. The rest of the side panel then gives way to the statechart. */
+function useIsInspectingNode(): boolean {
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isOpenByDefault = useUiStore((ui) => isWide && !ui.isPresenting && !ui.hasProgramEditor && !ui.onboardingStep)
+  const isOpen = useUiStore((ui) => ui.tab === 'node' && (ui.isInspectorOpen || isOpenByDefault))
+  return !useIsWhyOpen() && isOpen
+}
+
 function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
   const isAuthored = isUneditedRun(usePlayer().run().plan)
   const isExploring = useIsExploring()
   const isDocked = useIsPanelBelowStage()
   const isInspectorOpen = useUiStore((ui) => ui.isInspectorOpen)
+  const isInspecting = useIsInspectingNode()
   const isWhyOpen = useIsWhyOpen()
 
   return {
@@ -97,6 +106,7 @@ function useLayoutAttributes({ main, table }: Figures): RunPage['attributes'] {
     'data-table': table === 'closed' ? undefined : table,
     'data-authored': isAuthored || undefined,
     'data-exploring': isExploring || undefined,
+    'data-inspecting': isInspecting || undefined,
     'data-docked': isDocked || undefined,
     'data-details': isInspectorOpen || isWhyOpen || undefined,
   }

@@ -17,7 +17,7 @@ import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.t
 import { NoticeBar } from '#ui/notifications/NoticeBar.tsx'
 import { ToastBar } from '#ui/notifications/ToastBar.tsx'
 import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
-import { StageTargetMenu } from '#ui/stage/menu/StageTargetMenu.tsx'
+import { MenuSlot } from './parts/MenuSlot.tsx'
 import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '#ui/stage/Stage.tsx'
 import { useApplyTheme, useHasPresentationLayout } from '#ui/state/theme.ts'
@@ -38,7 +38,9 @@ import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { getTextSlide } from '#ui/state/lecture-position.ts'
 import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { RunLayout } from './RunLayout.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { UndoButton } from '#ui/stage/tools/UndoButtons.tsx'
+import { LessonResetButton } from '#features/course/lesson/result/LessonResetButton.tsx'
+import { usePlayerState, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 import { showLinkedView } from '#ui/state/link-view.ts'
 import { useIsComparing } from './run-state.ts'
@@ -149,6 +151,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
   const verdicts = (
     <div className="page-verdicts">
       <EmbedVerdictBar>
+        <EditButtons />
         {hasTwoFigures(origin) && (
           <button type="button" className="embed-swap" onClick={swap}>
             {showsGraph ? 'Show diagram' : 'Show graph'}
@@ -177,7 +180,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         side={<WhySlot />}
         timeline={<TimelineSlot>{playback}</TimelineSlot>}
       />
-      <StageTargetMenu />
+      <MenuSlot />
       <ToastBar />
       <RunAnnouncer />
     </>
@@ -195,6 +198,20 @@ function EmbeddedFigure({ showsGraph }: { showsGraph: boolean }) {
       <ManualDeliveryControls />
       {showsDiagram ? <MainDiagram isSmall={false} /> : <Stage player={player} keepsGraph={showsGraph} />}
       {hasTable && !showsDiagram && <StateTablePanel isBesideGraph />}
+    </>
+  )
+}
+
+/** An embed has no toolbar, so Undo and Reset appear with the first edit. It cannot open a new sandbox. */
+function EditButtons() {
+  const { canUndo } = usePlayerState()
+  const isSandbox = useSandboxSlug() !== undefined
+  if (!canUndo) return null
+
+  return (
+    <>
+      <UndoButton />
+      {!isSandbox && <LessonResetButton />}
     </>
   )
 }

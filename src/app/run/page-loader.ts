@@ -2,6 +2,7 @@
 import { create } from 'zustand'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { getTextSlide } from '#ui/state/lecture-position.ts'
@@ -68,6 +69,7 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   yield import('#ui/stage/input/navigation.ts')
   if (kind === 'challenge') return
 
+  if (!isUneditedRun(plan)) yield import('#ui/timeline/drag/SliderHandles.tsx')
   if (hasMainDiagram(origin)) yield import('#ui/timeline/views/MainDiagram.tsx')
   if (isSeparateFigure(origin.stage?.figure)) yield import('#ui/stage/SeparateFigure.tsx')
   if (opensWithStateTable(plan)) {

@@ -3,7 +3,7 @@ import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagra
 import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
 import { loadTabAutosaveSlot } from '#features/share/saved-work/reload-state.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getEarlyInput, type EarlyInput } from '#ui/browser/prerendered-page.ts'
+import { getEarlyInput, preloadApp, type EarlyInput } from '#ui/browser/prerendered-page.ts'
 import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
 import { attachStageInput } from '#ui/stage/input/stage-input.ts'
 import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
@@ -16,7 +16,10 @@ import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
-/** The app is requested after this many frames without a pressed pointer, so that it does not delay a gesture's effect. */
+/**
+ * The app is requested after this many frames without a pressed pointer. Even its download would delay a gesture's effect,
+ * because the browser compiles a script while it arrives.
+ */
 const FRAMES_BEFORE_APP = 5
 /** A hidden tab gets no frames. */
 const FRAME_TIMEOUT_MS = 1000
@@ -40,9 +43,10 @@ export async function startEarlyStage(slot: Element, opening: Promise<Workspace 
     reportError(error)
   }
 
-  // This small file names the app's downloads for this run, so it should arrive first. The app reports a failure.
+  // This small file names the run's parts, so it should arrive first. The app reports a failure.
   import('../run/page-loader.ts').catch(() => undefined)
   await waitForIdlePointer(input)
+  preloadApp()
 }
 
 async function waitForIdlePointer(input: EarlyInput): Promise<void> {

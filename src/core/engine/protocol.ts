@@ -166,6 +166,8 @@ export interface ProtocolDisplay {
   readonly leaderTitle?: string | null
   /** Display names of message types, timers, states (also machines) and guards. Default: the id, split into words. */
   readonly idLabels?: Readonly<Partial<Record<'messages' | 'timers' | 'states' | 'guards', DisplayNamesById>>>
+  /** Maps a guard to the knob without which it never holds. The statechart omits what is switched off. */
+  readonly guardKnobs?: Readonly<Record<string, string>>
   /** Returns the label of a message. */
   label(message: Message): MessageLabel
   /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */

@@ -36,7 +36,7 @@ describe('gradeGoalSubmission', () => {
       flags: [],
       typedName: 'Ana',
       explanation: 'No majority.',
-      answer: expect.stringContaining('Crash S1'),
+      answer: expect.stringContaining('Kill S1'),
       link,
     })
   })

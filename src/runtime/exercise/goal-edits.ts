@@ -5,7 +5,7 @@ import {
   getInterventionTarget,
   interventionStartsFault,
 } from '#core/checkers/learner-edits.ts'
-import { getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
+import { findDisallowedEdits, getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
 import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
@@ -17,6 +17,7 @@ import type { WorldSnapshot } from '#core/engine/world.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
 import type { EditRules } from '#runtime/player/edit-rules.ts'
+import type { Player } from '#runtime/player/player.ts'
 import type { ExerciseSpec } from './grade.ts'
 
 /**
@@ -30,21 +31,27 @@ type Script = readonly Intervention[]
 type Reading = (script: Script, action: Intervention, exercise: ExerciseSpec) => Script | undefined
 
 /** `authored` must come from a run plan, so that its entries compare equal to a run's. */
-export function createGoalEditRules(exercise: ExerciseSpec, protocol: Protocol): EditRules {
+export function createGoalEditRules(exercise: ExerciseSpec, player: Player): EditRules {
   const { goal, authored } = exercise
+  const { protocol } = player.run().plan
   const setsFromStart = goal.may !== undefined || goal.settings !== undefined
+  const allows: EditRules['allows'] = (kind) =>
+    !goal.may || mayAddFault(goal, kind) || getPermission(goal, kind) !== undefined
 
   return {
-    allows: (kind) => !goal.may || mayAddFault(goal, kind) || getPermission(goal, kind) !== undefined,
+    allows,
+    offers(intervention) {
+      const action = { ...intervention, atMs: microsToMs(player.getState().moment.at) }
+      // The checker does not count a new strategy for one of the scenario's traitors.
+      if (action.do === 'byzantine' && !allows(action.do)) return false
+      return !losesItsNodes(action, exercise) && isAccepted(player.run().plan.scenario, action, exercise)
+    },
     mayMove(entry) {
       const permission = getPermission(goal, getInterventionName(entry))
       if (permission) return permission !== 'alter'
       return !goal.may || subtractInterventions([entry], authored.script).length > 0
     },
-    place(script, actions) {
-      const placed = actions.reduce((before, action) => placeAction(before, action, exercise), script)
-      return joinCutsIntoPartition(placed, exercise) ?? placed
-    },
+    place: (script, actions) => placeActions(script, actions, exercise),
     setTime(script, entry, atMs) {
       const moved = { ...entry, atMs }
       const passesRepair = script.some((repair) => canEndFault(repair, entry) && repair.atMs <= atMs)
@@ -57,6 +64,25 @@ export function createGoalEditRules(exercise: ExerciseSpec, protocol: Protocol):
     ...(setsFromStart && { set: (scenario, setting) => setFromStart(scenario, setting, authored, protocol) }),
     toToolWorld: (world) => hideReplaceableFaults(world, exercise),
   }
+}
+
+/** Returns true if the action gives the checker no new reason to refuse the run. */
+function isAccepted(scenario: Scenario, action: Intervention, exercise: ExerciseSpec): boolean {
+  const { goal, authored } = exercise
+  const script = placeActions(scenario.script, [action], exercise).toSorted((a, b) => a.atMs - b.atMs)
+
+  const before = findDisallowedEdits(scenario, authored, goal)
+  const after = findDisallowedEdits({ ...scenario, script }, authored, goal)
+  return after.length === 0 || isSameJsonValue(after, before)
+}
+
+/** A move takes only the time of an action, so it would ignore the nodes that the learner has chosen. */
+const losesItsNodes = (action: Intervention, { goal }: ExerciseSpec): boolean =>
+  getPermission(goal, action.do) === 'move' && ['sides', 'reaching', 'all'].some((field) => field in action)
+
+function placeActions(script: Script, actions: Script, exercise: ExerciseSpec): Script {
+  const placed = actions.reduce((before, action) => placeAction(before, action, exercise), script)
+  return joinCutsIntoPartition(placed, exercise) ?? placed
 }
 
 function placeAction(script: Script, action: Intervention, exercise: ExerciseSpec): Script {

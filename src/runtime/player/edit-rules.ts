@@ -2,7 +2,7 @@ import type { Intervention, InterventionKind } from '#core/engine/faults/interve
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { SettingChange } from '#core/engine/scenario/setting-change.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Player } from './player.ts'
+import type { Player, UntimedIntervention } from './player.ts'
 
 type Script = readonly Intervention[]
 
@@ -10,6 +10,8 @@ type Script = readonly Intervention[]
 export interface EditRules {
   /** Returns true if the user may add, move or replace a fault of this kind. */
   allows(kind: InterventionKind): boolean
+  /** Returns true if the goal accepts this action at the playhead. Menus list only such actions. */
+  offers(intervention: UntimedIntervention): boolean
   /** Returns true if the user may give the entry another time. */
   mayMove(entry: Intervention): boolean
   /** Returns the script after the user has done `actions`. Unchanged entries stay the same objects. */

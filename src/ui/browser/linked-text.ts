@@ -50,6 +50,7 @@ export function revealText(root: Element, text: string): boolean {
   const element = range?.startContainer.parentElement
   if (!range || !element) return false
 
+  document.documentElement.toggleAttribute('data-linked-text', true)
   if ('highlights' in CSS) CSS.highlights.set('linked-text', new Highlight(range))
   else getSelection()?.addRange(range)
 

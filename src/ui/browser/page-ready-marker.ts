@@ -3,6 +3,10 @@ import { replacePrerenderedPage } from './prerendered-page.ts'
 
 let isRendered = false
 let pendingParts = 0
+let onReady: () => void
+
+/** Resolves when the page is ready for the first time. Wait for it before preloading what is still closed. */
+export const pageReady = new Promise<void>((resolve) => (onReady = resolve))
 
 /** Marks React's first render of the page. Until then, the page is not ready, because its parts are unknown. */
 export function markPageRendered(): void {
@@ -25,6 +29,10 @@ async function updateMarker(): Promise<void> {
   requestAnimationFrame(() => {
     const isReady = isRendered && pendingParts === 0
     document.documentElement.toggleAttribute('data-ready', isReady)
-    if (isReady) replacePrerenderedPage()
+    if (!isReady) return
+
+    replacePrerenderedPage()
+    // After this frame has been painted.
+    setTimeout(onReady)
   })
 }

@@ -16,12 +16,21 @@ export function findStageSlot(): Element | undefined {
   return [...slots].find((slot) => slot.checkVisibility())
 }
 
+/** Starts to download the app's scripts, style sheets and fonts. Nothing runs until it is imported. */
+export function preloadApp(): void {
+  const links = document.querySelector<HTMLTemplateElement>('#app-preloads')
+  links?.replaceWith(links.content)
+}
+
 export const isBehindPrerenderedPage = (element: Element): boolean =>
   document.getElementById('prerender')?.contains(element) === false
 
+export const isBehindEarlyStage = (element: Element): boolean =>
+  isBehindPrerenderedPage(element) && document.querySelector('.early-stage') !== null
+
 export function removePrerenderedPage(): void {
-  getEarlyInput()?.controller.abort()
   document.getElementById('prerender')?.remove()
+  getEarlyInput()?.controller.abort()
 }
 
 /** Removes the prerendered page, and moves the focus to the same control of the app. */

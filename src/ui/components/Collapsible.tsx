@@ -26,7 +26,6 @@ type CollapsibleId =
   | 'entries'
   | 'guarantees'
   | 'runDetails'
-  | 'memory'
   | 'everyNode'
   | 'stops'
   | 'lesson'
@@ -40,6 +39,13 @@ type CollapsibleId =
   | 'drafts'
   | 'anomalies'
   | 'hosts'
+  | 'embed'
+  | 'image'
+  | 'download'
+  | 'openLink'
+  | 'gestures'
+  | 'shortcuts'
+  | 'appearance'
 
 /** Ids of the open sections. Global, so that they stay open when the user switches tabs. */
 const useOpenSections = create<{ readonly open: ReadonlySet<CollapsibleId> }>()(() => ({ open: new Set(['faults']) }))

@@ -1,6 +1,15 @@
 import type { ReactNode } from 'react'
-import { Menu, MenuItem, Popover, type MenuItemProps } from 'react-aria-components'
+import {
+  Header,
+  Menu,
+  MenuItem,
+  MenuSection,
+  Popover,
+  type MenuItemProps,
+  type MenuSectionProps,
+} from 'react-aria-components'
 import type { MenuProps } from './MenuButton.tsx'
+import { Icon } from './Icon.tsx'
 
 const menuPopoverClassName = 'max-w-[calc(100vw-24px)] overflow-y-auto rounded-card border border-border bg-bg p-2'
 
@@ -10,7 +19,7 @@ interface PopoverMenuProps extends MenuProps {
   readonly children: ReactNode
 }
 
-/** The open menu of a `MenuButton`. Its children are `DropdownMenuItem`s. */
+/** The open menu of a `MenuButton`. A new `label` replaces the list, and focuses its first item. */
 export const PopoverMenu = ({ label, placement = 'bottom end', button, onClose, children }: PopoverMenuProps) => (
   <Popover
     aria-label={label}
@@ -21,18 +30,40 @@ export const PopoverMenu = ({ label, placement = 'bottom end', button, onClose, 
     className={menuPopoverClassName}
   >
     {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
-    <Menu aria-label={label} autoFocus="first" onClose={onClose} className="outline-none">
+    <Menu key={label} aria-label={label} autoFocus="first" onClose={onClose} className="outline-none">
       {children}
     </Menu>
   </Popover>
 )
 
-export const DropdownMenuItem = ({ title, ...props }: MenuItemProps & { title: string }) => (
+interface DropdownMenuGroupProps extends MenuSectionProps<object> {
+  readonly title: string
+  readonly children: ReactNode
+}
+
+export const DropdownMenuGroup = ({ title, children, ...props }: DropdownMenuGroupProps) => (
+  <MenuSection {...props} className="border-line not-first:border-t">
+    <Header className="px-3 pt-1 text-13 font-semibold text-muted">{title}</Header>
+    {children}
+  </MenuSection>
+)
+
+interface DropdownMenuItemProps extends MenuItemProps {
+  readonly title: string
+  /** Set if the item replaces the menu's list with another one. */
+  readonly leads?: 'forward' | 'back'
+}
+
+export const DropdownMenuItem = ({ title, leads, ...props }: DropdownMenuItemProps) => (
   <MenuItem
+    textValue={title}
+    shouldCloseOnSelect={!leads}
     {...props}
     className="flex min-h-11 min-w-52 cursor-pointer items-center rounded-card px-3 text-16 outline-none data-disabled:cursor-default data-disabled:opacity-50 data-focused:bg-panel data-focused:font-semibold data-selected:font-bold"
   >
+    {leads === 'back' && <Icon name="chevron" size={16} className="me-2 rotate-90" />}
     {title}
+    {leads === 'forward' && <Icon name="chevron" size={16} className="ms-auto -rotate-90" />}
   </MenuItem>
 )
 

@@ -12,6 +12,7 @@ const strokePaths = {
   plus: 'M12 5v14M5 12h14',
   check: 'M5 12.5l4.5 4.5L19 7.5',
   undo: 'M8 5L4 9l4 4M4 9h10a5.5 5.5 0 010 11h-4',
+  reset: 'M4 4v5h5M4.5 9a8 8 0 11-.3 5',
   redo: 'M16 5l4 4-4 4M20 9H10a5.5 5.5 0 000 11h4',
   trash: 'M5 7h14M10 7V4.5h4V7M7 7l.8 12.5h8.4L17 7',
   chevron: 'M6 9.5l6 6 6-6',

@@ -26,7 +26,7 @@ export function ToastBar() {
     if (isStale) dismiss()
   }, [isStale, dismiss])
   const isComparing = useSyncExternalStore(subscribe, () => player?.getState().beside !== undefined)
-  // The caption below the stage already shows the edit with an Undo button, so this is only for screen readers.
+  // The caption already shows the edit, and the toolbar has Undo, so this is only for screen readers.
   const isInCaption = toast?.editCount !== undefined && !toast.hasExtraInfo && !isComparing
   return (
     <output className="toast pointer-events-none z-40 flex">

@@ -1,7 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Player } from '#runtime/player/player.ts'
 import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
 import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
@@ -32,17 +31,26 @@ function mountFigure(svg: SVGSVGElement, player: Player, onError: (error: unknow
 
   const onClick = (event: MouseEvent): void => {
     const target = findEnclosingStageTarget(event.target)?.target
-    if (applyActiveFaultTool(player, target, { x: event.clientX, y: event.clientY })) return
-    if (target?.kind === 'node') openNodeInInspector(target.id)
+    const anchor = { x: event.clientX, y: event.clientY }
+    if (applyActiveFaultTool(player, target, anchor)) return
+    if (target?.kind === 'node') useUiStore.getState().openMenu(target, anchor)
     else useUiStore.getState().select(null)
   }
+  const onContextMenu = (event: MouseEvent): void => {
+    const target = findEnclosingStageTarget(event.target)?.target
+    if (!target) return
+    event.preventDefault()
+    useUiStore.getState().openMenu(target, { x: event.clientX, y: event.clientY })
+  }
   svg.addEventListener('click', onClick)
+  svg.addEventListener('contextmenu', onContextMenu)
   const unsubscribe = useUiStore.subscribe((ui, before) => {
     if (ui.selection !== before.selection) binding.redraw()
     if (ui.isPresenting !== before.isPresenting) requestAnimationFrame(binding.measure)
   })
   return () => {
     svg.removeEventListener('click', onClick)
+    svg.removeEventListener('contextmenu', onContextMenu)
     unsubscribe()
     stopHighlight()
     binding.dispose()

@@ -4,7 +4,6 @@ import { addResponseCards } from './draw/annotations/response-cards.ts'
 import { FaultAnimations } from './draw/animations/faults.ts'
 import { attachHighlight } from './draw/highlight/player-highlight.ts'
 import { bindStageToPlayer } from './player-binding.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import type { StageRenderer } from './draw/stage-renderer.ts'
 import { createFaultGestures, type StageGestureHandlers } from './input/fault-gestures.ts'
 import { attachKeyboardInput } from './input/keyboard.ts'
@@ -40,41 +39,41 @@ export function mountEssayStageFigure(
   renderer.faultEffects = new FaultAnimations(renderer)
   addResponseCards(renderer)
   const cleanups = [binding.dispose, attachHighlight(renderer, player)]
-  if (onIntervene) cleanups.push(attachFigureInput(svg, renderer, player, onIntervene))
+  if (onIntervene) cleanups.push(attachFigureInput(svg, renderer, player, onIntervene, onError))
   return { pointAt: (id) => renderer.spotlightNode(id), unmount: () => cleanups.forEach((stop) => stop()) }
 }
 
 /** After a touch is held this long on a figure, dragging draws a line to cut links instead of scrolling the page. */
 const HOLD_TO_DRAW_MS = 200
 
-/**
- * Attaches input to an essay figure, which has no menus or tools: a gesture that would open a menu toggles the target's
- * fault instead. Returns a cleanup function.
- */
+/** The menu needs React, which a reader who touches no figure need not download. */
+const loadMenu = () => import('./menu/essay-menu.tsx')
+
+/** Attaches input to an essay figure, which has no tools. Returns a cleanup function. */
 function attachFigureInput(
   svg: SVGSVGElement,
   renderer: StageRenderer,
   player: Player,
   apply: (...interventions: readonly UntimedIntervention[]) => void,
+  onError: (error: unknown) => void,
 ): () => void {
-  const faultGestures = createFaultGestures(player, apply)
-  const toggle = (target: StageClickTarget | null): void => (target ? faultGestures.toggleFault(target) : undefined)
-  const isDown = (target: StageClickTarget | null): boolean =>
-    target?.kind === 'node' && player.world().nodes.some(({ state }) => state.id === target.id && state.up === 'down')
+  const gestures = createFaultGestures(player, renderer, apply)
   const handlers: StageGestureHandlers = {
-    ...faultGestures,
-    openMenu: toggle,
-    // A tap only restarts a crashed server. Crashing one takes a long press, as in the app.
-    select: (target) => (isDown(target) ? toggle(target) : undefined),
-    applyTool: () => false,
-    isIntro: () => false,
-    getActiveTool: () => null,
+    ...gestures,
+    openMenu(target, pointer) {
+      gestures.openMenu(target, pointer)
+      loadMenu().then(({ showEssayMenu }) => showEssayMenu(player, apply), onError)
+    },
   }
+  // A click reports a failed download.
+  svg.addEventListener('pointerenter', () => void loadMenu().catch(() => {}), { once: true })
+
   renderer.highlighter.setTabStop(undefined)
   const cleanups = [
     attachPointerInput(svg, renderer, handlers),
     attachKeyboardInput(svg, renderer, handlers),
     preventScrollAfterHold(svg),
+    () => gestures.closeMenu(),
   ]
   return () => cleanups.forEach((cleanup) => cleanup())
 }
@@ -89,7 +88,5 @@ function preventScrollAfterHold(svg: SVGSVGElement): () => void {
     if (event.cancelable && event.timeStamp - touchedAt >= HOLD_TO_DRAW_MS) event.preventDefault()
   }
   svg.addEventListener('touchmove', onMove, { signal, passive: false })
-  // Keep the browser's context menu, and keep a long press from toggling the fault twice.
-  svg.addEventListener('contextmenu', (event) => event.stopImmediatePropagation(), { signal, capture: true })
   return () => controller.abort()
 }

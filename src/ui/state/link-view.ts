@@ -1,17 +1,15 @@
 /** Converts between the UI store and the view in a link. */
 import type { LinkView } from '#runtime/link/codec/view.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { WIDE_SCREEN_QUERY } from './actions/inspector.ts'
+import { getDefaultTab, WIDE_SCREEN_QUERY } from './actions/inspector.ts'
 import { getDefaultStateTableSize } from './selectors/state-table-size.ts'
 import { useUiStore } from './ui-store.ts'
 import type { Workspace } from './workspace.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 
-const getDefaultTab = (player: Player) => (player.run().plan.scenario.sandbox === undefined ? 'evidence' : 'algorithm')
-
 /** Returns the figures and panels on screen that differ from those with which the shown run opens. */
 export function getShownView(player: Player): LinkView {
-  const { graphMainFor, logs, timeView, isTimelineOpen, isTimeViewExpanded, selection } = useUiStore.getState()
+  const { graphMainFor, logs, timeView, isTimelineOpen, isTimeViewExpanded } = useUiStore.getState()
   const hasOtherLogs = logs?.player === player && logs.order !== (player.run().plan.scenario.logs ?? null)
   const hasTimeline = isTimelineOpen || timeView !== 'lanes'
 
@@ -21,15 +19,22 @@ export function getShownView(player: Player): LinkView {
     logs: hasOtherLogs ? (logs.order ?? 'closed') : undefined,
     timeline: hasTimeline ? { id: timeView, isExpanded: isTimeViewExpanded } : undefined,
     tab: getChangedTab(player),
-    node: selection?.kind === 'node' ? selection.id : undefined,
+    node: getShownNode(player),
   }
 }
 
+function getShownNode(player: Player): LinkView['node'] {
+  const { selection, inspectedNode, pseudocodeNode } = useUiStore.getState()
+  const tab = getChangedTab(player) ?? getDefaultTab(player)
+
+  if (tab === 'algorithm') return pseudocodeNode
+  if (tab === 'node') return inspectedNode
+  return selection?.kind === 'node' ? selection.id : undefined
+}
+
 function getChangedTable(player: Player): LinkView['table'] {
-  const { isStateTableOpen, isInspectorOpen, tab } = useUiStore.getState()
   const isOpenByDefault = getDefaultStateTableSize(player.run().plan) !== 'closed'
-  // On a narrow screen, the table is a tab.
-  const isOpen = (isInspectorOpen && tab === 'state') || (isStateTableOpen ?? isOpenByDefault)
+  const isOpen = useUiStore.getState().isStateTableOpen ?? isOpenByDefault
 
   if (isOpen === isOpenByDefault) return undefined
   return isOpen ? 'open' : 'closed'
@@ -61,7 +66,7 @@ export function subscribeToShownView(player: Player, listener: () => void): () =
 export function showLinkedView({ player, view }: Workspace): void {
   if (!view) return
 
-  const { figure, table, logs, tab } = view
+  const { figure, table, logs, tab = getDefaultTab(player) } = view
   const node = player.world().nodes.find(({ state }) => state.id === view.node)
   // An embed has no room below its figure.
   const fitsTimeline = !useUiStore.getState().isEmbedded || view.timeline?.isExpanded
@@ -76,8 +81,9 @@ export function showLinkedView({ player, view }: Workspace): void {
     timeView: timeline?.id ?? 'lanes',
     isTimelineOpen: timeline !== undefined,
     isTimeViewExpanded: timeline?.isExpanded ?? false,
-    tab: tab ?? getDefaultTab(player),
+    tab,
     selection: node ? { kind: 'node', id: node.state.id } : null,
-    isSelectionForAction: false,
+    inspectedNode: node?.state.id,
+    pseudocodeNode: tab === 'algorithm' ? node?.state.id : undefined,
   })
 }

@@ -1,19 +1,34 @@
 import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '#ui/browser/letter-shortcuts-flag.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
 export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }
 
+/** The point or the box beside which a menu opens, in window pixels. */
 export interface MenuAnchor {
   readonly x: number
   readonly y: number
+  readonly width?: number
+  readonly height?: number
 }
 
-/** The open context menu. `action` is the id of an entry whose form opens immediately. */
-export type StageMenuState = Readonly<{ target: StageClickTarget; anchor: MenuAnchor; action?: string }>
+/** For a message in a diagram that is not in flight now: a time at which it is, and how to put a fault there. */
+export interface MessageFlight {
+  readonly at: Micros
+  readonly apply: (intervention: UntimedIntervention) => void
+}
+
+/** The open menu. Playback holds until it closes. */
+export interface StageMenuState {
+  readonly target: StageClickTarget
+  readonly anchor: MenuAnchor
+  /** The id of the action at which the menu opens. */
+  readonly action: string | undefined
+  readonly flight: MessageFlight | undefined
+}
 
 interface Toast {
   readonly text: string
@@ -49,7 +64,6 @@ interface LongTask {
 }
 
 export type DrawerId =
-  | 'faults'
   | 'batch'
   | 'runs'
   | 'compare'
@@ -77,8 +91,10 @@ export interface Appearance {
 
 interface UiState extends Appearance {
   readonly selection: UiSelection | null
-  /** True if the selection was made to open a menu or to inject a fault. It then does not filter the pseudocode. */
-  readonly isSelectionForAction: boolean
+  /** The node that was selected last, which the Node tab shows. */
+  readonly inspectedNode: NodeId | undefined
+  /** The node to whose steps the pseudocode is limited. */
+  readonly pseudocodeNode: NodeId | undefined
   readonly callout: PredictionResultCallout | null
   readonly menu: StageMenuState | null
   readonly tool: FaultTool | null
@@ -120,7 +136,7 @@ interface UiState extends Appearance {
   /** Whether single-letter shortcuts are enabled. Some voice and keyboard users need them off (WCAG 2.1.4). */
   readonly letterKeys: boolean
   readonly select: (selection: UiSelection | null) => void
-  readonly openMenu: (target: StageClickTarget, anchor: MenuAnchor, action?: string) => void
+  readonly openMenu: (target: StageClickTarget, anchor: MenuAnchor, action?: string, flight?: MessageFlight) => void
   readonly closeMenu: () => void
   readonly openDrawer: (drawer: DrawerId | null) => void
   readonly openTab: (tab: InspectorTab) => void
@@ -133,10 +149,14 @@ interface UiState extends Appearance {
   readonly setLetterKeys: (on: boolean) => void
 }
 
+const toSelectionState = (selection: UiSelection | null): Partial<UiState> =>
+  selection?.kind === 'node' ? { selection, inspectedNode: selection.id } : { selection }
+
 /** Store for UI state: selection, panels and settings. Never holds simulation state. */
 export const useUiStore = create<UiState>()((set) => ({
   selection: null,
-  isSelectionForAction: false,
+  inspectedNode: undefined,
+  pseudocodeNode: undefined,
   callout: null,
   menu: null,
   tool: null,
@@ -163,14 +183,15 @@ export const useUiStore = create<UiState>()((set) => ({
   onboardingStep: null,
   letterKeys: letterShortcutsOffFlag.read() === null,
   missedGestures: 0,
-  select: (selection) => set({ selection, isSelectionForAction: false }),
-  openMenu: (target, anchor, action) =>
-    set({
-      menu: { target, anchor, ...(action !== undefined && { action }) },
-      selection: target,
-      isSelectionForAction: true,
+  select: (selection) => set(toSelectionState(selection)),
+  openMenu: (target, anchor, action, flight) =>
+    set({ menu: { target, anchor, action, flight }, ...toSelectionState(target) }),
+  closeMenu: () =>
+    set((ui) => {
+      if (!ui.menu) return ui
+      // A node stays selected, for the keys that act on one.
+      return ui.selection?.kind === 'node' ? { menu: null } : { menu: null, selection: null }
     }),
-  closeMenu: () => set({ menu: null }),
   openDrawer: (drawer) => set({ drawer, menu: null }),
   openTab: (tab) => set({ tab }),
   showTimeView: (timeView, isTimeViewExpanded = timeView === 'messages') => set({ timeView, isTimeViewExpanded }),

@@ -27,6 +27,8 @@ export interface Workspace {
   readonly sharedScript?: readonly Intervention[]
   /** Whether the share link contains text that is not part of the library scenario. */
   readonly shareLinkHasCustomText?: boolean
+  /** Whether the run came from a link that this tab did not make for a reload or for Back. */
+  readonly isReceived?: boolean
   /** The figures and panels that the link asks for. */
   readonly view?: LinkView | undefined
   /** The run and time as first opened. While both are unchanged, the URL needs no share link fragment. */
@@ -181,6 +183,7 @@ async function openLinkedRun(text: string, task?: LongTaskContext): Promise<Work
     protocol,
     player,
     view,
+    isReceived: true,
     sharedScript: run.plan.script,
     shareLinkHasCustomText: shareLinkHasCustomText(opened) && !(await linkHasOnlySandboxText(opened, loadScenario)),
     ...(shared && { shared }),

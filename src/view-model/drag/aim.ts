@@ -17,7 +17,7 @@ export interface Aim {
 }
 
 /**
- * Returns what Kill does at `x` on a node's lane: it crashes a running node, and restarts a crashed one. If that is
+ * Returns what Kill does at `x` on a node's lane: it crashes the node, unless that is down. If the crash is
  * about to happen anyway, it happens earlier.
  */
 export function aimAtLane(
@@ -31,10 +31,11 @@ export function aimAtLane(
   if (at === undefined) return undefined
 
   const { nodes } = toToolWorld(timeline.worldAt(timeline.momentAt(at)))
-  const kind = nodes.some(({ state }) => state.id === node && state.up === 'down') ? 'restart' : 'crash'
+  if (nodes.some(({ state }) => state.id === node && state.up === 'down')) return undefined
+
   const next = getMovableFaults(timeline, run.until, true).find((one) => one.node === node && one.place.at > at)
-  if (next?.entries[0]?.do === kind) return { fault: next, at, silentSince: undefined }
-  return { fault: createFault({ do: kind, node }, at, run.plan), at, silentSince: findSilence(run, x, at) }
+  if (next?.entries[0]?.do === 'crash') return { fault: next, at, silentSince: undefined }
+  return { fault: createFault({ do: 'crash', node }, at, run.plan), at, silentSince: findSilence(run, x, at) }
 }
 
 /** Returns the partition that starts at `x`. `create` gets the world at that time. */

@@ -51,10 +51,14 @@ describe('a crash of the coordinator of two-phase commit', () => {
     expect(user.player.session()).toMatchObject({ runs: before.runs, exactAt: before.exactAt, past: [] })
   })
 
-  test('is followed by a restart where Kill hits the crashed lane, and cannot be dragged past it', async () => {
+  test('is not undone by a second Kill, and cannot be dragged past its restart', async () => {
     const user = await DiagramUser.open('two-phase-commit')
     user.kill('n1', inColumn(user, 2.3))
     user.kill('n1', inColumn(user, 2.8))
+    expect(getEdits(user)).toHaveLength(1)
+
+    const restart = { do: 'restart', node: 'n1', atMs: getEdits(user)[0]!.atMs + 20 } as const
+    user.player.editScript([...user.player.run().plan.script, restart])
     user.drag(user.faults[0], inColumn(user, 4.5))
     expect(getEdits(user).map((entry) => entry.do)).toEqual(['crash', 'restart'])
   })

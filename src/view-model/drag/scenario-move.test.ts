@@ -101,7 +101,7 @@ test('notices that the run ends before a moved fault shows its harm', { tags: 's
 test('says that a fault which does no harm comes after the last request', async () => {
   const player = await openAtEnd('E1')
   drag(player, 0, 5000)
-  expect(describe(player)).toContain('You moved “Crash S1” to 5.00 s, after the last request.')
+  expect(describe(player)).toContain('You moved “Kill S1” to 5.00 s, after the last request.')
 })
 
 test('faults at the same time move as one edit', { tags: 'slow' }, async () => {
@@ -111,7 +111,7 @@ test('faults at the same time move as one edit', { tags: 'slow' }, async () => {
   const own = createPlayer({ run, at: run.plan.endsAt })
   drag(own, 0, 2000)
   expect(getUserScriptEdits(own.run().plan)).toHaveLength(1)
-  expect(describe(own)).toContain('You moved “Crash S2 and S3” to 2.00 s.')
+  expect(describe(own)).toContain('You moved “Kill S2 and S3” to 2.00 s.')
 })
 
 test('no drag plays past a question that is still open', async () => {

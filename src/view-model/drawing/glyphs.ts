@@ -19,8 +19,6 @@ export const pauseGlyph = 'M-3,-5 v10 M3,-5 v10'
 
 export const hourglassGlyph = 'M-4,-5.5 H4 L-4,5.5 H4 Z'
 
-export const ellipsisGlyph = 'M-6,0 h0.01 M0,0 h0.01 M6,0 h0.01'
-
 const CIRCLE = 'M-13,0 a13,13 0 1 0 26,0 a13,13 0 1 0 -26,0'
 const SQUARE = 'M-12,-8 a4,4 0 0 1 4,-4 h16 a4,4 0 0 1 4,4 v16 a4,4 0 0 1 -4,4 h-16 a4,4 0 0 1 -4,-4 Z'
 const CROSS = 'M-4.6,-4.6 L4.6,4.6 M-4.6,4.6 L4.6,-4.6'

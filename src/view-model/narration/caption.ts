@@ -103,7 +103,7 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
     return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
   }
   // A sandbox's summary describes the original.
-  if (plan.protocol.isChanged) return getPlainCaption('Step through the run to read about each event.')
+  if (plan.protocol.isChanged) return getPlainCaption('This run uses changed code.')
   if (isRunUneditedUpTo(plan, moment.at)) return getPlainCaption(plan.authored.question)
   // If the user renamed the run, show its title.
   const { title } = plan.scenario

@@ -24,7 +24,7 @@ test('treats simultaneous crashes as one edit and omits them all in the counterf
   const authored = await runLibraryScenario('A8')
   const run = authored.edit(crashes(2005, 'n5', 'n6', 'n7'))
   expect(getUserScriptEdits(run.plan).map((edit) => describeUserEdit(edit, run.plan))).toEqual([
-    'Removed: Crash S2, S3 and S4.',
+    'Removed: Kill S2, S3 and S4.',
     'You killed S5, S6 and S7.',
   ])
   expect(getRunPairAt(run, run.plan.endsAt)?.without.plan.script).toEqual([])

@@ -105,7 +105,7 @@ test('two coordinators are a split brain even if no node takes another step', as
       "Partition P4 | P1, P2 and P3",
       "   0.0 s  Do all running nodes agree on one coordinator?",
       "   0.3 s  Diverged: P1 still follows P3 although P4 has won, because a partition separates P4 from P1.",
-      "   1.5 s  Split brain: P3 and P4 are both coordinators, because a coordinator steps down only when a higher id reaches it, and a partition separates P4 from P3. (This run is outside the algorithm’s system model: a partition separated P4 from P1, although every message must arrive within 12.5 ms. It is triggered by “Crash P4” at 0.002 s, “Restart P4” at 0.060 s and “Partition P4 | P1, P2 and P3” at 0.063 s.)",
+      "   1.5 s  Split brain: P3 and P4 are both coordinators, because a coordinator steps down only when a higher id reaches it, and a partition separates P4 from P3. (This run is outside the algorithm’s system model: a partition separated P4 from P1, although every message must arrive within 12.5 ms. It is triggered by “Kill P4” at 0.002 s, “Restart P4” at 0.060 s and “Partition P4 | P1, P2 and P3” at 0.063 s.)",
     ]
   `)
 })

@@ -12,5 +12,5 @@ export const toComparisonPage = (page: RunPage): RunPage => ({
   side: null,
   table: 'nowhere',
   allowsDiagram: false,
-  attributes: { ...page.attributes, 'data-comparing': true, 'data-docked': undefined },
+  attributes: { ...page.attributes, 'data-comparing': true, 'data-docked': undefined, 'data-inspecting': undefined },
 })

@@ -1,6 +1,7 @@
 import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
-import { ExecutionCaption } from '#features/practice/questions/execution/ExecutionCaption.tsx'
+import { ExecutionCaption, ExecutionResetButton } from '#features/practice/questions/execution/ExecutionCaption.tsx'
 import { TitleBar } from '../parts/TitleBar.tsx'
+import { PanelButton, Toolbar } from '../parts/Toolbar.tsx'
 import type { RunPage } from '../run-page.ts'
 import { scenarioPage } from './scenario.tsx'
 
@@ -8,6 +9,11 @@ import { scenarioPage } from './scenario.tsx'
 export const executionPage: RunPage = {
   ...scenarioPage,
   header: <TitleBar />,
+  controls: (
+    <Toolbar reset={<ExecutionResetButton />}>
+      <PanelButton />
+    </Toolbar>
+  ),
   caption: (
     <ExecutionCaption>
       <CaptionBand />

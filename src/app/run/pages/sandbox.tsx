@@ -5,7 +5,6 @@ import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
 import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
 import { FeaturedSettings } from '#features/algorithms/sandbox/FeaturedSettings.tsx'
 import { SandboxRequestButtons } from '#features/algorithms/sandbox/SandboxRequestButtons.tsx'
@@ -13,7 +12,7 @@ import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
 import { LimitsButton } from '#features/algorithms/sandbox/LimitsButton.tsx'
 import { TryThis } from '#features/algorithms/sandbox/TryThis.tsx'
 import { AlgorithmMenu } from '#features/algorithms/sandbox/AlgorithmMenu.tsx'
-import { SandboxControls, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
+import { SandboxControls, SandboxResetButton, SandboxSubtitle } from '#features/algorithms/sandbox/SandboxControls.tsx'
 import { Figure } from '../parts/Figure.tsx'
 import { algorithmsPage } from '../parts/parent-pages.ts'
 import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
@@ -41,9 +40,9 @@ export const sandboxPage: RunPage = {
       <ExploreFigure />
     </>
   ),
-  figure: <Figure settings={<FeaturedSettings />} card={<MessageCard />} overlay={<FixAppliedBanner />} />,
+  figure: <Figure settings={<FeaturedSettings />} overlay={<FixAppliedBanner />} />,
   controls: (
-    <Toolbar>
+    <Toolbar reset={<SandboxResetButton />}>
       <SandboxRequestButtons withoutRequests={<DeliverButton />} />
     </Toolbar>
   ),

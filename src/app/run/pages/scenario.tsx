@@ -1,8 +1,8 @@
 import { CaptionBand } from '#features/course/lesson/caption/CaptionBand.tsx'
 import { SkipLinks } from '#features/simulator/shortcuts/SkipLinks.tsx'
-import { MessageCard } from '#features/simulator/state-table/MessageCard.tsx'
 import { FixAppliedBanner } from '#features/simulator/runs/compare/FixAppliedBanner.tsx'
 import { OriginalRunToggle } from '#features/course/lesson/result/OriginalRunToggle.tsx'
+import { LessonResetButton } from '#features/course/lesson/result/LessonResetButton.tsx'
 import { Figure } from '../parts/Figure.tsx'
 import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
 import { Timeline } from '../parts/Timeline.tsx'
@@ -15,8 +15,12 @@ export const scenarioPage: RunPage = {
   skipLinks: <SkipLinks />,
   header: <TitleBar status={<OriginalRunToggle />} />,
   beforeFigure: <ExploreFigure />,
-  figure: <Figure card={<MessageCard />} overlay={<FixAppliedBanner />} />,
-  controls: <Toolbar narrowButton={<PanelButton />} />,
+  figure: <Figure overlay={<FixAppliedBanner />} />,
+  controls: (
+    <Toolbar reset={<LessonResetButton />}>
+      <PanelButton />
+    </Toolbar>
+  ),
   caption: <CaptionBand />,
   side: <SidePanel />,
   timeline: <Timeline />,
@@ -27,7 +31,6 @@ export const scenarioPage: RunPage = {
 /** The second step of the introduction. It adds the tools and the timeline, but no details yet. */
 export const firstToolsPage: RunPage = {
   ...scenarioPage,
-  figure: <Figure overlay={<FixAppliedBanner />} />,
   side: <SidePanel startsClosed />,
   table: 'nowhere',
   attributes: { 'data-welcome': 'tools' },

@@ -23,14 +23,12 @@ const StateTablePanel = lazyComponent(
 
 interface FigureProps {
   readonly settings?: ReactNode
-  /** The card of the selected message. */
-  readonly card?: ReactNode
   /** A hint or a banner in front of the figure. */
   readonly overlay: ReactNode
 }
 
 /** The graph with the run's diagram and state table, or in their place the server logs. */
-export function Figure({ settings, card, overlay }: FigureProps) {
+export function Figure({ settings, overlay }: FigureProps) {
   const player = usePlayer()
   const { main, table = 'closed' } = use(FiguresContext)
   const logOrder = useLogOrder()
@@ -43,7 +41,6 @@ export function Figure({ settings, card, overlay }: FigureProps) {
           <Stage player={player} keepsGraph />
           {main && <Diagram isSmall={main === 'graph'} />}
           {table !== 'closed' && <StateTablePanel isBesideGraph />}
-          <ErrorBoundary view="MessageCard">{card}</ErrorBoundary>
         </>
       ) : (
         <DiagnosticLogView

@@ -1,15 +1,33 @@
 import { Button } from '#ui/components/Button.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { describeOpenDraft, showPausePointEditor } from '#features/teach/pause-points/store.ts'
+
+const present = () => useUiStore.setState({ isPresenting: true, drawer: null, notice: null })
+
+/** Warns about an unfinished pause point first, so that the warning is not projected. */
+export function startPresentation(player: Player): void {
+  const text = describeOpenDraft(player)
+  if (!text) return present()
+
+  const actions = [
+    { label: 'Open Setup', onClick: showPausePointEditor },
+    { label: 'Present anyway', onClick: present },
+  ]
+  useUiStore.getState().setNotice({ text, actions })
+}
 
 /** Starts a presentation. Hidden on phones, where the Tools menu has this entry. */
 export function PresentButton() {
+  const player = usePlayer()
   return (
     <Button
       className="present-button min-w-19 text-14 max-laptop:hidden"
       onClick={({ currentTarget }) => {
         // Blur, so that Space controls playback instead of pressing this button again.
         currentTarget.blur()
-        useUiStore.setState({ isPresenting: true, drawer: null })
+        startPresentation(player)
       }}
     >
       Present

@@ -1,55 +1,52 @@
-import { use, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY, openInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { Icon } from '#ui/components/Icon.tsx'
+import { useIsBuildingExecution } from '#ui/state/selectors/layout.ts'
 import { FaultToolbar } from '#ui/stage/tools/FaultToolbar.tsx'
+import { ToolButton } from '#ui/stage/tools/ToolButton.tsx'
+import { UndoButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { NextRoundButton } from '#ui/timeline/stepping/NextRoundButton.tsx'
-import { FiguresContext } from '../run-page.ts'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
-import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { useLogOrder } from '#features/simulator/logs/view-state.ts'
 
 interface ToolbarProps {
-  /** The last button on a narrow screen. On a wide screen, the last button opens the state table. */
-  readonly narrowButton?: ReactNode
-  readonly children?: ReactNode
+  /** The page's `ResetButton`. */
+  readonly reset: ReactNode
+  readonly children: ReactNode
 }
 
-/** The fault tools, followed by a page's own buttons. */
-export function Toolbar({ narrowButton, children }: ToolbarProps) {
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const { table } = use(FiguresContext)
-  const tableButton = table && <StateTableToggle isOpen={table !== 'closed'} />
+/** The row below the caption: the fault tools, a page's own buttons, Undo and Reset. */
+export function Toolbar({ reset, children }: ToolbarProps) {
+  // The execution of a practice question has no faults.
+  const hasFaults = !useIsBuildingExecution()
+  // Heal and Restart would give away the fault that the reader of the server logs has to find.
+  const showsRepairs = useLogOrder() === null
+
   return (
     <ErrorBoundary view="FaultToolbar">
-      <FaultToolbar trailing={isWide ? tableButton : narrowButton}>
-        {children}
-        <NextRoundButton />
-      </FaultToolbar>
+      <div className="page-tools">
+        {hasFaults && <FaultToolbar showsRepairs={showsRepairs} />}
+        <div className="own-tools">
+          {children}
+          <NextRoundButton />
+        </div>
+        <UndoButton />
+        {reset}
+      </div>
     </ErrorBoundary>
   )
 }
 
-function StateTableToggle({ isOpen }: { isOpen: boolean }) {
-  // If the table is a part of the figure, State is the side panel's tab with all variables.
-  const label = useIsTableInFigure() ? 'Table' : 'State'
-  const toggle = () => useUiStore.setState({ isStateTableOpen: !isOpen })
-  return (
-    <button type="button" className="tool" aria-expanded={isOpen} onClick={toggle}>
-      <Icon name="table" size={28} />
-      {label}
-    </button>
-  )
-}
-
-/** Opens the side panel, which a narrow screen hides. It starts with the controls of an open goal. */
+/** Opens the side panel on a narrow screen, which hides it. It starts with the controls of an open goal. */
 export function PanelButton() {
   const hasGoal = useLearnerGoalText() !== undefined
+  if (useMediaQuery(WIDE_SCREEN_QUERY)) return null
+
   return (
-    <button type="button" className="tool" onClick={() => openInspector('evidence')}>
-      <Icon name={hasGoal ? 'settings' : 'ask'} />
-      {hasGoal ? 'Goal' : 'Info'}
-    </button>
+    <ToolButton
+      command={hasGoal ? { label: 'Goal', icon: 'settings' } : { label: 'Info', icon: 'ask' }}
+      onClick={() => openInspector('evidence')}
+    />
   )
 }

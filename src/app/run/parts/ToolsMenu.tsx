@@ -1,65 +1,146 @@
-import { DropdownMenuItem as Item, PopoverMenu } from '#ui/components/DropdownMenu.tsx'
+import { useState } from 'react'
+import { supportsMembershipChanges } from '#content/sandbox-kit/membership.ts'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
+import { DropdownMenuGroup as Group, DropdownMenuItem as Item, PopoverMenu } from '#ui/components/DropdownMenu.tsx'
 import type { MenuProps } from '#ui/components/MenuButton.tsx'
-import { RelatedMenuItems, SandboxMenuItems } from '#features/algorithms/sandbox/SandboxMenus.tsx'
+import { ClusterItems, RelatedItems, useRelatedPages } from '#features/algorithms/sandbox/SandboxMenus.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { openExplore, openInspector } from '#ui/state/actions/inspector.ts'
+import { openExplore, openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { openSiteSearchPage } from '#ui/state/search.ts'
-import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
 import { useIsDeliveryManual } from '#ui/state/selectors/delivery-mode.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useIsCodeChanged, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
 import { toggleDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
-import { canOpenDrawer } from '#ui/state/selectors/read-only-recording.ts'
-import { prepareDemo } from '#features/teach/pause-points/demo.ts'
+import { LIMITS_TITLE, openLimits } from '#features/algorithms/sandbox/limits.ts'
+import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
+import { useSandboxOpener } from '#features/algorithms/sandbox/useSandboxOpener.ts'
+import { startPresentation } from './PresentButton.tsx'
 
-const drawers: readonly { readonly id: DrawerId; readonly title: string; readonly isNarrowOnly?: true }[] = [
-  { id: 'share', title: 'Share', isNarrowOnly: true },
-  { id: 'batch', title: 'Many runs' },
-  { id: 'saved', title: 'Saved work' },
-  { id: 'help', title: 'Help and settings' },
-]
+/** A sandbox's longer lists. Each takes the menu's place, because a phone has no room beside it. */
+const submenus = { Cluster: ClusterItems, 'Notes and scenarios': RelatedItems }
 
+type Submenu = keyof typeof submenus
+
+interface SubmenuOpener {
+  readonly onOpen: (submenu: Submenu) => void
+}
+
+const { openDrawer } = useUiStore.getState()
+
+/** Lists what applies to the page, in named groups. */
 export function ToolsMenu(props: MenuProps) {
-  const isWide = useMediaQuery('(min-width: 1000px)')
-  const { player, origin } = useWorkspace()
-  const role = useClassroomRoleStore((state) => state.role)
-  const isManual = useIsDeliveryManual()
-  const hasLogs = useLogOrder() !== null
-  const { openDrawer, setPresenting, isPresenting } = useUiStore()
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const sandbox = useAlgorithmSandbox()
+  const [submenu, setSubmenu] = useState<Submenu>()
+
+  if (submenu && sandbox) {
+    const Items = submenus[submenu]
+    return (
+      <PopoverMenu label={submenu} {...props}>
+        <Item title="Back" leads="back" onAction={() => setSubmenu(undefined)} />
+        <Items sandbox={sandbox} />
+      </PopoverMenu>
+    )
+  }
 
   return (
     <PopoverMenu label="Tools" {...props}>
-      {!isWide && <Item title="Present" onAction={() => setPresenting(true)} />}
-      <Item title="Search" onAction={openSiteSearchPage} />
-      {origin.outage && <Item title="About the real failure" onAction={() => openDrawer('outage')} />}
-      <SandboxMenuItems />
+      {!isWide && <TitleBarItems onOpen={setSubmenu} />}
+      <ExperimentGroup />
+      <CourseGroup onOpen={setSubmenu} />
+      <Group title="General">
+        <Item title="Search" onAction={openSiteSearchPage} />
+        <Item title="Saved work" onAction={() => openDrawer('saved')} />
+        <Item title="Help and settings" onAction={() => openDrawer('help')} />
+      </Group>
+    </PopoverMenu>
+  )
+}
+
+/** The buttons for which a narrow title bar has no room. */
+function TitleBarItems({ onOpen }: SubmenuOpener) {
+  const player = usePlayer()
+  const { plan } = player.run()
+  const sandbox = useAlgorithmSandbox()
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const canChangeCluster =
+    sandbox && (sandbox.sizes.length > 1 || sandbox.topologies || supportsMembershipChanges(plan))
+
+  return (
+    <>
+      <Item title="Share" onAction={() => openDrawer('share')} />
+      {!isPresenting && <Item title="Present" onAction={() => startPresentation(player)} />}
+      {canChangeCluster && <Item title="Cluster" leads="forward" onAction={() => onOpen('Cluster')} />}
+    </>
+  )
+}
+
+function ExperimentGroup() {
+  const sandboxLink = useSandboxOpener()
+  const isComparing = usePlayerSelector((player) => player.getState().beside !== undefined)
+
+  return (
+    <Group title="Experiment">
+      {sandboxLink && <Item title={sandboxLink.label} onAction={sandboxLink.open} />}
+      {!isComparing && <SingleRunItems />}
       <IfEditable>
-        <Item
-          title={isManual ? 'Switch to automatic delivery' : 'Switch to manual delivery'}
-          onAction={() => toggleManualDelivery(player)}
-        />
-        <Item title="Explore what can happen" onAction={() => openExplore()} />
-        <Item title="Add a title and a question" onAction={() => prepareDemo(player)} />
-        <Item title="Edit setup" onAction={() => openInspector('script')} />
+        <Item title="Many runs" onAction={() => openDrawer('batch')} />
       </IfEditable>
-      {drawers
-        .filter(({ id, isNarrowOnly }) => (!isWide || !isNarrowOnly) && canOpenDrawer(player, id))
-        .map(({ id, title }) => (
-          <Item key={id} title={title} onAction={() => openDrawer(id)} />
-        ))}
+    </Group>
+  )
+}
+
+/** The tools that need the figure or the side panel, which a comparison replaces. */
+function SingleRunItems() {
+  const player = usePlayer()
+  const isChanged = useIsCodeChanged()
+  const hasLimits = useAlgorithmSandbox() && !isChanged
+  const hasLogs = useLogOrder() !== null
+
+  const isManual = useIsDeliveryManual()
+  const canSwitchDelivery = getEditRules(player)?.offers({ do: 'manual', on: !isManual }) ?? true
+
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const hasSidePanel = useUiStore((ui) => !ui.hasProgramEditor && ui.onboardingStep === null) && isWide
+
+  return (
+    <>
+      {hasLimits && <Item title={LIMITS_TITLE} onAction={() => openLimits(player)} />}
+      {!hasSidePanel && <Item title="Guarantees and details" onAction={() => openInspector('evidence')} />}
       <Item title={hasLogs ? 'Show the graph' : 'Show server logs'} onAction={() => toggleDiagnosticLog(player)} />
-      {mqttBrokerConfig && role !== 'phone' && <Item title="Live voting" onAction={() => openDrawer('room')} />}
-      {mqttBrokerConfig && role === null && (
+      <IfEditable>
+        {canSwitchDelivery && (
+          <Item
+            title={isManual ? 'Switch to automatic delivery' : 'Switch to manual delivery'}
+            onAction={() => toggleManualDelivery(player)}
+          />
+        )}
+        <Item title="Explore what can happen" onAction={() => openExplore()} />
+      </IfEditable>
+    </>
+  )
+}
+
+function CourseGroup({ onOpen }: SubmenuOpener) {
+  const { outage } = useWorkspace().origin
+  const hasRelatedPages = useRelatedPages().length > 0
+  const role = useClassroomRoleStore((state) => state.role)
+  const hasVoting = mqttBrokerConfig && role !== 'phone'
+  if (!outage && !hasRelatedPages && !hasVoting) return null
+
+  return (
+    <Group title="Course">
+      {outage && <Item title="About the real failure" onAction={() => openDrawer('outage')} />}
+      {hasRelatedPages && (
+        <Item title="Notes and scenarios" leads="forward" onAction={() => onOpen('Notes and scenarios')} />
+      )}
+      {hasVoting && <Item title="Live voting" onAction={() => openDrawer('room')} />}
+      {hasVoting && role === null && (
         <Item title="Join a lecture" onAction={() => useClassroomRoleStore.setState({ role: 'phone' })} />
       )}
-      {isPresenting && canOpenDrawer(player, 'stops') && (
-        <Item title="Pause points" onAction={() => openDrawer('stops')} />
-      )}
-      {!isWide && <Item title="Guarantees and details" onAction={() => openInspector('evidence')} />}
-
-      <RelatedMenuItems />
-    </PopoverMenu>
+    </Group>
   )
 }

@@ -113,7 +113,7 @@ const slowPrimary: OutageSandbox = {
   page: { settings: [{ knob: 'failover', label: 'Failover' }] },
   recipe: {
     title: 'Slow primary',
-    text: 'Choose Slow down in S1’s menu. Do the backups replace S1, although it still runs?',
+    text: 'Select S1, More, Slow down. Do the backups replace S1, although it still runs?',
     knobs: { failover: 'automatic' },
     setUp,
     steps: [overload, note('elected')],

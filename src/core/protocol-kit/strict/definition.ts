@@ -61,6 +61,7 @@ const isFunctionByOption: {
   title: false,
   leaderTitle: false,
   idLabels: false,
+  guardKnobs: false,
   label: true,
   configWarnings: true,
   timeUnit: false,

@@ -102,22 +102,27 @@ function AnomalyDetail({ anomaly, ...selection }: SelectionProps & { anomaly: Is
 
 /** The most transactions in a dependency cycle that is still drawn. A larger cycle is only listed. */
 const MAX_CYCLE_NODES = 8
+/** Fits a phone. */
+const CYCLE_ROOM = { width: 386, height: Infinity }
 
 function CycleDiagram({ cycle }: { cycle: readonly TxnDependency[] }) {
   const layout = useMemo(
     () =>
-      layOutStatechart({
-        states: cycle.map(({ from }) => ({ id: from, name: from, parent: null, children: [] })),
-        transitions: cycle.map((edge, id) => ({
-          id,
-          from: edge.from,
-          to: edge.to,
-          event: formatTxnDependency(edge),
-          guard: null,
-          otherwise: false,
-        })),
-        initials: [],
-      }),
+      layOutStatechart(
+        {
+          states: cycle.map(({ from }) => ({ id: from, name: from, parent: null, children: [] })),
+          transitions: cycle.map((edge, id) => ({
+            id,
+            from: edge.from,
+            to: edge.to,
+            event: formatTxnDependency(edge),
+            guard: null,
+            otherwise: false,
+          })),
+          initials: [],
+        },
+        CYCLE_ROOM,
+      ),
     [cycle],
   )
   return (

@@ -8,11 +8,12 @@ import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { ResetButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsCodeChanged, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
-import { useSandboxActions } from './useSandboxActions.ts'
+import { useSandboxActions, useSandboxReset } from './useSandboxActions.ts'
 
 const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./SandboxMenus.tsx'), 'ClusterMenu')
 
@@ -27,14 +28,14 @@ export function SandboxSubtitle() {
   )
 }
 
-/** The title bar's controls for a sandbox: the cluster and Reset, or on a narrow screen the button for the pseudocode. */
+/** The title bar's controls for a sandbox: the cluster, or on a narrow screen the button for the pseudocode. */
 export function SandboxControls() {
   const sandbox = useAlgorithmSandbox()
   return sandbox && <Controls sandbox={sandbox} />
 }
 
 function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
-  const { serverCount, formatSize, reset, restart } = useSandboxActions(sandbox)
+  const { serverCount, formatSize, restart } = useSandboxActions(sandbox)
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
   const isPanelOpen = useUiStore((ui) => ui.isInspectorOpen)
   const sizeLabel =
@@ -50,20 +51,19 @@ function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
         Algorithm
       </Button>
     )
+
+  const hasChoice = sandbox.sizes.length > 1 || sandbox.topologies
+  if (!hasChoice || sandbox.sizeLabel) return null
+
   return (
-    <>
-      {(sandbox.sizes.length > 1 || sandbox.topologies) && !sandbox.sizeLabel && (
-        <MenuButton Menu={ClusterMenu} className="text-14 whitespace-nowrap">
-          {sizeLabel}
-          <Icon name="chevron" size={16} />
-        </MenuButton>
-      )}
-      <Button className="text-14" onClick={reset}>
-        Reset
-      </Button>
-    </>
+    <MenuButton Menu={ClusterMenu} className="text-14 whitespace-nowrap">
+      {sizeLabel}
+      <Icon name="chevron" size={16} />
+    </MenuButton>
   )
 }
+
+export const SandboxResetButton = () => <ResetButton onReset={useSandboxReset()} />
 
 function useStepLimitNotice(restart: () => void): void {
   const isAtLimit = usePlayerSelector(

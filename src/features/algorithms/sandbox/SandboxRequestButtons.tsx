@@ -1,6 +1,10 @@
 import type { ReactNode } from 'react'
+import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { ToolMenuButton } from '#ui/stage/tools/ToolButton.tsx'
+import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { useAlgorithmSandbox, useSandboxRequests } from './useAlgorithmSandbox.ts'
@@ -10,8 +14,14 @@ export function SandboxRequestButtons({ withoutRequests }: { withoutRequests: Re
   const player = usePlayer()
   usePlayerState()
   const requests = useSandboxRequests()
-  const exploreLabel = useAlgorithmSandbox()?.exploration?.label
+  const sandbox = useAlgorithmSandbox()
+  const exploreLabel = sandbox?.exploration?.label
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+
+  const { protocol, config } = player.run().plan
+  const hasNextRoundButton = protocol.rounds?.(config) !== undefined
+  const maxButtons = useMaxButtons() - Number(hasNextRoundButton)
+
   if (requests.length === 0)
     return (
       <>
@@ -23,15 +33,48 @@ export function SandboxRequestButtons({ withoutRequests }: { withoutRequests: Re
         )}
       </>
     )
-  return requests.map((request, index) => (
-    <button
-      key={request.label}
-      type="button"
-      className="tool tool-request"
-      aria-keyshortcuts={index === 0 ? 'w' : undefined}
-      onClick={() => sendSandboxRequest(player, request)}
-    >
-      {request.label}
-    </button>
-  ))
+
+  const toAction = (request: SandboxRequest) => ({
+    title: request.label,
+    onAction: () => sendSandboxRequest(player, request),
+  })
+  const shown = chooseShownRequests(requests, sandbox?.tasks ?? [], maxButtons)
+  const folded = requests.filter((request) => !shown.includes(request)).map(toAction)
+
+  return (
+    <>
+      {shown.map(toAction).map(({ title, onAction }, index) => (
+        <button
+          key={title}
+          type="button"
+          className="tool tool-request"
+          aria-keyshortcuts={index === 0 ? 'w' : undefined}
+          onClick={onAction}
+        >
+          {title}
+        </button>
+      ))}
+      {folded.length > 0 && (
+        <ToolMenuButton command={{ label: 'More', icon: 'more' }} aria-label="More requests" actions={folded} />
+      )}
+    </>
+  )
+}
+
+/** If some requests must go into a menu, the main one keeps its button, and then those that a task names. */
+function chooseShownRequests(requests: readonly SandboxRequest[], tasks: readonly SandboxTask[], maxButtons: number) {
+  if (requests.length <= maxButtons) return requests
+
+  const needed = requests.filter(({ label }, index) => index === 0 || tasks.some(({ text }) => text.includes(label)))
+  return [...new Set([...needed, ...requests])].slice(0, maxButtons - 1)
+}
+
+/** Returns how many buttons fit between the fault tools and Undo. A slide shares that row with the playback controls. */
+function useMaxButtons(): number {
+  const isSlide = useHasPresentationLayout()
+  const isTight = useMediaQuery('(max-width: 374px), (min-width: 560px) and (max-width: 1099px)')
+  const isRoomy = useMediaQuery('(min-width: 1360px)')
+
+  if (isSlide || isTight) return 3
+  return isRoomy ? 5 : 4
 }

@@ -46,7 +46,7 @@ export function TaskControls({ sandbox, task, isDone }: TaskControlsProps) {
   return (
     <div className="task-buttons">
       <span className="task-status" aria-live="polite">
-        {status && !isDone && describeTaskStatus(status, forecast, isPlaying)}
+        {status && !isDone && <span className="usage-hint">{describeTaskStatus(status, forecast, isPlaying)}</span>}
         {status && typeof forecast === 'number' && <WaitBar from={status.lastActionAt} to={forecast} />}
       </span>
       {offersSetUp && (

@@ -24,7 +24,7 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   const showsLimits = useShowsLimits()
   // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
   const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
-  const isSharedDemo = useWorkspace().shareLinkHasCustomText === true
+  const { isReceived, shareLinkHasCustomText: isSharedDemo } = useWorkspace()
   const isWritingDemo = usePausePointDrafts().length > 0
 
   // The tasks and limits describe the original, and the code needs their space.
@@ -35,7 +35,10 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   if (!sandbox) return <div />
   if (isChanged || (isEditing && !showsLimits)) return null
   if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
-  return !isDemo && !isSharedDemo && !isWritingDemo && <TaskList key={key} {...{ sandbox, isCompact }} />
+  if (isDemo || isSharedDemo || isWritingDemo) return null
+  // A shared run opens on its result. On a phone, the caption takes the row that the prerendered page has reserved.
+  if (isReceived) return <div className="no-tasks" hidden />
+  return <TaskList key={key} {...{ sandbox, isCompact }} />
 }
 
 function TaskList({ sandbox, isCompact }: TaskListProps) {

@@ -15,7 +15,7 @@ const useLimitsStore = create<{ readonly player: Player | null }>()(() => ({ pla
 export function openLimits(player: Player): void {
   closeExplore()
   dismissWhy()
-  useUiStore.setState({ isInspectorOpen: false })
+  useUiStore.setState(({ tab }) => ({ isInspectorOpen: false, tab: tab === 'node' ? 'algorithm' : tab }))
   useLimitsStore.setState({ player })
 }
 

@@ -89,9 +89,9 @@ const TOOLS: Partial<Record<UntimedIntervention['do'], FaultTool>> = {
   skew: 'skew',
 }
 
-/** Selects the fault's tool, or else opens the menu or the card of its target. */
+/** Selects the fault's tool, or else opens its target's menu at the fault's entry. */
 function offerFault(player: Player, fault: UntimedIntervention, anchor: MenuAnchor): void {
-  const { openMenu, select } = useUiStore.getState()
+  const { openMenu } = useUiStore.getState()
   const tool = TOOLS[fault.do]
   if (fault.do === 'crash' && fault.reaching) openMenu({ kind: 'node', id: fault.node }, anchor, 'crashWhileSending')
   else if (tool) toggleFaultTool(player, tool)
@@ -99,6 +99,6 @@ function offerFault(player: Player, fault: UntimedIntervention, anchor: MenuAnch
   else if (fault.do === 'hold' || fault.do === 'duplicate') {
     const { inFlight } = player.world()
     const target = inFlight.find(({ messageId }) => isSameJsonValue({ ...fault, ...toMessageRef(messageId) }, fault))
-    if (target) select({ kind: 'message', messageId: target.messageId })
-  } else if ('node' in fault && fault.node) openMenu({ kind: 'node', id: fault.node }, anchor)
+    if (target) openMenu({ kind: 'message', messageId: target.messageId }, anchor, fault.do)
+  } else if ('node' in fault && fault.node) openMenu({ kind: 'node', id: fault.node }, anchor, fault.do)
 }

@@ -75,8 +75,7 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('the tasks of %s', async 
     for (const task of tasks) {
       const { text, answer = '' } = task
       const clicks = getTaskActions(task, plan).filter((action) => action.do === 'click')
-      // The tool is named Kill. Only a node's menu has “Crash while sending”.
-      expect(text, 'Name the tool: Kill').not.toMatch(/(?<!Click )\bcrash (?!\w+ while sending)/i)
+      expect(text, 'Name the action: Kill').not.toMatch(/\bcrash /i)
       expect(text.length, `The task is too long: ${text}`).toBeLessThanOrEqual(90)
       expect(answer.length, `The answer is too long: ${answer}`).toBeLessThanOrEqual(
         isLimit(task) || isOutage ? 130 : 90,

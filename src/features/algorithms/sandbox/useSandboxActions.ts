@@ -52,16 +52,25 @@ async function replaceSandbox(
   return shown
 }
 
-/** Returns the actions that replace the shown sandbox with a new run. */
-export function useSandboxActions({ sizes, setup, topologies, counted }: AlgorithmSandbox) {
+function useSandboxReplacer() {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
-  const { player } = workspace
+  return (load: (player: Player) => Promise<Workspace>, text?: string) =>
+    void queueRestart(workspace, (current) => replaceSandbox(opener, current, load, text))
+}
+
+export function useSandboxReset(): () => void {
+  const open = useSandboxReplacer()
+  return () => open(resetSandbox)
+}
+
+/** Returns the actions that replace the shown sandbox with a new run. */
+export function useSandboxActions({ sizes, setup, topologies, counted }: AlgorithmSandbox) {
+  const { player } = useWorkspace()
+  const open = useSandboxReplacer()
   const serverCount = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
   const { id, sandbox: slug = '' } = player.run().plan.scenario
   const topology = topologies?.find((name) => id.endsWith(`-${name}`))
-  const open = (load: (player: Player) => Promise<Workspace>, text?: string) =>
-    void queueRestart(workspace, (current) => replaceSandbox(opener, current, load, text))
   const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
   const formatSize = (servers: number) => formatClusterSize(servers, counted)
   const resize = (size: number) =>
@@ -78,7 +87,6 @@ export function useSandboxActions({ sizes, setup, topologies, counted }: Algorit
     sizes: sizes.map((size) => ({ servers: countServers(size), open: () => resize(size) })),
     setTopology: (shape: SandboxTopology) =>
       open((shown) => switchSandboxCluster(shown, getSandboxScenarioId(slug, nearest, shape))),
-    reset: () => open(resetSandbox),
     restart: () => open(restartSandbox),
   }
 }

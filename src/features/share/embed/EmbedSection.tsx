@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Select, Checkbox } from '#ui/components/Select.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { CopyableTextBox } from '#features/share/link/ShareLinkBox.tsx'
 import { shareLinkDeployment } from '#features/share/link/share-url.ts'
@@ -23,7 +23,7 @@ export function EmbedSection({ link }: { link: string }) {
   const url = buildEmbedUrl(shareLinkDeployment.url, link, options)
   const code = buildEmbedSnippet(url, `${title} · Faultline`)
   return (
-    <TitledSection title="Embed">
+    <Collapsible id="embed" title="Embed">
       <p className="text-14">
         Embed the run at this moment in a web page or slide. The host page can control playback.{' '}
         {shareLinkDeployment.reach !== 'everyone' &&
@@ -48,7 +48,7 @@ export function EmbedSection({ link }: { link: string }) {
           Embedding API
         </a>
       </CopyableTextBox>
-    </TitledSection>
+    </Collapsible>
   )
 }
 

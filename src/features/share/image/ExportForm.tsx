@@ -2,7 +2,6 @@ import { type ImageFormat, downloadSvgAsImage } from '#ui/browser/download.ts'
 import { useState } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { RadioGroup } from '#ui/components/Select.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import { getShownTheme } from '#ui/state/theme.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -24,7 +23,7 @@ export function ExportForm() {
   const workspace = useWorkspace()
   const [options, setOptions] = useState<MediaExportOptions>(() => ({ size: 'wide', theme: getCurrentTheme() }))
   return (
-    <TitledSection title="Export as image">
+    <>
       <div className="mb-2 flex flex-wrap gap-x-6">
         <RadioGroup<MediaExportSize>
           label="Size"
@@ -63,7 +62,7 @@ export function ExportForm() {
         </li>
       </ul>
       <GifControls options={options} />
-    </TitledSection>
+    </>
   )
 }
 

@@ -33,10 +33,10 @@ export function ShareLinkBox({ link, title }: LinkBoxProps) {
 }
 
 /** The button that shows a link as a QR code. If no phone could open the link, it is disabled and says why. */
-export function QrCodeButton({ className, onClick }: { className?: string; onClick: () => void }) {
+export function QrCodeButton({ onClick }: { onClick: () => void }) {
   const noteId = useId()
   return (
-    <div className={className}>
+    <div>
       <Button
         variant="outline"
         disabled={!isReachableFromPhones}
@@ -72,10 +72,10 @@ export function CopyableTextBox({ label, text, subject, children }: CopyBoxProps
       <textarea
         readOnly
         aria-label={label}
-        rows={5}
+        rows={subject === 'link' ? 2 : 5}
         value={text}
         onFocus={({ target }) => target.select()}
-        className="w-full resize-none rounded-cell border-[1.5px] border-border bg-panel p-3 font-mono text-13 break-all"
+        className="w-full resize-none rounded-cell border-[1.5px] border-border bg-panel px-3 py-1 font-mono text-13 break-all"
       />
       <div className="mt-1 flex flex-wrap items-center justify-between gap-2">
         {children}

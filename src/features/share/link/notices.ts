@@ -9,6 +9,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getSaveWarning } from '#ui/state/work-storage.ts'
+import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
 
 /** Calls `replace`, asking first only if unsaved changes would be lost because storage has failed. */
 export async function confirmReplaceWorkspace(
@@ -27,17 +28,22 @@ export async function confirmReplaceWorkspace(
   })
 }
 
+function showLinkForm(): void {
+  setCollapsibleOpen('openLink', true)
+  useUiStore.getState().openDrawer('share')
+}
+
 /** Shows a file, link or scenario error to the user. Ignores aborts and rethrows other errors. */
 export function reportOpenError(error: unknown): void {
   if (isAbortError(error)) return
-  const { drawer, setNotice, showToast, openDrawer } = useUiStore.getState()
+  const { drawer, setNotice, showToast } = useUiStore.getState()
   const isFile = error instanceof FileOpenError
   if (!isFile && !(error instanceof ShareLinkError) && !(error instanceof ScenarioError)) throw error
   const text = error.message
   // The lecture editor covers the notification banner, so use a toast.
   if (drawer === 'lecture') return showToast({ text })
   const actions = [
-    { label: 'Paste a link', onClick: () => openDrawer('share') },
+    { label: 'Paste a link', onClick: showLinkForm },
     { label: 'Choose a scenario', onClick: () => navigate('/course/') },
   ]
   setNotice({ text, actions: isFile ? [] : actions })

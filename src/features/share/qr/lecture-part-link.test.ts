@@ -47,7 +47,7 @@ test.each<[string, Scenario, boolean]>([
   const submission = createShareLink({ ...opened, scenario: { ...opened.scenario, ...edits }, ...linkMeta }, protocol)
   const texts = [{ name: '', text: submission }]
   const result = await gradeGoalSubmission({ kind: 'goal', title: '', part: { run, goal } }, { studentIds: [], texts })
-  expect(result).toMatchObject({ status: 'graded', answer: expect.stringMatching(/^[^;]*Crash S3$/) })
+  expect(result).toMatchObject({ status: 'graded', answer: expect.stringMatching(/^[^;]*Kill S3$/) })
 })
 
 test('returns no link if the run is too long even without stops', () => {

@@ -4,11 +4,8 @@ import { getInitialServerIds } from '#core/engine/plan.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { useUiStore, type InspectorTab as TabId } from '#ui/state/ui-store.ts'
-import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
 import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
@@ -21,10 +18,7 @@ const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksT
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
 const RecordingTab = lazyComponent(() => import('./setup/RecordingTab.tsx'), 'RecordingTab')
-const StateTablePanel = lazyComponent(
-  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
-  'StateTablePanel',
-)
+const StateTab = lazyComponent(() => import('#features/simulator/state-table/StateTab.tsx'), 'StateTab')
 const TraitorTab = lazyComponent(() => import('#features/simulator/traitor/TraitorTab.tsx'), 'TraitorTab')
 const ManualDeliveryPanel = lazyComponent(
   () => import('#features/simulator/manual-delivery/ManualDeliveryPanel.tsx'),
@@ -37,7 +31,7 @@ const allTabs = [
   ['queue', 'Queue', ManualDeliveryPanel, 'ManualDeliveryPanel'],
   ['algorithm', 'Algorithm', AlgorithmTab, 'AlgorithmTab'],
   ['traitor', 'Traitor', TraitorTab, 'TraitorTab'],
-  ['state', 'State', StateTablePanel, 'StateTablePanel'],
+  ['state', 'State', StateTab, 'StateTab'],
   ['node', 'Node', NodeTab, 'NodeTab'],
   ['evidence', 'Guarantees', ChecksTab, 'ChecksTab'],
   ['script', 'Setup', SetupTab, 'SetupTab'],
@@ -51,10 +45,6 @@ const recordingTabs = [
 
 /** The simulator's side panel, with tabs for the pseudocode, a node's state, the run's results and its setup. */
 export function Inspector() {
-  // The state table is a tab if there is no room for it beside the graph, or if the figure has only a part of it.
-  const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
-  const isTableInFigure = useIsTableInFigure()
-  const hasStateTab = !useMediaQuery(WIDE_SCREEN_QUERY) || isTableInFigure || hasProgramEditor
   const isProgram = useWorkspace().origin.program !== undefined
   const hasTraitorTab = usePlayerSelector((player) => {
     const { protocol, config, nodes, script } = player.run().plan
@@ -65,7 +55,6 @@ export function Inspector() {
   const isQueueAbove = useIsQueueAboveTabs()
   const isShown: Partial<Record<TabId, boolean>> = {
     queue: isManual && !isQueueAbove,
-    state: hasStateTab,
     algorithm: !isProgram,
     traitor: hasTraitorTab,
   }
@@ -74,7 +63,7 @@ export function Inspector() {
   const openTab = useUiStore((ui) => ui.openTab)
   return (
     <Tabs selectedKey={tab} onSelectionChange={(key) => openTab(key as TabId)} className="flex min-h-0 flex-1 flex-col">
-      {isManual && isQueueAbove && <ManualDeliveryPanel isAboveTabs />}
+      {isManual && isQueueAbove && tab !== 'node' && <ManualDeliveryPanel isAboveTabs />}
       <div className="flex shrink-0 items-center gap-1 px-2 py-2 laptop:px-3 laptop:pt-5 laptop:pb-3">
         <TabList
           aria-label="Guarantees and details"
@@ -84,7 +73,7 @@ export function Inspector() {
             <Tab
               key={id}
               id={id}
-              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center bg-bg px-1 text-13 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg"
+              className="group/tab flex min-h-10 flex-auto cursor-pointer items-center justify-center bg-bg px-1 text-13 font-semibold whitespace-nowrap text-muted -outline-offset-3 aria-selected:bg-ink aria-selected:text-bg laptop:px-px"
             >
               {title}
               {id === 'evidence' && <ChecksMark />}
@@ -101,8 +90,10 @@ export function Inspector() {
       </div>
       {tabs.map(([id, , Content, view]) => (
         <TabPanel key={id} id={id} className="group/rows relative flex min-h-0 flex-1 flex-col -outline-offset-3">
-          {id === 'algorithm' ? (
-            <Content />
+          {id === 'algorithm' || id === 'node' ? (
+            <ErrorBoundary view={view}>
+              <Content />
+            </ErrorBoundary>
           ) : (
             <ScrollArea>
               <ErrorBoundary view={view}>

@@ -52,7 +52,7 @@ test('a crash while sending is offered with messages in flight, and is described
   const crash = { ...buildInterventionFromForm(findAction(15)!, { reaching: ['n3'] }), atMs: 15 } as Intervention
   const { run, plan } = runUntil(30, [broadcast, crash])
   const { trace } = run.timeline
-  expect(describeIntervention(crash, plan)).toBe('Crash S1 while sending, sent only to S3')
+  expect(describeIntervention(crash, plan)).toBe('Kill S1 while sending, sent only to S3')
   expect(trace.filter(({ at }) => at === 15_000).map((event) => narrateEvent(event, { plan, trace }))).toEqual(
     expect.arrayContaining([
       'S1 crashes while sending. Its messages in flight are lost, except those to S3.',

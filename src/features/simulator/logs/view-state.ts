@@ -31,10 +31,7 @@ export function stepLogOrder(player: Player, direction: 1 | -1): boolean {
 
 export function toggleDiagnosticLog(player: Player): void {
   // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
-  if (isRecordingShown(player)) {
-    const { selection, select } = useUiStore.getState()
-    if (selection?.kind !== 'node') select({ kind: 'node', id: player.run().plan.nodes[0]?.id ?? '' })
-    return revealInspectorTab('node')
-  }
+  if (isRecordingShown(player)) return revealInspectorTab('node')
+
   showDiagnosticLog(player, getLogOrder(player, useUiStore.getState().logs) === null ? 'clock' : null)
 }

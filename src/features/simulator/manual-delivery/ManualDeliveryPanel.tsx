@@ -9,6 +9,7 @@ import { Icon } from '#ui/components/Icon.tsx'
 import { Checkbox } from '#ui/components/Select.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { ManualDeliverySwitch } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
+import { PanelUndoButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
 import { getVisibleAdvice, manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -40,7 +41,7 @@ async function restartWithManualDelivery(player: Player): Promise<void> {
 /** Lists the events that can happen next under manual delivery, by the node that handles them. */
 export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boolean }) {
   const player = usePlayer()
-  const { canUndo } = usePlayerState()
+  usePlayerState()
   const choices = useDeliveryChoices()
   const { messages, timers, keys, status, hintLabel, showsHints } = choices
   const { plan } = player.run()
@@ -74,16 +75,14 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
             {DELIVER_OLDEST_KEY}
           </kbd>
         </Button>
-        <Button aria-label="Undo" title="Undo" disabled={!canUndo} onClick={() => player.undo()}>
-          <Icon name="undo" size={18} />
-        </Button>
+        <PanelUndoButton />
         {/* If the sandbox starts with manual delivery, Reset does the same. */}
         {isEndlessRun(plan) && !plan.scenario.network?.manual && (
           <Button
-            title="Restart the run with manual delivery from the first event"
+            title="Run again with manual delivery from the first event"
             onClick={() => void restartWithManualDelivery(player)}
           >
-            Restart
+            Start over
           </Button>
         )}
         {!isEndlessRun(plan) && (
@@ -121,9 +120,9 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
             {`${countWithNoun(messages.length - listed.length, 'newer message is', 'newer messages are')} not listed.`}
           </p>
         )}
-        <p className="text-muted">
+        <p className="usage-hint text-muted">
           {byNode.size > 0
-            ? 'Select a message to deliver it, or a timer to fire it. Right-click a message for more actions.'
+            ? 'Select a message to deliver it, or a timer to fire it. Right-click a message for its menu.'
             : 'No message is waiting and no timer is running.'}
         </p>
       </div>

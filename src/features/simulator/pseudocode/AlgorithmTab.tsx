@@ -17,7 +17,7 @@ import { getNodeName } from '#view-model/scene/text/format.ts'
 import type { PseudocodeLineOutcome } from '#core/engine/protocol/pseudocode.ts'
 import { isLineDisabled, type PseudocodeLine } from '#view-model/scene/pseudocode/parser.ts'
 import { getPseudocodeOutline } from '#view-model/scene/pseudocode/outline.ts'
-import { formatNodeAtTime, getFilterNode, runToLine, seekToExecution, type UnreachedLine } from './highlight.ts'
+import { formatNodeAtTime, runToLine, seekToExecution, type UnreachedLine } from './highlight.ts'
 import { PseudocodeListing } from './PseudocodeListing.tsx'
 import { PseudocodeRow, type PseudocodeLineActions } from './PseudocodeRow.tsx'
 import { describeBrokenAssumption } from '#core/checkers/applicability/system-model.ts'
@@ -48,7 +48,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     config: player.world().config,
     covered: getSpoilerSafetyRules(player),
   }))
-  const node = useUiStore(getFilterNode)
+  const node = useUiStore((ui) => ui.pseudocodeNode)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const isTouch = useMediaQuery('(pointer: coarse)')
@@ -120,7 +120,11 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       {node !== undefined && (
         <p className="pseudocode-filter">
           {`Showing only the steps of ${getNodeName(plan, node)}`}
-          <Button variant="outline" className="bg-bg text-ink" onClick={() => useUiStore.getState().select(null)}>
+          <Button
+            variant="outline"
+            className="bg-bg text-ink"
+            onClick={() => useUiStore.setState({ pseudocodeNode: undefined })}
+          >
             Show all nodes
           </Button>
         </p>

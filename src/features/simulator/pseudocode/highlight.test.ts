@@ -9,13 +9,12 @@ import { withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
 import { getPseudocodeLines } from '#view-model/scene/pseudocode/parser.ts'
-import { createHighlightSelector, getFilterNode, getPseudocodeHighlight, runToLine } from './highlight.ts'
+import { createHighlightSelector, getPseudocodeHighlight, runToLine } from './highlight.ts'
 import { getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 
 // Test files share the store.
@@ -193,20 +192,4 @@ test.each([
     handlers.add(getPseudocodeLines(code).find(({ index }) => index === main)?.text)
   }
   expect([...handlers]).toEqual([expect.stringContaining(handler)])
-})
-
-test('a node that was selected for a fault or a menu does not filter the pseudocode', () => {
-  const { select, openMenu } = useUiStore.getState()
-  const getFilter = () => getFilterNode(useUiStore.getState())
-  const target = { kind: 'node', id: 'n3' } as const
-  const player = open(sandbox)
-  select(target)
-  applyUserInterventions(player, { do: 'crash', node: 'n2' })
-  expect(getFilter()).toBe('n3')
-  applyUserInterventions(player, { do: 'crash', node: 'n3' })
-  expect(getFilter()).toBeUndefined()
-  select(target)
-  expect(getFilter()).toBe('n3')
-  openMenu(target, { x: 0, y: 0 })
-  expect(getFilter()).toBeUndefined()
 })

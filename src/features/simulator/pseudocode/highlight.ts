@@ -9,7 +9,6 @@ import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { extendShownRun, seekToMoment } from '#runtime/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '#runtime/player/spoilers.ts'
-import type { useUiStore } from '#ui/state/ui-store.ts'
 import { findSteppedEvent, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
@@ -42,10 +41,6 @@ export interface PseudocodeHighlight {
   /** The current handler that the caption describes. It stays in view if they do not all fit. */
   readonly main: number | undefined
 }
-
-/** Returns the node to whose steps the pseudocode is limited. */
-export const getFilterNode = (ui: ReturnType<typeof useUiStore.getState>): NodeId | undefined =>
-  ui.selection?.kind === 'node' && !ui.isSelectionForAction ? ui.selection.id : undefined
 
 /**
  * Returns the handlers of the step that the user is paused on, or else of the caption's event. Without a caption,

@@ -6,8 +6,34 @@ import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-targets.ts'
 import { useIsRecordingShown } from '#ui/state/usePlayer.ts'
 import { getReadOnlyReason } from '#ui/state/selectors/read-only-recording.ts'
+import { Collapsible } from '#ui/components/Collapsible.tsx'
+import { commands } from '#ui/stage/commands.ts'
 
 type KeyRow = readonly [key: string, description: string]
+
+interface Basic {
+  readonly goal: string
+  readonly how: string
+  readonly key?: string
+}
+
+const { drop, cut, kill, skew, cutLink, heal, restart, showState } = commands
+const tools = [drop, cut, kill, skew]
+
+const faultBasics: readonly Basic[] = [
+  { goal: 'Kill or restart a server', how: `Select it, then choose ${kill.label} or ${restart.label}.`, key: kill.key },
+  { goal: 'Drop a message', how: `Choose ${drop.label}, then the message.`, key: drop.key },
+  { goal: 'Cut or heal a link', how: `Select it, then choose ${cutLink.label} or ${heal.label}.` },
+  { goal: 'Partition the network', how: `Choose ${cut.label}, then draw a line in the graph.`, key: cut.key },
+  { goal: 'Skew a clock', how: `Select a server, then ${skew.label}.`, key: skew.key },
+  { goal: 'Undo a fault', how: 'Choose Undo, or Reset for all faults.', key: 'u' },
+  { goal: 'See a statechart', how: `Select a server, then ${showState.label}.` },
+]
+const playbackBasics: readonly Basic[] = [
+  { goal: 'Play or pause', how: 'Use the round button at the bottom.', key: 'space' },
+  { goal: 'Go back in time', how: 'Drag the slider at the bottom.', key: '←' },
+  { goal: 'Share this moment', how: 'Choose Share (on a phone, under ⋯).' },
+]
 
 const keys: readonly KeyRow[] = [
   ['Space', 'play or pause'],
@@ -30,7 +56,7 @@ const keys: readonly KeyRow[] = [
 ]
 const letterKeys: readonly KeyRow[] = [
   ['W', 'send a write'],
-  ['D P K S', 'Drop, Partition, Kill, Skew clock (then press the target’s number)'],
+  ...tools.map(({ key, label }): KeyRow => [key.toUpperCase(), `${label} (then press the target’s number)`]),
   ['Y', 'switch between automatic and manual delivery'],
   ['Z', 'in manual delivery: deliver the oldest message'],
   ['1 … 9, A …', 'in manual delivery: deliver the message or fire the timer that shows this key'],
@@ -68,11 +94,9 @@ const navigationKeys: readonly KeyRow[] = [
 ]
 
 const pointerTips = [
-  'Select Drop, Partition, Kill or Skew clock, then select a target. The ⋯ button lists all other faults and actions.',
-  'Use Partition on a cut link to heal it. Use Kill on a crashed server to restart it.',
-  'With the Partition tool, click a node or a region’s name to isolate it from all others.',
-  'With no tool selected, click a message to drop it, a link to cut it, or a server to inspect it. In a sandbox, a click on a message shows its fields instead. Right-click or long-press for more options.',
-  'With manual delivery (in the Tools menu), messages wait in front of their receivers. Click a message to deliver it.',
+  'Click or tap a server, a client, a message or a link to open its menu. Rare faults are under More. A goal offers only the faults that it allows.',
+  `With the ${cut.label} tool, click a node or a region’s name to isolate it from all others.`,
+  'With manual delivery (in the Tools menu), a click delivers a waiting message. Right-click or long-press it to open its menu.',
   'Drag a node to move it. Shared links keep the positions. With the Partition tool, dragging draws a line.',
   'To zoom the graph, pinch or use the mouse wheel (with Ctrl if the page scrolls). To pan, drag with Shift or with two fingers.',
   'Hover over or tap a word with a dotted underline to see its definition.',
@@ -91,50 +115,89 @@ export function HelpPanel() {
   const isRecording = useIsRecordingShown()
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
-  const { letterKeys: isOn, setLetterKeys, theme, setTheme, isPresenting, setPresenting } = useUiStore()
+  const hasLetterKeys = useUiStore((ui) => ui.letterKeys)
+
   return (
     <SideDrawer title="Help and settings" onClose={() => openDrawer(null)}>
       {isRecording && <p className="mb-6 text-14 font-semibold">{getReadOnlyReason()}</p>}
-      <TitledSection title="Mouse and touch">
+      <BasicList
+        basics={isRecording ? playbackBasics : [...faultBasics, ...playbackBasics]}
+        hasKeys={hasKeyboard && hasLetterKeys}
+      />
+      <Collapsible id="gestures" title="Mouse and touch">
         <ul className="list-disc space-y-1.5 ps-5 text-14">
           {pointerTips.map((tip) => (
             <li key={tip}>{tip}</li>
           ))}
         </ul>
-      </TitledSection>
+      </Collapsible>
       {hasKeyboard && (
-        <>
-          <TitledSection title="Keyboard shortcuts">
-            <KeyList keys={keys} />
-          </TitledSection>
-          <TitledSection title="Navigation shortcuts">
-            <p className="mb-2 text-14">
-              These shortcuts also work in the side panel. If you disable single-key shortcuts, use the skip links,
-              which come first in the Tab order.
-            </p>
-            <KeyList keys={navigationKeys} />
-          </TitledSection>
-          <TitledSection title="Single-key shortcuts (inactive while a panel has focus)">
-            <Checkbox checked={isOn} onChange={setLetterKeys}>
-              Enable single-key shortcuts
-            </Checkbox>
-            <KeyList keys={letterKeys} />
-          </TitledSection>
-        </>
+        <Collapsible id="shortcuts" title="Keyboard shortcuts">
+          <Shortcuts />
+        </Collapsible>
       )}
-      <TitledSection title="Theme">
-        <RadioGroup label="Theme" options={themes} value={theme} onChange={setTheme} />
-        {isPresenting && <p className="mt-2 text-14 text-muted">The theme applies after the presentation ends.</p>}
-      </TitledSection>
-      <TitledSection title="Presentation">
-        <Checkbox checked={isPresenting} onChange={setPresenting}>
-          Presentation mode
-        </Checkbox>
-      </TitledSection>
-      <TitledSection title="About">
-        <p className="text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
-      </TitledSection>
+      <Collapsible id="appearance" title="Theme and presentation">
+        <Appearance />
+      </Collapsible>
+      <p className="mt-2 text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
     </SideDrawer>
+  )
+}
+
+function BasicList({ basics, hasKeys }: { basics: readonly Basic[]; hasKeys: boolean }) {
+  return (
+    <dl className="mb-3 space-y-1.5 text-14 leading-tight">
+      {basics.map(({ goal, how, key }) => (
+        <div key={goal}>
+          <dt className="flex justify-between font-semibold">
+            {goal}
+            {hasKeys && key && (
+              <kbd translate="no" className="font-mono text-muted capitalize">
+                {key}
+              </kbd>
+            )}
+          </dt>
+          <dd className="text-muted">{how}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+function Shortcuts() {
+  const { letterKeys: isOn, setLetterKeys } = useUiStore()
+  return (
+    <>
+      <TitledSection title="Playback and graph">
+        <KeyList keys={keys} />
+      </TitledSection>
+      <TitledSection title="Navigation shortcuts">
+        <p className="mb-2 text-14">
+          These shortcuts also work in the side panel. If you disable single-key shortcuts, use the skip links, which
+          come first in the Tab order.
+        </p>
+        <KeyList keys={navigationKeys} />
+      </TitledSection>
+      <TitledSection title="Single-key shortcuts (inactive while a panel has focus)">
+        <Checkbox checked={isOn} onChange={setLetterKeys}>
+          Enable single-key shortcuts
+        </Checkbox>
+        <KeyList keys={letterKeys} />
+      </TitledSection>
+    </>
+  )
+}
+
+function Appearance() {
+  const { theme, setTheme, isPresenting, setPresenting } = useUiStore()
+  return (
+    <>
+      <RadioGroup label="Theme" options={themes} value={theme} onChange={setTheme} />
+      {isPresenting && <p className="mt-2 text-14 text-muted">The theme applies after the presentation ends.</p>}
+      <Checkbox checked={isPresenting} onChange={setPresenting}>
+        Presentation mode
+      </Checkbox>
+    </>
   )
 }
 

@@ -8,12 +8,11 @@ import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys
 import { listenForClicker } from '#features/teach/presentation/clicker-keys.ts'
 import { presentationKeyBindings } from '#features/teach/presentation/shortcuts.ts'
 import { toggleTimelineView } from '#ui/timeline/views/TimelineViewSwitch.tsx'
-import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
 import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '#ui/stage/tools/active-tool.ts'
 import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
-import { faultToolShortcuts } from '#ui/stage/tools/fault-tools.ts'
+import { commands } from '#ui/stage/commands.ts'
 import { faultTools } from '#view-model/scene/offered-tools.ts'
 import { setLoopBoundAtPlayhead, formatPlaybackLoop, type PlaybackLoopBound } from '#ui/timeline/stepping/loop-range.ts'
 import { seekUntilCondition } from '#ui/timeline/stepping/seek-conditions.ts'
@@ -77,11 +76,11 @@ const editingShortcuts: Readonly<Record<string, Handler>> = {
   u: (player) => player.undo(),
   a: openNewPausePointForm,
   ...Object.fromEntries(
-    faultTools.map((tool) => [faultToolShortcuts[tool], (player: Player) => toggleFaultTool(player, tool)]),
+    faultTools.map((tool) => [commands[tool].key, (player: Player) => toggleFaultTool(player, tool)]),
   ),
   // An alias of P, for “cut”.
   c: (player) => toggleFaultTool(player, 'cut'),
-  w: writeToNode,
+  w: (player) => void writeToNode(player),
   y: toggleManualDelivery,
 }
 
@@ -92,11 +91,21 @@ const modifierShortcuts: Readonly<Record<string, Handler>> = {
 }
 
 export function installKeyBindings(player: Player, navigate: Navigate, isTextSlide = false): () => void {
-  const stopClicker = listenForClicker(navigate, () => useUiStore.getState().isPresenting)
+  // An open menu would hold playback, and offer actions for a moment that has passed.
+  const { closeMenu } = useUiStore.getState()
+  const onClicker: Navigate = (direction) => {
+    closeMenu()
+    navigate(direction)
+  }
+  const stopClicker = listenForClicker(onClicker, () => useUiStore.getState().isPresenting)
   const stopShortcuts = listenForShortcuts((event, focused) => {
     const find = isTextSlide ? findTextSlideHandler : event.ctrlKey || event.metaKey ? findModifierHandler : findHandler
     const handler = find(event, focused)
-    return handler && (() => handler(player, navigate))
+    if (!handler) return undefined
+    return () => {
+      closeMenu()
+      handler(player, navigate)
+    }
   })
 
   return () => {
@@ -157,7 +166,7 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
 
 /** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */
 const STAGE_AREA_SELECTOR =
-  '.page-header, .page-stage, .page-tools, .page-caption, .why, .page-task, .page-timeline, .page-step, .page-verdict, .slide-controls, .presentation-menu, .voting-status button'
+  '.page-header, .page-stage, .context-menu [role=menu], .page-tools, .page-caption, .why, .page-task, .page-timeline, .page-step, .page-verdict, .slide-controls, .presentation-menu, .voting-status button'
 
 const isInStageArea = (focused: Element) => focused === document.body || focused.closest(STAGE_AREA_SELECTOR) !== null
 
@@ -165,15 +174,15 @@ const isInStageArea = (focused: Element) => focused === document.body || focused
  * Sends a write to the focused, selected or first node, or opens the write form if the write needs input. In a sandbox
  * with no node selected, sends the main request.
  */
-function writeToNode(player: Player): void {
+async function writeToNode(player: Player): Promise<void> {
   if (isEndlessRun(player.run().plan) && !getFocusedOrSelectedNode())
     return void import('#features/algorithms/sandbox/requests.ts').then(({ sendMainRequest }) =>
       sendMainRequest(player),
     )
   const target = getTargetNode(player)
   if (!target) return
-  const { plan } = player.run()
-  const action = getMenuActions(target, player.world(), plan).find(
+  const { getOfferedActions } = await import('#ui/stage/input/actions/target-actions.ts')
+  const action = getOfferedActions(target, player).find(
     ({ id, isNodeOperation }) => isNodeOperation === true || id === 'op-write',
   )
   if (!action) return

@@ -6,7 +6,7 @@ import { fitBlockName, layOutLogs, type LogColumn, type LogLayout } from './log-
 import { fitLosses, getLossesHeight, LOSS_ROW_EM, placeLoss } from './loss-layout.ts'
 import { LossPlate } from './LossPlate.tsx'
 import type { RowLoss, StateTableCellModel, StateTableModel, StateTableRowModel } from './table-model.ts'
-import { useAreaSize, type AreaSize } from './useAreaSize.ts'
+import { useAreaSize, type AreaSize } from '#ui/hooks/useAreaSize.ts'
 import './log-figure.css'
 
 /** The number of `--series-…` colors that terms use in turn. The last one of the theme is gray. */

@@ -9,7 +9,7 @@ import { LogFigure } from './LogFigure.tsx'
 import { createStateTableSelector } from './selector.ts'
 import { StateTableView } from './StateTableView.tsx'
 import { usePanelFit } from './usePanelFit.ts'
-import { useTableDefinition } from './useTableDefinition.ts'
+import { useTableDefinition } from '#ui/stage/useTableDefinition.ts'
 import './state-table.css'
 import { buildMessageCountTables } from './message-counts.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
@@ -24,7 +24,7 @@ const MAX_SERVERS_WITH_CELLS = 6
 const MAX_SERVERS_WITH_CELLS_BESIDE_DIAGRAM = 5
 
 export function StateTablePanel({ isBesideGraph = false }: { isBesideGraph?: boolean }) {
-  const loaded = useTableDefinition()
+  const loaded = useTableDefinition(usePlayer().run().plan.protocol)
   const panel = useRef<HTMLElement>(null)
   usePanelFit(panel, useHasPresentationLayout() && isBesideGraph)
   return (

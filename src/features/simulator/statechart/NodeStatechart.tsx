@@ -1,15 +1,17 @@
-import { useMemo, useState } from 'react'
-import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
+import { useMemo, useState, type ReactNode } from 'react'
+import { layOutStatechart, statechartPixelSizes, type StatechartRoom } from '#view-model/scene/statechart/layout.ts'
 import { formatMachineJson } from '#view-model/scene/statechart/machine-json.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
+import type { AreaSize } from '#ui/hooks/useAreaSize.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
+  findNode,
+  getRunningTimers,
   getStatechartStatus,
   type StatechartStatus,
   type StatechartEventSummary,
-  type NodeTimerCountdown,
 } from './status.ts'
 import { StatechartDiagram } from './StatechartDiagram.tsx'
 import { joinWithCommas } from '#view-model/scene/text/format.ts'
@@ -17,109 +19,133 @@ import { transitionExitsState } from '#view-model/scene/statechart/handled-event
 import {
   buildStatechartModel,
   formatTransitionTrigger,
+  omitGuardedTransitions,
   type StatechartModel,
   type StatechartTransition,
 } from '#view-model/scene/statechart/model.ts'
 
-export function NodeStatechart({ node }: { node: string }) {
-  const status = usePlayerSelector((player) => getStatechartStatus(player, node))
+interface NodeStatechartProps {
+  readonly node: string
+  /** The area in which the chart and its sentence must be in sight. */
+  readonly area: AreaSize
+  /** Shown between the chart and its details. */
+  readonly children: ReactNode
+}
+
+interface ChartProps {
+  readonly status: StatechartStatus
+  readonly chart: StatechartModel
+}
+
+/** In the layout's pixels. */
+const SENTENCE_HEIGHT = 44
+const MIN_CHART_HEIGHT = 80
+const ENLARGED_ROOM = { width: Infinity, height: Infinity }
+
+export function NodeStatechart({ node, area, children }: NodeStatechartProps) {
   const player = usePlayer()
-  const { protocol } = player.run().plan
-  const machine = status && player.world().nodes.find(({ state }) => state.id === status.node)?.state.leaf.machine
-  const chart = machine && buildStatechartModel(machine, protocol)
-  const layout = useMemo(() => chart && layOutStatechart(chart), [chart])
-  const [isEnlarged, setEnlarged] = useState(false)
-  if (!status || !machine || !chart || !layout) return null
+  const status = usePlayerSelector(() => getStatechartStatus(player, node))
+  const machine = findNode(player, node)?.state.leaf.machine
+  if (!status || !machine) return null
 
-  const { up, change, last } = status
-  const taken = up === 'down' ? [] : [...(change?.transitions ?? []), ...(last?.transitions ?? [])]
-  const diagram = (
-    <>
-      <StatechartDiagram
-        {...status}
-        label={`Statechart of ${status.name}. The list below describes it in text.`}
-        layout={layout}
-        taken={taken}
-      />
-      <CurrentState status={status} chart={chart} />
-    </>
-  )
-
-  const close = () => setEnlarged(false)
+  const chart = buildStatechartModel(machine, player.run().plan.protocol)
   const download = () =>
     downloadText(toSafeFileName(`${machine.id} machine`), formatMachineJson(machine), 'application/json')
 
   return (
     <>
-      {diagram}
-      <div className="flex flex-wrap gap-x-2 text-14">
-        {chart.states.length > 2 && (
-          <Button variant="link" onClick={() => setEnlarged(true)}>
-            Enlarge the statechart
-          </Button>
-        )}
+      <LiveChart status={status} chart={chart} room={getChartRoom(area)} />
+      {chart.states.length > 2 && <EnlargeButton status={status} chart={chart} />}
+      {children}
+      <details className="border-t border-line">
+        <summary className="min-h-11 cursor-pointer content-center font-semibold text-muted">
+          All states and transitions
+        </summary>
+        <TransitionList status={status} chart={chart} />
         <Button variant="link" onClick={download}>
           Download XState JSON
         </Button>
-      </div>
-      {isEnlarged && (
-        <FullPageDialog
-          label={`Statechart of ${status.name}`}
-          title={`Statechart of ${status.name}`}
-          onClose={close}
-          actions={
-            <Button className="ms-auto" onClick={close}>
-              Close
-            </Button>
-          }
-        >
-          <div className="statechart-enlarged">
-            <div>{diagram}</div>
-            <TransitionList status={status} chart={chart} taken={taken} isOpen />
-          </div>
-        </FullPageDialog>
-      )}
-      <Timers timers={status.timers} paused={status.up === 'paused'} />
-      <TransitionList status={status} chart={chart} taken={taken} />
+        {status.last && <LastEvent {...status.last} />}
+      </details>
     </>
   )
 }
 
-export function NodeTimersView({ node }: { node: string }) {
-  const status = usePlayerSelector((player) => getStatechartStatus(player, node))
-  return status && <Timers timers={status.timers} paused={status.up === 'paused'} />
+function getChartRoom({ width, height, smallPx }: AreaSize): StatechartRoom {
+  const scale = smallPx / statechartPixelSizes.font
+  return { width: width / scale, height: Math.max(MIN_CHART_HEIGHT, height / scale - SENTENCE_HEIGHT) }
 }
 
-function CurrentState({ status, chart }: { status: StatechartStatus; chart: StatechartModel }) {
-  const { up, last, change } = status
-  const isLastExplained = last?.isStart === true || (last?.at === change?.at && last?.event === change?.event)
+function LiveChart({ status, chart, room: { width, height } }: ChartProps & { room: StatechartRoom }) {
+  // A string, so that an equal list does not repeat the layout.
+  const disabledGuards = status.disabledGuards.join()
+  const layout = useMemo(
+    () => layOutStatechart(omitGuardedTransitions(chart, disabledGuards.split(',')), { width, height }),
+    [chart, disabledGuards, width, height],
+  )
+
   return (
-    <div className="statechart-status text-14">
-      <p>
+    <>
+      <StatechartDiagram
+        {...status}
+        label={`Statechart of ${status.name}. The list below describes it in text.`}
+        layout={layout}
+        {...(layout.height > height && { maxHeight: height })}
+      />
+      <p className="statechart-status mt-1">
         <BoldMarkup text={describeState(status, chart)} />
       </p>
-      {up !== 'down' && last && !isLastExplained && <p className="text-muted">{describeLastEvent(last)}</p>}
-      {up !== 'down' && last && <Guards guards={last.guards} />}
-    </div>
+    </>
   )
 }
 
-function describeState({ name: node, up, activeStates, change }: StatechartStatus, chart: StatechartModel): string {
-  const state = formatStatePath(chart, activeStates)
-  if (up === 'down')
-    return `*${node} has crashed*. A restart resets the machine to *${state}*, where it handles the event start.`
-  const sentence = !change
-    ? `${node} is in state *${state}*.`
-    : change.isStart
-      ? `${node} started in state *${state}* at ${change.at}.`
-      : `${node} entered state *${state}* at ${change.at} in response to ${change.event}.`
-  return up === 'paused' ? `${sentence} It is *paused* and handles no events.` : sentence
+function EnlargeButton({ status, chart }: ChartProps) {
+  const [isOpen, setOpen] = useState(false)
+  const close = () => setOpen(false)
+  const title = `Statechart of ${status.name}`
+  const closeButton = (
+    <Button className="ms-auto" onClick={close}>
+      Close
+    </Button>
+  )
+
+  return (
+    <>
+      <Button variant="link" className="me-3" onClick={() => setOpen(true)}>
+        Enlarge
+      </Button>
+      {isOpen && (
+        <FullPageDialog label={title} title={title} onClose={close} actions={closeButton}>
+          <div className="statechart-enlarged">
+            <div>
+              <LiveChart status={status} chart={chart} room={ENLARGED_ROOM} />
+            </div>
+            <TransitionList status={status} chart={chart} />
+          </div>
+        </FullPageDialog>
+      )}
+    </>
+  )
 }
 
-function describeLastEvent({ at: time, event, transitions }: StatechartEventSummary): string {
-  return transitions.length > 0
-    ? `${time}: ${event} was handled without leaving this state.`
-    : `${time}: ${event} was ignored in this state.`
+function describeState({ name, up, activeStates, change }: StatechartStatus, chart: StatechartModel): string {
+  if (up === 'down') return `*${name} has crashed*. A restart begins in the initial state.`
+
+  const state = formatStatePath(chart, activeStates)
+  if (up === 'paused') return `${name} is *paused* in state *${state}* and handles no events.`
+  if (chart.states.length === 1) return `${name} has only one state. Events change its variables.`
+  if (!change) return `${name} is in state *${state}*.`
+  if (change.isStart) return `${name} started in state *${state}* at ${change.at}.`
+  return `${name} entered *${state}* at ${change.at} on *${change.event}*.`
+}
+
+function LastEvent({ at, event, transitions, guards }: StatechartEventSummary) {
+  return (
+    <div className="statechart-status">
+      <p>{`Last event: ${event} at ${at}${transitions.length > 0 ? '' : ' (no transition)'}`}</p>
+      <Guards guards={guards} />
+    </div>
+  )
 }
 
 function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
@@ -137,14 +163,15 @@ function Guards({ guards }: Pick<StatechartEventSummary, 'guards'>) {
   )
 }
 
-function Timers({ timers, paused }: { timers: readonly NodeTimerCountdown[]; paused: boolean }) {
+export function NodeTimers({ node, isPaused }: { node: string; isPaused: boolean }) {
+  const timers = usePlayerSelector((player) => getRunningTimers(player, node))
   if (timers.length === 0) return null
   return (
     <ul aria-label="Running timers" className="statechart-timers my-3 text-14">
       {timers.map(({ name, remaining, percentLeft }) => (
         <li key={name} className="statechart-timer">
           <span>{name}</span>
-          <span className="statechart-timer-bar" aria-hidden="true" data-paused={paused}>
+          <span className="statechart-timer-bar" aria-hidden="true" data-paused={isPaused}>
             <span style={{ transform: `scaleX(${percentLeft / 100})` }} />
           </span>
           <span className="statechart-timer-left font-mono">{remaining}</span>
@@ -154,50 +181,39 @@ function Timers({ timers, paused }: { timers: readonly NodeTimerCountdown[]; pau
   )
 }
 
-interface TransitionListProps {
-  readonly status: StatechartStatus
-  readonly chart: StatechartModel
-  readonly taken: readonly number[]
-  readonly isOpen?: boolean
-}
-
 /** A text alternative to the diagram: every state with its outgoing transitions. */
-function TransitionList({ status, chart, taken, isOpen }: TransitionListProps) {
-  const active = status.up === 'down' ? [] : status.activeStates
+function TransitionList({ status: { activeStates, taken }, chart }: ChartProps) {
   const anywhere = { id: null, name: 'any state', parent: null }
   const rows = [...chart.states, anywhere].map((state) => ({
     ...state,
     outgoing: chart.transitions.filter(({ from }) => from === state.id),
   }))
   return (
-    <details open={isOpen} className="statechart-list text-14">
-      <summary className="min-h-11 cursor-pointer content-center font-semibold">All states and transitions</summary>
-      <dl>
-        {rows
-          .filter(({ id, outgoing }) => id !== null || outgoing.length > 0)
-          .map(({ id, name, parent, outgoing }) => (
-            <div key={id} className="border-t border-line py-2">
-              <dt className="font-semibold">
-                {name}
-                {id !== null && active.includes(id) && <span className="statechart-now"> current</span>}
-                {parent !== null && (
-                  <span className="font-normal text-muted"> {`in ${getStateName(chart, parent)}`}</span>
-                )}
-              </dt>
-              {outgoing.length === 0 && <dd className="text-muted">No outgoing transitions.</dd>}
-              {outgoing.map((transition) => {
-                const isJustTaken = taken.includes(transition.id)
-                const text = describeTransition(chart, transition)
-                return (
-                  <dd key={transition.id} className={isJustTaken ? 'font-semibold' : 'text-muted'}>
-                    {isJustTaken ? `${text} (last taken)` : text}
-                  </dd>
-                )
-              })}
-            </div>
-          ))}
-      </dl>
-    </details>
+    <dl className="statechart-list text-14">
+      {rows
+        .filter(({ id, outgoing }) => id !== null || outgoing.length > 0)
+        .map(({ id, name, parent, outgoing }) => (
+          <div key={id} className="border-t border-line py-2">
+            <dt className="font-semibold">
+              {name}
+              {id !== null && activeStates.includes(id) && <span className="statechart-now"> current</span>}
+              {parent !== null && (
+                <span className="font-normal text-muted"> {`in ${getStateName(chart, parent)}`}</span>
+              )}
+            </dt>
+            {outgoing.length === 0 && <dd className="text-muted">No outgoing transitions.</dd>}
+            {outgoing.map((transition) => {
+              const isJustTaken = taken.includes(transition.id)
+              const text = describeTransition(chart, transition)
+              return (
+                <dd key={transition.id} className={isJustTaken ? 'font-semibold' : 'text-muted'}>
+                  {isJustTaken ? `${text} (last taken)` : text}
+                </dd>
+              )
+            })}
+          </div>
+        ))}
+    </dl>
   )
 }
 

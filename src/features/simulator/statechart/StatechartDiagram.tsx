@@ -1,8 +1,8 @@
-import { memo, type CSSProperties } from 'react'
+import { memo, useLayoutEffect, useRef } from 'react'
 import {
   getArrowLabelLines,
-  getTransitionLabel,
-  wrapWords,
+  getSelfTransitionLabel,
+  type LabelStyle,
   type TransitionArrow,
 } from '#view-model/scene/statechart/transition-arrows.ts'
 import { toRoundedSvgPath } from '#view-model/scene/statechart/geometry.ts'
@@ -12,29 +12,50 @@ import {
   type PlacedStatechartState,
   type StatechartLayout,
 } from '#view-model/scene/statechart/layout.ts'
+import type { DrawableTransition } from '#view-model/scene/statechart/model.ts'
 import type { StatechartStatus } from './status.ts'
 import './statechart.css'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 
-interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'up' | 'activeStates'>> {
+interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'activeStates'>> {
   readonly label: string
   readonly layout: StatechartLayout
   /** Ids of the most recently taken transitions, which are highlighted. */
   readonly taken?: readonly number[]
+  /** In the layout's pixels. A taller chart scrolls to its current state. */
+  readonly maxHeight?: number
 }
 
+const { font, lineHeight, titleHeight } = statechartPixelSizes
+
+/** The chart grows with its text, as on a slide. */
+const toEm = (px: number) => `${px / font}em`
+
 export function StatechartDiagram(props: StatechartDiagramProps) {
-  const { label, layout, kind, up, activeStates = [], taken = [] } = props
+  const { label, layout, kind, maxHeight, activeStates = [], taken = [] } = props
   const { width, height } = layout
-  const arrows = layout.arrows.map((placed) => ({ placed, takenId: findLastTaken([placed.arrow], taken) }))
+  const arrows = layout.arrows.map((placed) => ({ placed, transition: findLastTaken([placed.arrow], taken) }))
+
+  const pane = useRef<HTMLElement>(null)
+  const current = layout.states.findLast(({ state }) => activeStates.includes(state.id))
+  useLayoutEffect(() => {
+    if (pane.current && current) scrollToPoint(pane.current, current, layout)
+  }, [current, layout])
+
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
-    <section aria-label={label} tabIndex={0} className="statechart-pane">
+    <section
+      ref={pane}
+      aria-label={label}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+      tabIndex={0}
+      style={{ maxHeight: maxHeight && toEm(maxHeight) }}
+      className="statechart-pane"
+    >
       <svg
         role="img"
         aria-label={label}
         viewBox={`0 0 ${width} ${height}`}
-        style={{ '--chart-width': width } as CSSProperties}
+        style={{ width: toEm(width), height: toEm(height) }}
         className="statechart"
         data-kind={kind}
       >
@@ -43,25 +64,31 @@ export function StatechartDiagram(props: StatechartDiagramProps) {
           <State
             key={placed.state.id}
             placed={placed}
-            status={activeStates.includes(placed.state.id) ? up : undefined}
-            innermost={activeStates[0] === placed.state.id}
+            leaf={activeStates.includes(placed.state.id) ? activeStates[0] : undefined}
             taken={findLastTaken(placed.selfArrows, taken)}
           />
         ))}
-        {arrows.map(({ placed, takenId }) => (
-          <ArrowLine key={placed.arrow.id} placed={placed} taken={takenId} />
+        {arrows.map(({ placed, transition }) => (
+          <ArrowLine key={placed.arrow.id} placed={placed} taken={transition} />
         ))}
         {/* Draw labels last, so that no line covers them. */}
-        {arrows.map(({ placed, takenId }) => (
-          <ArrowLabel key={placed.arrow.id} placed={placed} taken={takenId} maxChars={layout.maxChars} />
+        {arrows.map(({ placed, transition }) => (
+          <ArrowLabel key={placed.arrow.id} placed={placed} taken={transition} labelStyle={layout.style} />
         ))}
       </svg>
     </section>
   )
 }
 
-const findLastTaken = (arrows: readonly TransitionArrow[], taken: readonly number[]): number | undefined =>
-  taken.findLast((id) => arrows.some(({ transitions }) => transitions.some((transition) => transition.id === id)))
+function scrollToPoint(pane: HTMLElement, { x, y }: Point, { width, height }: StatechartLayout): void {
+  pane.scrollLeft = (x / width) * pane.scrollWidth - pane.clientWidth / 2
+  pane.scrollTop = (y / height) * pane.scrollHeight - pane.clientHeight / 2
+}
+
+function findLastTaken(arrows: readonly TransitionArrow[], taken: readonly number[]): DrawableTransition | undefined {
+  const transitions = arrows.flatMap((arrow) => arrow.transitions)
+  return taken.flatMap((id) => transitions.filter((transition) => transition.id === id)).at(-1)
+}
 
 const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStates } }: { layout: StatechartLayout }) {
   return (
@@ -87,57 +114,42 @@ const PseudoStates = memo(function PseudoStates({ layout: { initialDots, anyStat
 
 interface StateProps {
   readonly placed: PlacedStatechartState
-  readonly status: StatechartStatus['up'] | undefined
-  readonly innermost: boolean
-  readonly taken: number | undefined
+  /** The innermost active state, if it is this state or inside it. */
+  readonly leaf: string | undefined
+  readonly taken: DrawableTransition | undefined
 }
 
-const statusLabels = { up: 'current', paused: 'current, paused', down: 'on restart' } as const
-
-const State = memo(function State({ placed, status, innermost, taken }: StateProps) {
-  const { state, selfArrows, x, y, width, height } = placed
-  const left = x - width / 2
+const State = memo(function State({ placed, leaf, taken }: StateProps) {
+  const { state, selfLines, folded, x, y, width, height } = placed
   const top = y - height / 2
-  const isOuter = state.children.length > 0
+  const foldedLeaf = folded.find(({ id }) => id === leaf)
+  const isCurrent = state.id === leaf || foldedLeaf !== undefined
+  const lines = folded.length > 0 ? [...selfLines, foldedLeaf?.name ?? '…'] : selfLines
+  const takenLine = taken && getSelfTransitionLabel(taken)
   return (
-    <g className="statechart-state" data-status={status} data-innermost={innermost} data-outer={isOuter}>
-      <rect x={left} y={top} width={width} height={height} rx={10} />
-      {status && innermost && (
-        <rect className="statechart-inner" x={left + 4} y={top + 4} width={width - 8} height={height - 8} rx={7} />
-      )}
-      <text className="statechart-name" x={x} y={top + (status && innermost ? 20 : isOuter ? 20 : 28)}>
+    <g className="statechart-state" data-active={leaf !== undefined} data-current={isCurrent}>
+      <rect x={x - width / 2} y={top} width={width} height={height} rx={titleHeight / 2} />
+      <text className="statechart-name" x={x} y={top + 19}>
         {state.name}
       </text>
-      {status && innermost && (
-        <text className="statechart-now" x={x} y={top + 36}>
-          {statusLabels[status]}
+      {lines.map((line, i) => (
+        <text
+          key={line}
+          className="statechart-label"
+          data-taken={line === takenLine}
+          x={x}
+          y={top + titleHeight + i * lineHeight + 7}
+        >
+          {line}
         </text>
-      )}
-      {selfArrows.flatMap(({ transitions }) =>
-        transitions.map((transition, i) => (
-          <text
-            key={transition.id}
-            className="statechart-label"
-            data-taken={transition.id === taken}
-            x={x}
-            y={
-              top +
-              (isOuter ? statechartPixelSizes.titleHeight : statechartPixelSizes.stateHeight) +
-              i * statechartPixelSizes.lineHeight +
-              6
-            }
-          >
-            ↻ {getTransitionLabel(transition)}
-          </text>
-        )),
-      )}
+      ))}
     </g>
   )
 })
 
 interface ArrowProps {
   readonly placed: PlacedTransitionArrow
-  readonly taken: number | undefined
+  readonly taken: DrawableTransition | undefined
 }
 
 const ArrowLine = memo(function ArrowLine({ placed: { points }, taken }: ArrowProps) {
@@ -149,17 +161,17 @@ const ArrowLine = memo(function ArrowLine({ placed: { points }, taken }: ArrowPr
   )
 })
 
-type ArrowLabelProps = ArrowProps & { readonly maxChars: number }
+type ArrowLabelProps = ArrowProps & { readonly labelStyle: LabelStyle }
 
-const ArrowLabel = memo(function ArrowLabel({ placed, taken, maxChars }: ArrowLabelProps) {
+const ArrowLabel = memo(function ArrowLabel({ placed, taken, labelStyle }: ArrowLabelProps) {
   const { arrow, label } = placed
-  const transition = arrow.transitions.find(({ id }) => id === taken)
-  const lines = transition ? wrapWords(getTransitionLabel(transition), maxChars) : getArrowLabelLines(arrow, maxChars)
-  const top = label.y - (lines.length * statechartPixelSizes.lineHeight) / 2 + 11
+  const lines = getArrowLabelLines(arrow, labelStyle, taken)
+  const top = label.y - (lines.length * lineHeight) / 2 + 11
   return (
-    <text className="statechart-label statechart-edge-label" data-taken={transition !== undefined}>
+    <text className="statechart-label statechart-edge-label" data-taken={taken !== undefined}>
       {lines.map((line, i) => (
-        <tspan key={line} x={label.x} y={top + i * statechartPixelSizes.lineHeight}>
+        // oxlint-disable-next-line react/no-array-index-key -- a label can repeat a line
+        <tspan key={i} x={label.x} y={top + i * lineHeight}>
           {line}
         </tspan>
       ))}

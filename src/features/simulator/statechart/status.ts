@@ -5,6 +5,7 @@ import {
   getStateAndAncestors,
   getGuardLabel,
   findStatechartTransition,
+  omitGuardedTransitions,
   type StatechartModel,
 } from '#view-model/scene/statechart/model.ts'
 import { type HandledEvent, getRecentStatechartEvents } from '#view-model/scene/statechart/handled-events.ts'
@@ -16,16 +17,18 @@ import type { Player } from '#runtime/player/player.ts'
 
 /** A node's position in its statechart at the playhead. Plain data, so that it can be compared by value. */
 export interface StatechartStatus {
-  readonly node: NodeId
   readonly name: string
   readonly up: 'up' | 'down' | 'paused'
   readonly kind: NodeRoleDisplay['kind']
-  /** Ids of the active states, innermost first. */
+  /** Ids of the active states, innermost first. A crashed node has none. */
   readonly activeStates: readonly string[]
   readonly last: StatechartEventSummary | undefined
   /** The last event that changed the node's state. */
   readonly change: StatechartEventSummary | undefined
-  readonly timers: readonly NodeTimerCountdown[]
+  /** Ids of the transitions that `change` and `last` took. */
+  readonly taken: readonly number[]
+  /** The guards that the settings have switched off. Their transitions are not drawn. */
+  readonly disabledGuards: readonly string[]
 }
 
 /** An event that a node handled, with the transitions it took and the guards it evaluated. */
@@ -38,33 +41,56 @@ export interface StatechartEventSummary {
   readonly guards: readonly { readonly guard: string; readonly passed: boolean }[]
 }
 
-export interface NodeTimerCountdown {
+interface NodeTimerCountdown {
   readonly name: string
   readonly remaining: string
   readonly percentLeft: number
 }
 
-/** Returns the status of the node `nodeId`, or of the first node if there is no such node. */
-export function getStatechartStatus(player: Player, nodeId: NodeId | undefined): StatechartStatus | undefined {
+export const findNode = (player: Player, id: NodeId): NodeSnapshot | undefined =>
+  player.world().nodes.find(({ state }) => state.id === id)
+
+export function getStatechartStatus(player: Player, id: NodeId): StatechartStatus | undefined {
+  const state = findNode(player, id)?.state
+  if (!state) return undefined
+
   const { plan, timeline } = player.run()
-  const { nodes } = player.world()
-  const view = nodes.find(({ state }) => state.id === nodeId) ?? nodes[0]
-  if (!view) return undefined
-  const { state } = view
-  const { machine } = state.leaf
-  const { at, moment } = player.getState()
-  const chart = buildStatechartModel(machine, plan.protocol)
-  const { last, change } = getRecentStatechartEvents(timeline, moment, state.id)
+  const chart = buildStatechartModel(state.leaf.machine, plan.protocol)
+  const isDown = state.up === 'down'
+  const recent = isDown ? undefined : getRecentStatechartEvents(timeline, player.getState().moment, id)
+  const last = recent?.last && summarizeEvent(recent.last, chart, plan)
+  const change = recent?.change && summarizeEvent(recent.change, chart, plan)
+  const taken = [change, last].flatMap((event) => event?.transitions ?? [])
+
   return {
-    node: state.id,
-    name: getNodeName(plan, state.id),
+    name: getNodeName(plan, id),
     up: state.up,
     kind: plan.protocol.view(state).kind,
-    activeStates: getStateAndAncestors(chart, state.leaf.id),
-    last: last && summarizeEvent(last, chart, plan),
-    change: change && summarizeEvent(change, chart, plan),
-    timers: state.up === 'down' ? [] : view.timers.map((timer) => getRunningTimer(timer, at, plan)),
+    activeStates: isDown ? [] : getStateAndAncestors(chart, state.leaf.id),
+    last,
+    change,
+    taken,
+    disabledGuards: listDisabledGuards(player, chart, taken),
   }
+}
+
+function listDisabledGuards(player: Player, chart: StatechartModel, taken: readonly number[]): readonly string[] {
+  const { guardKnobs = {}, isChanged } = player.run().plan.protocol
+  if (isChanged) return []
+
+  const { config } = player.world()
+  const guards = Object.entries(guardKnobs).flatMap(([guard, knob]) => (config[knob] ? [] : guard))
+
+  // The node may have taken a transition before its knob was switched off.
+  const drawn = new Set(omitGuardedTransitions(chart, guards).transitions.map(({ id }) => id))
+  return taken.every((id) => drawn.has(id)) ? guards : []
+}
+
+export function getRunningTimers(player: Player, id: NodeId): readonly NodeTimerCountdown[] {
+  const node = findNode(player, id)
+  if (!node || node.state.up === 'down') return []
+
+  return node.timers.map((timer) => getRunningTimer(timer, player.getState().at, player.run().plan))
 }
 
 function summarizeEvent(

@@ -1,5 +1,5 @@
 import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { isOwnLink, restoreFullLink } from '#features/share/link/link-checks.ts'
+import { isOwnLink, ownFullLinks, restoreFullLink } from '#features/share/link/link-checks.ts'
 
 /** Returns true if the link's hash starts with `C`, as a lecture's does. Does not validate the link. */
 const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
@@ -9,5 +9,7 @@ export async function openLink(text: string): Promise<Workspace> {
   const isOwn = isOwnLink(text)
   const open = isBundleLink(text) ? (await import('./link-bundle.ts')).openShareLinkBundle : openLinkedWorkspace
   const workspace = await open(restoreFullLink(text))
-  return isOwn ? { ...workspace, shareLinkHasCustomText: false } : workspace
+
+  if (isOwn) return { ...workspace, isReceived: false, shareLinkHasCustomText: false }
+  return ownFullLinks.has(text) ? { ...workspace, isReceived: false } : workspace
 }

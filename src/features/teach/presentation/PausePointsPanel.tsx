@@ -19,7 +19,7 @@ import { useShareLink } from '#features/share/link/useShareLink.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
-import { isPresentedAlone, presentOpenRun } from '#features/teach/lecture/playback/slide-sync.ts'
+import { presentFromStart } from '#features/teach/lecture/playback/slide-sync.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
 import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
@@ -148,12 +148,7 @@ async function copyFullLink(workspace: Workspace): Promise<void> {
   })
 }
 
-/** Presents the demo from the start, discarding the answers given during rehearsal. */
 function startDemo(workspace: Workspace): void {
-  const { player } = workspace
-  player.seekToStart()
-  player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
-  if (isPresentedAlone(workspace)) presentOpenRun(workspace)
-  useUiStore.setState({ isPresenting: true, isInspectorOpen: false, toast: null })
+  presentFromStart(workspace)
   openSpeakerWindow()
 }

@@ -1,4 +1,3 @@
-import { useEffect } from 'react'
 import { createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
@@ -8,7 +7,6 @@ import { isSimulatorPath } from '#ui/browser/page-url.ts'
 import { useNavigation } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
-import { describeOpenDraft } from '#features/teach/pause-points/store.ts'
 import { DrawingCanvas } from './DrawingCanvas.tsx'
 import { usePrefetch, type DownloadStatus } from './usePrefetch.ts'
 import { Spotlight } from './Spotlight.tsx'
@@ -39,11 +37,6 @@ export function PresentationLayer() {
   const isSimulator = useNavigation(({ path }) => isSimulatorPath(path))
   useWindowSync(lectureId, 'audience', workspace, createWorkspaceSwitcher(workspace, opener))
   const download = usePrefetch(isPresenting ? workspace : undefined)
-
-  useEffect(() => {
-    const text = isPresenting && describeOpenDraft(workspace.player)
-    if (text) useUiStore.getState().showToast({ text })
-  }, [isPresenting, workspace])
 
   const isSlide = useHasPresentationLayout() && isSimulator
   useSlideScale(isSlide)

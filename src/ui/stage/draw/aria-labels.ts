@@ -1,19 +1,10 @@
 import type { CachedSvgElement } from './svg/cached-element.ts'
 import { withShownText } from '#ui/browser/accessible-name.ts'
 
-type ElementKind = 'server' | 'client' | 'link' | 'message' | 'waitingMessage' | 'region'
-
-/** Returns the accessible name of a stage element, including what pressing it does. Essay figures have no menus. */
-export function getAriaLabel({ node }: CachedSvgElement, kind: ElementKind, name: string): string {
-  const figure = node.closest('svg')?.dataset['figure']
-  if (kind === 'waitingMessage') return figure === undefined ? `${name}; open menu` : name
-  if (figure === undefined) {
-    if (kind === 'region') return `Region ${name}; open menu`
-    return kind === 'message' ? `${name}; drop the message or open its menu` : `${name}; open menu`
-  }
-  if (figure === 'static' || kind === 'client') return name
-  if (kind === 'server') return `${name}; kill or restart`
-  return kind === 'message' ? `${name}; drop` : `${name}; cut or heal`
+/** Returns the accessible name of a stage element, including what pressing it does. */
+export function getAriaLabel({ node }: CachedSvgElement, name: string): string {
+  const isStatic = node.closest('svg')?.dataset['figure'] === 'static'
+  return isStatic ? name : `${name}; open menu`
 }
 
 /** Completes an element's accessible name with its visible text, which depends on the room. Call it after drawing. */

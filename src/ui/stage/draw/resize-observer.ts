@@ -1,11 +1,15 @@
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { clearTextWidthCache } from './svg/text-width.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
+import { getEarlyInput, isBehindEarlyStage } from '#ui/browser/prerendered-page.ts'
 
 /** Removes the rounding errors of a scaled page, which could give each projector another layout. */
 const roundLength = (px: number) => Math.round(px * 4) / 4
 
 function measureStage(svg: SVGSVGElement): StageViewport | undefined {
+  // Its size changes with each part of the app that arrives, and nobody would see those layouts.
+  if (isBehindEarlyStage(svg)) return undefined
+
   const bounds = getPageRect(svg)
   const width = roundLength(bounds.width)
   const height = roundLength(bounds.height)
@@ -21,7 +25,7 @@ function measureStage(svg: SVGSVGElement): StageViewport | undefined {
   return { width: width - reserved * rootScale, height, scale: stageScale * rootScale, minFontPx, isSmall }
 }
 
-/** Calls `onResize` immediately, on each size change, and after fonts load (which changes text widths). */
+/** Calls `onResize` once the stage is visible, on each size change, and after fonts load (which changes text widths). */
 export function observeStageSize(svg: SVGSVGElement, onResize: (box: StageViewport) => void) {
   let lastJson = ''
   const measure = () => {
@@ -37,6 +41,8 @@ export function observeStageSize(svg: SVGSVGElement, onResize: (box: StageViewpo
     lastJson = ''
     measure()
   }
+  const earlyStageEnd = getEarlyInput()?.controller.signal
+  earlyStageEnd?.addEventListener('abort', measure)
   const observer = new ResizeObserver(measure)
   observer.observe(svg)
   document.fonts.addEventListener('loadingdone', onFonts)
@@ -44,6 +50,7 @@ export function observeStageSize(svg: SVGSVGElement, onResize: (box: StageViewpo
   return {
     measure,
     stop: () => {
+      earlyStageEnd?.removeEventListener('abort', measure)
       observer.disconnect()
       document.fonts.removeEventListener('loadingdone', onFonts)
     },

@@ -22,7 +22,6 @@ import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 import { NodeLayoutController } from './layout-controller.ts'
 import { CachedSvgElement } from './svg/cached-element.ts'
 import { PartitionLayer, addHatchPatterns } from './network/partition-layer.ts'
-import { StageMenuButton } from '../input/menu-button.ts'
 import { LinkLayer } from './network/link-layer.ts'
 import type { FaultAnimations } from './animations/faults.ts'
 import type { HighlightLayer } from './highlight/highlight-layer.ts'
@@ -133,9 +132,8 @@ export class StageRenderer {
       () => this.paint(),
       () => this.frame && this.draw(this.frame),
     )
-    const { nodes, packets, links, regions, layoutController } = this
-    const menuButton = new StageMenuButton(overlay)
-    this.highlighter = new StageTargetHighlighter({ nodes, packets, links, regions }, menuButton, layoutController)
+    const { nodes, packets, links, regions } = this
+    this.highlighter = new StageTargetHighlighter({ nodes, packets, links, regions })
     this.partition.onCrackComplete = () => this.paint()
     // When a focused message disappears, move the focus to its receiver.
     packets.onFocusLost = ({ messageId }) => nodes.getElement(messageId.to)?.focus()
@@ -219,6 +217,7 @@ export class StageRenderer {
 
   /** Sets whether to leave out each node's row of cells, because the page shows the same data in a table. */
   hideRows(hidesRows: boolean): void {
+    if (hidesRows === this.hidesRows) return
     this.hidesRows = hidesRows
     this.paint()
   }
@@ -282,7 +281,6 @@ export class StageRenderer {
     if (isCrackDone) occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
     for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
     if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
-    this.highlighter.updateMenuButton()
   }
 
   private drawHighlight(

@@ -1,62 +1,81 @@
-import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
-import { interventionForTool, canApplyFaultTool } from '../tools/fault-tools.ts'
-import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
 import type { MessageId } from '#core/engine/trace.ts'
-import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { findDroppableMessage } from './interventions.ts'
-import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
 import { getToolWorld } from '#runtime/player/edit-rules.ts'
+import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
+import { distanceToRect, type Point } from '#view-model/scene/layout/geometry.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { interventionForTool } from '../tools/fault-tools.ts'
+import { getElementStageTarget } from './element-targets.ts'
+import { buildManualDelivery, findDroppableMessage } from './interventions.ts'
+import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
 
-/** The actions that stage input can trigger, whether by mouse, touch or keyboard. */
+/** What input on the graph does, whether by mouse, touch or keyboard. Points are in window pixels. */
 export interface StageGestureHandlers {
+  /** On the home page, any drag draws a line across the whole stage. */
+  readonly isIntro: boolean
   /** Whether the run rejects faults, so that a dragged message must stay on its link. */
-  isReadOnly?(): boolean
-  /** Opens the target's context menu at `pointer`, in viewport pixels. */
-  openMenu(target: StageClickTarget, pointer: Point): void
-  select(target: StageClickTarget | null): void
-  /** Applies the selected fault tool, such as Drop or Cut, to `target`. Returns whether a tool was selected. */
-  applyTool(target: StageClickTarget | undefined, pointer: Point): boolean
-  /** Delivers a message if delivery is manual. Returns false if it is not, or if the message cannot be delivered. */
-  deliverMessageManually(messageId: MessageId): boolean
-  /** Whether a click on a message selects it, which opens its card, instead of dropping it. */
-  selectsMessages?(): boolean
-  /** Whether the target is a server, which a long press can crash or restart. */
-  canKill(target: StageClickTarget): boolean
-  /** Whether the first-visit introduction is shown. Any drag then draws a line across the whole stage. */
-  isIntro(): boolean
-  /** Returns what the user meant to press. May replace `target`, which is under the pointer, with a nearby one. */
-  resolvePress?(target: StageClickTarget | undefined, pointer: Point): StageClickTarget | undefined
+  isReadOnly(): boolean
   getActiveTool(): FaultTool | null
-  /** Drops a message, cuts or heals a link or region, or crashes or restarts a server. */
-  toggleFault(target: StageClickTarget): void
-  startStroke?(): void
+  /** Returns what the user meant to press: `hit`, which is under the pointer, or a message beside it. */
+  aim(hit: StageClickTarget | undefined, pointer: Point): StageClickTarget | undefined
+  /** Makes a message wait for the click that may follow. */
+  pointAt(target: StageClickTarget | undefined): void
+  openMenu(target: StageClickTarget, pointer: Point): void
+  closeMenu(): void
+  clickBackground(): void
+  /** Applies the active tool to `target`. Returns whether a tool was active. */
+  applyTool(target: StageClickTarget | undefined, pointer: Point): boolean
+  /** Returns false unless delivery is manual and the message's link is intact. */
+  deliverManually(messageId: MessageId): boolean
+  /** Drops a message, or cuts or heals a link or region. */
+  toggleFault(target: Exclude<StageClickTarget, { kind: 'node' }>): void
   applyStroke(stroke: DrawnPartitionStroke): void
 }
 
-/** Creates the handlers that turn clicks and drawn lines into faults. Calls `apply` once per gesture. */
+/** A press within this distance of a message hits it. During playback, it does so even on a link. */
+const MESSAGE_REACH_PX = 24
+/** Longer than a long press. */
+const MESSAGE_HOLD_MS = 700
+
+/** Creates the handlers of a graph without tools. Calls `apply` at most once per gesture. */
 export function createFaultGestures(
   player: Player,
+  renderer: StageRenderer,
   apply: (...interventions: readonly UntimedIntervention[]) => void,
-): Pick<StageGestureHandlers, 'canKill' | 'deliverMessageManually' | 'toggleFault' | 'applyStroke'> {
-  const canKill = (target: StageClickTarget): boolean =>
-    canApplyFaultTool('kill', target, player.world(), player.run().plan)
+): StageGestureHandlers {
+  const { openMenu, closeMenu, select } = useUiStore.getState()
+  const isPlaying = () => player.getState().status === 'playing'
+  const hasArrived = (messageId: MessageId) => !findDroppableMessage(messageId, player.world())
+
   return {
-    canKill,
-    deliverMessageManually(messageId) {
-      const world = player.world()
-      if (!world.isManual || isLinkBlocked(messageId.from, messageId.to, world)) return false
+    isIntro: false,
+    isReadOnly: () => isRecordingShown(player),
+    getActiveTool: () => null,
+    applyTool: () => false,
+    clickBackground: () => select(null),
+    closeMenu,
+
+    openMenu(target, pointer) {
+      openMenu(target, getShapeBounds(renderer.highlighter.getElement(target)) ?? pointer)
+    },
+    aim(hit, pointer) {
+      const mayBeMiss = hit === undefined || (hit.kind === 'link' && isPlaying())
+      return mayBeMiss ? (findMessageNear(renderer, pointer) ?? hit) : hit
+    },
+    pointAt(target) {
+      if (target?.kind === 'message' && isPlaying()) player.holdPlayback(MESSAGE_HOLD_MS)
+    },
+    deliverManually(messageId) {
+      const delivery = buildManualDelivery(messageId, player.world())
       // The second click of a double click finds the message delivered.
-      if (findDroppableMessage(messageId, world)) apply({ do: 'release', ...toMessageRef(messageId) })
-      return true
+      if (delivery && !hasArrived(messageId)) apply(delivery)
+      return delivery !== undefined
     },
     toggleFault(target) {
-      const world = player.world()
-      // The message may have arrived between press and release.
-      if (target.kind === 'message' && !findDroppableMessage(target.messageId, world)) return
-      if (target.kind === 'node' && !canKill(target)) return
-      const intervention = interventionForTool('kill', target, getToolWorld(player))
+      if (target.kind === 'message' && hasArrived(target.messageId)) return
+      const intervention = interventionForTool('cut', target, getToolWorld(player))
       if (intervention) apply(intervention)
     },
     applyStroke(stroke) {
@@ -64,4 +83,20 @@ export function createFaultGestures(
       if (interventions.length > 0) apply(...interventions)
     },
   }
+}
+
+/** Returns the bounds of a node or message without its labels. */
+function getShapeBounds(element: Element | undefined): DOMRect | undefined {
+  const bounds = element?.querySelector('.node .outer, .packet .body')?.getBoundingClientRect()
+  return bounds && bounds.width > 0 ? bounds : undefined
+}
+
+function findMessageNear({ highlighter }: StageRenderer, pointer: Point): StageClickTarget | undefined {
+  const elements = highlighter.getFocusGroups().flat()
+  const messages = elements.flatMap((element) => {
+    const target = getElementStageTarget(element)
+    const bounds = target?.kind === 'message' && getShapeBounds(element)
+    return bounds ? { target, gap: distanceToRect(bounds, pointer) } : []
+  })
+  return messages.toSorted((a, b) => a.gap - b.gap).find(({ gap }) => gap <= MESSAGE_REACH_PX)?.target
 }

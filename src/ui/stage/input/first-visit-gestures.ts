@@ -1,67 +1,21 @@
 import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
-import { distanceToRect, distance, type Point } from '#view-model/scene/layout/geometry.ts'
+import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { getElementStageTarget } from './element-targets.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
-import { findDroppableMessage } from './interventions.ts'
+import { buildCutOff, buildPartitionIntervention, isCutOff } from './interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import { getFirstVisitActions } from './actions/first-visit-actions.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
-
-/** A press within this distance of a message hits the message, not the link under it. */
-const MESSAGE_REACH_PX = 24
-/** Playback waits this long after a press on a message, so that the message does not arrive before the release. */
-const MESSAGE_HOLD_MS = 1000
-/** The menu opens this far below its target. Below a node, it leaves room for the log. */
-const MENU_GAP_PX = { node: 44, other: 16 }
 
 const reportMiss = (): void => useUiStore.setState(({ missedGestures }) => ({ missedGestures: missedGestures + 1 }))
 
 /** Adapts the stage's gestures for first-time visitors, so that even a miss gets a visible response. */
-export function adaptGesturesForFirstVisit(
-  app: StageGestureHandlers,
-  { highlighter }: StageRenderer,
-  player: Player,
-): StageGestureHandlers {
-  function openMenu(target: StageClickTarget, pointer: Point): void {
-    const box =
-      target.kind === 'node' && highlighter.getElement(target)?.querySelector('.outer')?.getBoundingClientRect()
-    const { x, y } = box ? { x: box.left + box.width / 2, y: box.bottom } : pointer
-    app.openMenu(target, { x, y: y + (box ? MENU_GAP_PX.node : MENU_GAP_PX.other) })
-  }
-
-  function findMessageNear(pointer: Point): StageClickTarget | undefined {
-    const [nearest] = highlighter
-      .getFocusGroups()
-      .flat()
-      .flatMap((element) => {
-        const target = getElementStageTarget(element)
-        const box = target?.kind === 'message' && element.querySelector('.body')?.getBoundingClientRect()
-        return box ? { target, gap: distanceToRect(box, pointer) } : []
-      })
-      .toSorted((a, b) => a.gap - b.gap)
-    return nearest && nearest.gap <= MESSAGE_REACH_PX ? nearest.target : undefined
-  }
-
+export function adaptGesturesForFirstVisit(app: StageGestureHandlers, player: Player): StageGestureHandlers {
   return {
     ...app,
-    isIntro: () => true,
-    openMenu,
-    resolvePress(hit, pointer) {
-      const target = hit?.kind === 'node' ? hit : (findMessageNear(pointer) ?? hit)
-      if (target?.kind === 'message') player.holdPlayback(MESSAGE_HOLD_MS)
-      return target
-    },
-    select: reportMiss,
-    toggleFault(target) {
-      if (target.kind !== 'message' || findDroppableMessage(target.messageId, player.world())) app.toggleFault(target)
-      else reportMiss()
-    },
-    startStroke: () => useUiStore.getState().closeMenu(),
+    isIntro: true,
+    clickBackground: reportMiss,
     applyStroke(stroke) {
       const interventions = introStrokeToInterventions(stroke, player.world(), player.run().plan)
       if (interventions.length > 0) applyUserInterventions(player, ...interventions)
@@ -91,8 +45,8 @@ function introStrokeToInterventions(
     const inside = servers.filter((id) => circled.includes(id))
     // A circle around several servers separates them from the remaining server, or else from the client.
     const id = inside.length > 1 ? ids.find((other) => !circled.includes(other)) : (inside[0] ?? circled[0])
-    const actions = id === undefined ? [] : getFirstVisitActions({ kind: 'node', id }, world, plan)
-    return actions.flatMap((action) => (action.id === 'isolate' ? action.intervention : []))
+    if (id === undefined || isCutOff(id, world)) return []
+    return [buildCutOff(id, world) ?? buildPartitionIntervention([id], world)]
   }
   return links.some(({ a, b }) => isAlong(points, positions.get(a), positions.get(b)))
     ? []

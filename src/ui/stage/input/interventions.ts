@@ -3,7 +3,7 @@ import type { NodeId } from '#core/engine/protocol.ts'
 import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import type { InFlightMessage, WorldSnapshot } from '#core/engine/world.ts'
-import { arePartitioned } from '#view-model/scene/network/link-model.ts'
+import { arePartitioned, isLinkBlocked } from '#view-model/scene/network/link-model.ts'
 import { isSameMessageId } from '#view-model/scene/network/packet-model.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
 
@@ -18,6 +18,12 @@ export const getDroppableMessages = ({ inFlight, at }: WorldSnapshot): readonly 
 
 export const findDroppableMessage = (messageId: MessageId, world: WorldSnapshot): InFlightMessage | undefined =>
   getDroppableMessages(world).find((message) => isSameMessageId(message.messageId, messageId))
+
+/** Builds what a click on a message does in manual delivery. Returns `undefined` otherwise, or if its link is blocked. */
+export function buildManualDelivery(messageId: MessageId, world: WorldSnapshot): UntimedIntervention | undefined {
+  if (!world.isManual || isLinkBlocked(messageId.from, messageId.to, world)) return undefined
+  return { do: 'release', ...toMessageRef(messageId) }
+}
 
 export type NetworkLinkEndpoints = readonly [NodeId, NodeId]
 type Sides = readonly NodeId[][]
@@ -77,6 +83,37 @@ export function buildPartitionIntervention(group: readonly NodeId[], world: Worl
   }
   const halves = [ids.filter((id) => group.includes(id)), ids.filter((id) => !group.includes(id))]
   return { do: 'partition', sides: halves.flatMap(split).filter((side) => side.length > 0) }
+}
+
+/**
+ * Builds a partition that separates a server from the other servers, but not from its clients. Returns `undefined` if
+ * there is no such distinction: for a client, for the only server, or without clients.
+ */
+export function buildCutOff(node: NodeId, world: WorldSnapshot): UntimedIntervention | undefined {
+  const servers = getOtherServers(node, world)
+  const clients = world.nodes.filter(({ client }) => client).map(({ state }) => state.id)
+  if (servers.length === 0 || clients.length === 0 || clients.includes(node)) return undefined
+  return { do: 'partition', sides: [[node], ...getRemainingSides(node, servers, world)] }
+}
+
+/** Whether a node reaches no other server. The only server is cut off once it reaches no client. */
+export function isCutOff(node: NodeId, world: WorldSnapshot): boolean {
+  const servers = getOtherServers(node, world)
+  const peers = servers.length > 0 ? servers : world.nodes.map(({ state }) => state.id)
+  return peers.every((peer) => peer === node || isLinkBlocked(node, peer, world))
+}
+
+const getOtherServers = (node: NodeId, { nodes }: WorldSnapshot): readonly NodeId[] =>
+  nodes.filter(({ client, state }) => !client && state.id !== node).map(({ state }) => state.id)
+
+/**
+ * Returns the other sides of a partition that isolates `node`. Clients that were on its side are left off every side,
+ * so they can reach all nodes.
+ */
+function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: WorldSnapshot): NodeId[][] {
+  const remaining = sides.map((side) => side.filter((id) => servers.includes(id) || !side.includes(node)))
+  const others = servers.filter((id) => !remaining.flat().includes(id))
+  return [...remaining, others].filter((part) => part.length > 0)
 }
 
 /** Partitions a region from all other nodes, or reconnects it to all of them if it is cut off. */

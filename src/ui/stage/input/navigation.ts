@@ -9,7 +9,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { attachBatchedMessageDots } from '../draw/network/message-dots.ts'
 import { findEnclosingStageTarget } from './element-targets.ts'
-import { TARGET_DRAG_THRESHOLD_PX } from './pointer.ts'
+import { TARGET_DRAG_THRESHOLD_PX } from './gesture.ts'
 import { getPageRect, pageScale } from '#ui/browser/page-scale.ts'
 import './zoom-controls.css'
 
@@ -54,7 +54,7 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
 
   const findNode = (element: EventTarget | null): DraggedNode | undefined => {
     const target = findEnclosingStageTarget(element)?.target
-    if (target?.kind !== 'node' || renderer.highlighter.isOnMenuButton(element)) return undefined
+    if (target?.kind !== 'node') return undefined
     const position = renderer.layoutController.positions.get(target.id)
     return position && { id: target.id, x: position.x, y: position.y }
   }

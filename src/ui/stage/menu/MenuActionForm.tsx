@@ -8,22 +8,26 @@ import {
   type FormValue,
   type FormValues,
   type FormFieldSpec,
+  type InterventionMenuAction,
 } from '../input/actions/menu-action.ts'
 
 interface ActionFormProps {
-  readonly title: string
-  readonly fields: readonly FormFieldSpec[]
-  /** Replaces the defaults of these fields. */
-  readonly initial?: FormValues | undefined
+  readonly action: InterventionMenuAction
+  /** False in a goal, where finding the size of a fault is the user's task. */
+  readonly suggestsSize: boolean
   readonly onSubmit: (values: FormValues) => void
   readonly onCancel: () => void
 }
 
 /** A form for the parameters of a menu action. With its defaults, Enter alone submits it. */
-export function MenuActionForm({ title, fields, initial, onSubmit, onCancel }: ActionFormProps) {
+export function MenuActionForm({ action, suggestsSize, onSubmit, onCancel }: ActionFormProps) {
+  const { label: title, hint, form: fields = [] } = action
+  const blank = suggestsSize ? undefined : findSizeField(action)
   const [values, setValues] = useState<FormValues>(() =>
-    Object.fromEntries(fields.map((field) => [field.name, initial?.[field.name] ?? field.value])),
+    Object.fromEntries(fields.map((field) => [field.name, field === blank ? '' : field.value])),
   )
+  const isValid = fields.every((field) => !hasTooMany(field, values[field.name]))
+
   return (
     <form
       aria-label={title}
@@ -41,14 +45,25 @@ export function MenuActionForm({ title, fields, initial, onSubmit, onCancel }: A
           onChange={(value) => setValues({ ...values, [field.name]: value })}
         />
       ))}
+      {hint && <p className="text-13 text-muted">{hint}</p>}
       <div className="flex flex-wrap justify-end gap-2">
         <Button onClick={onCancel}>Back</Button>
-        <Button type="submit" variant="filled">
+        <Button type="submit" variant="filled" disabled={!isValid}>
           {title.replace(/…$/, '')}
         </Button>
       </div>
     </form>
   )
+}
+
+function findSizeField({ intervention, form }: InterventionMenuAction): FormFieldSpec | undefined {
+  if (intervention.do === 'op' || intervention.do === 'tamper') return undefined
+  return form?.find(({ kind }) => kind === 'number')
+}
+
+function hasTooMany(field: FormFieldSpec, value: FormValue | undefined): boolean {
+  if (field.kind !== 'multiChoice' || field.maxCount === undefined) return false
+  return Array.isArray(value) && value.length > field.maxCount
 }
 
 interface FieldProps {

@@ -1,24 +1,24 @@
-import { useState, type KeyboardEvent, type ReactNode } from 'react'
+import { useState, type ComponentProps, type KeyboardEvent } from 'react'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import { getArrowKeyDirection } from '#ui/browser/arrow-key-direction.ts'
-import { Icon } from '#ui/components/Icon.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { useIsBuildingExecution } from '#ui/state/selectors/layout.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { usePlayer, usePlayerSelector, useSandboxSlug } from '#ui/state/usePlayer.ts'
-import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
-import { faultToolShortcuts } from './fault-tools.ts'
-import './tools.css'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import { commands } from '../commands.ts'
+import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
+import { canHeal, listRestartableNodes } from './repairs.ts'
+import { ToolButton, ToolMenuButton } from './ToolButton.tsx'
 
-const toolNames = { drop: 'Drop', cut: 'Partition', kill: 'Kill', skew: 'Skew clock' }
 const toolFaults = {
   drop: ['drop'],
   cut: ['partition', 'cut'],
-  kill: ['crash', 'restart'],
+  kill: ['crash'],
   skew: ['skew', 'drift'],
 } as const
 
@@ -29,109 +29,88 @@ function getShownTools(player: Player) {
   return offered.filter((tool) => !rules || toolFaults[tool].some((kind) => rules.allows(kind)))
 }
 
-/**
- * The row below the caption. `children`, such as request buttons, come before the fault tools, and `trailing` after.
- * A phone has room for a sandbox's requests or for the fault tools, and a button switches between them.
- */
-export function FaultToolbar({ children, trailing }: { children?: ReactNode; trailing?: ReactNode }) {
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isFoldable = useSandboxSlug() !== undefined && !isWide
-  const hasTool = useUiStore((ui) => ui.tool !== null)
-  const player = usePlayer()
-  const [isUnfolded, setUnfolded] = useState(false)
-  // The execution of a practice question has no faults.
-  const showsFaults = !useIsBuildingExecution() && (!isFoldable || isUnfolded || hasTool)
-  const toggleFaults = () => {
-    deactivateFaultTool(player)
-    setUnfolded(!showsFaults)
-  }
-  return (
-    <div className="page-tools">
-      {!(isFoldable && showsFaults) && children}
-      {showsFaults && <FaultTools />}
-      {isFoldable && (
-        <button type="button" className="tool" aria-expanded={showsFaults} onClick={toggleFaults}>
-          <Icon name={showsFaults ? 'close' : 'crack'} />
-          Faults
-        </button>
-      )}
-      {trailing}
-    </div>
-  )
+function repair(player: Player, ...repairs: readonly UntimedIntervention[]): void {
+  deactivateFaultTool(player)
+  applyUserInterventions(player, ...repairs)
 }
 
-function FaultTools() {
+/** The fault tools, followed by Heal and Restart while they apply. */
+export function FaultToolbar({ showsRepairs }: { showsRepairs: boolean }) {
   const player = usePlayer()
   const activeTool = useUiStore((ui) => ui.tool)
-  const openDrawer = useUiStore((ui) => ui.openDrawer)
   const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
   const isColumn = useMediaQuery(WIDE_SCREEN_QUERY) && hasProgramEditor
-  const isCut = usePlayerSelector(() => {
-    const { sides, links } = player.world()
-    return sides.length > 0 || links.some(({ cut }) => cut)
-  })
-  const faultTools = usePlayerSelector(getShownTools)
-  const lastIndex = faultTools.length + (isCut ? 1 : 0)
-  // Roving focus: one tab stop, on the last focused button. Arrow keys move between buttons.
-  const [focusIndex, setFocusIndex] = useState(0)
-  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const step = getArrowKeyDirection(event, isColumn)
-    if (step === undefined) return
-    event.preventDefault()
-    const buttons = event.currentTarget.querySelectorAll('button')
-    buttons[(focusIndex + step + buttons.length) % buttons.length]?.focus()
-  }
+
+  const tools = usePlayerSelector(getShownTools)
+  const crashed = usePlayerSelector(listRestartableNodes)
+  const hasHeal = usePlayerSelector(canHeal) && showsRepairs
+  const hasRestart = crashed.length > 0 && showsRepairs
+
+  const count = tools.length + Number(hasHeal) + Number(hasRestart)
+  const getFocusProps = useSingleTabStop(count)
+  if (count === 0) return null
+
   return (
     <div
       role="toolbar"
       tabIndex={-1}
       aria-label="Fault tools"
       aria-orientation={isColumn ? 'vertical' : 'horizontal'}
-      onKeyDown={onKeyDown}
+      onKeyDown={(event) => moveFocus(event, isColumn)}
       className="fault-tools"
-      data-heal={isCut || undefined}
     >
-      {faultTools.map((tool, index) => (
-        <button
+      {tools.map((tool, index) => (
+        <ToolButton
           key={tool}
-          type="button"
-          className="tool"
-          tabIndex={index === focusIndex ? 0 : -1}
+          command={commands[tool]}
           aria-pressed={activeTool === tool}
-          aria-keyshortcuts={faultToolShortcuts[tool]}
-          onFocus={() => setFocusIndex(index)}
           onClick={() => toggleFaultTool(player, tool)}
-        >
-          <Icon name={tool} size={28} />
-          <span className="tool-name">{toolNames[tool]}</span>
-        </button>
+          {...getFocusProps(index)}
+        />
       ))}
-      {isCut && (
-        <button
-          type="button"
-          className="tool"
-          tabIndex={focusIndex === faultTools.length ? 0 : -1}
-          onFocus={() => setFocusIndex(faultTools.length)}
-          onClick={() => {
-            deactivateFaultTool(player)
-            applyUserInterventions(player, { do: 'heal' })
-          }}
-        >
-          <Icon name="heal" size={28} />
-          Heal
-        </button>
+      {hasHeal && (
+        <ToolButton
+          command={commands.heal}
+          onClick={() => repair(player, { do: 'heal' })}
+          {...getFocusProps(tools.length)}
+        />
       )}
-      <button
-        type="button"
-        className="tool"
-        tabIndex={focusIndex >= lastIndex ? 0 : -1}
-        aria-label="More faults"
-        onFocus={() => setFocusIndex(lastIndex)}
-        onClick={() => openDrawer('faults')}
-      >
-        <Icon name="more" size={24} />
-        {faultTools.length === 0 && 'Faults'}
-      </button>
+      {hasRestart && <RestartButton nodes={crashed} {...getFocusProps(count - 1)} />}
     </div>
   )
+}
+
+/** Restarts the only crashed node, or lets the user choose among several. */
+function RestartButton({ nodes, ...props }: { nodes: readonly NodeId[] } & ComponentProps<'button'>) {
+  const player = usePlayer()
+  const command = commands.restart
+  const restart = (chosen: readonly NodeId[]) =>
+    repair(player, ...chosen.map((node) => ({ do: 'restart', node }) as const))
+  if (nodes.length === 1) return <ToolButton command={command} onClick={() => restart(nodes)} {...props} />
+
+  const toAction = (name: string, chosen: readonly NodeId[]) => ({
+    title: `${command.label} ${name}`,
+    onAction: () => restart(chosen),
+  })
+  const each = nodes.map((node) => toAction(getNodeName(player.run().plan, node), [node]))
+  // A goal that accepts each restart may not accept all of them.
+  const all = !getEditRules(player) && toAction('all', nodes)
+  return <ToolMenuButton command={command} actions={[all, ...each]} {...props} />
+}
+
+/** Makes the last focused of `count` buttons their only tab stop. Returns the props of the button at an index. */
+function useSingleTabStop(count: number) {
+  const [lastFocused, setLastFocused] = useState(0)
+  const tabStop = Math.min(lastFocused, count - 1)
+  return (index: number) => ({ tabIndex: index === tabStop ? 0 : -1, onFocusCapture: () => setLastFocused(index) })
+}
+
+function moveFocus(event: KeyboardEvent<HTMLElement>, isColumn: boolean): void {
+  const step = getArrowKeyDirection(event, isColumn)
+  const buttons = [...event.currentTarget.querySelectorAll('button')]
+  const index = buttons.findIndex((button) => button === event.target)
+  if (step === undefined || index < 0) return
+
+  event.preventDefault()
+  buttons.at((index + step) % buttons.length)?.focus()
 }

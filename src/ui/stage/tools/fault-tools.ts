@@ -15,8 +15,6 @@ import {
 } from '../input/interventions.ts'
 import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
 
-export const faultToolShortcuts: Readonly<Record<FaultTool, string>> = { drop: 'd', cut: 'p', kill: 'k', skew: 's' }
-
 export function canApplyFaultTool(
   tool: FaultTool,
   target: StageClickTarget,
@@ -29,7 +27,7 @@ export function canApplyFaultTool(
     case 'cut':
       return target.kind !== 'message'
     case 'kill':
-      return target.kind === 'node' && !isClient(target.id, world)
+      return target.kind === 'node' && !isClient(target.id, world) && !isDown(target.id, world)
     case 'skew':
       return target.kind === 'node' && (!isClient(target.id, world) || getClientClockFaults(world, plan).length > 0)
   }
@@ -44,6 +42,9 @@ export const resolveFaultToolTarget = (tool: FaultTool, target: StageClickTarget
 const isClient = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
   nodes.some(({ state, client }) => state.id === node && client)
 
+const isDown = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
+  nodes.some(({ state }) => state.id === node && state.up === 'down')
+
 /** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
 export function interventionForTool(
   tool: FaultTool,
@@ -55,9 +56,7 @@ export function interventionForTool(
   if (target.kind === 'region') return buildRegionIsolationToggle(target.nodes, world)
   if (tool === 'cut') return buildRegionIsolationToggle([target.id], world)
   if (tool === 'skew') return undefined
-  const node = target.id
-  const isDown = world.nodes.some(({ state }) => state.id === node && state.up === 'down')
-  return isDown ? { do: 'restart', node } : { do: 'crash', node }
+  return { do: 'crash', node: target.id }
 }
 
 /**

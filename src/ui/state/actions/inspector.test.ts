@@ -18,3 +18,12 @@ test.each(['J1', 'E1', 'D1'])('%s: seeks to a moment at which the violation is v
     expect(useUiStore.getState().selection).not.toBeNull()
   }
 })
+
+test('the Node tab follows the menu of another node, and keeps that node without a selection', () => {
+  const { openMenu, select } = useUiStore.getState()
+  select({ kind: 'node', id: 'n1' })
+  openMenu({ kind: 'node', id: 'n2' }, { x: 0, y: 0 })
+  select(null)
+
+  expect(useUiStore.getState()).toMatchObject({ inspectedNode: 'n2', pseudocodeNode: undefined })
+})

@@ -27,6 +27,9 @@ export function seekToOperation(
 /** Matches screens that are wide enough to show the inspector by default. */
 export const WIDE_SCREEN_QUERY = '(min-width: 1000px)'
 
+export const getDefaultTab = (player: Player): InspectorTab =>
+  player.run().plan.scenario.sandbox === undefined ? 'evidence' : 'algorithm'
+
 export function openInspector(tab: InspectorTab): void {
   useUiStore.setState(({ isInspectorOpen, hasProgramEditor }) => ({
     tab,
@@ -37,7 +40,7 @@ export function openInspector(tab: InspectorTab): void {
 
 export function openNodeInInspector(id: NodeId): void {
   useUiStore.getState().select({ kind: 'node', id })
-  openInspector('node')
+  revealInspectorTab('node')
 }
 
 /** Opens a tab even in a presentation, which hides the inspector by default. */

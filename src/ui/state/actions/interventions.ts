@@ -42,11 +42,6 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
   if (traitor?.strategy === 'manual') openTraitorTab()
   else if (isEndlessRun(previousRun.plan) && !replays && isRevealedByTraffic(interventions))
     void import('./traffic.ts').then(({ followWithTraffic }) => followWithTraffic(player))
-  const { selection, tab } = useUiStore.getState()
-  const id = selection?.kind === 'node' && selection.id
-  // A click on a node opens the Node tab, whose buttons also inject faults that do not name the node.
-  if (tab === 'node' || interventions.some((entry) => 'node' in entry && entry.node === id))
-    useUiStore.setState({ isSelectionForAction: true })
   announceEdit(player, previousRun, runCount, interventions)
 }
 
@@ -107,10 +102,10 @@ export function playAfterNextEdit(player: Player): void {
 const isRevealedByTraffic = (interventions: readonly UntimedIntervention[]): boolean =>
   interventions.some((entry) => isFaultOrRepair({ ...entry, atMs: 0 }))
 
-/** Warns in a toast if the last edit may have made a lesson's explanations untrue. Returns whether it warned. */
+/** Warns the author, but no audience, if the last edit may have made a pause point untrue. Returns whether it warned. */
 export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {
   const count = countOutdatedStops(player.run()) - countOutdatedStops(previousRun)
-  if (count <= 0) return false
+  if (count <= 0 || useUiStore.getState().isPresenting) return false
   const text = plural(
     count,
     `${message} One pause point was written before this change. Check that its text is still true.`,

@@ -1,4 +1,5 @@
 import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '../ui-store.ts'
 
 /** Caps the time per frame, so that playback does not jump after the tab was in the background. */
 const MAX_FRAME_MS = 100
@@ -18,6 +19,9 @@ export function startAnimationLoop(player: Player, onStuck: (error: unknown) => 
     last = now
     // Request the next frame first, so that a listener that throws does not stop the loop.
     start()
+    // What a menu offers must still be possible when the user chooses it.
+    if (useUiStore.getState().menu) return
+
     const { exactAt } = player.session()
     try {
       player.tick(elapsedMs)

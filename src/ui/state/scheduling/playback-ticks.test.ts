@@ -39,6 +39,17 @@ test('a frame listener that throws stops neither the clock nor other listeners',
   expect(useUiStore.getState().notice).toBeNull()
 })
 
+test('playback holds while a menu is open, and goes on when it closes', async () => {
+  const { player } = await startPlaying()
+  useUiStore.getState().openMenu({ kind: 'node', id: 'n1' }, { x: 0, y: 0 })
+  nextFrame(20)
+  expect(player.getState().at).toBe(0)
+
+  useUiStore.getState().closeMenu()
+  nextFrame(40)
+  expect(player.getState().at).toBeGreaterThan(0)
+})
+
 test('pauses and shows a notice if the simulation throws', async () => {
   const { player } = await startPlaying()
   vi.spyOn(player.run().timeline, 'advanceTo').mockImplementationOnce(() => {

@@ -10,7 +10,7 @@ export const getReadOnlyReason = (): string => new RecordingEditError().message
 
 export const showReadOnlyToast = (): void => useUiStore.getState().showToast({ text: getReadOnlyReason() })
 
-const editingDrawers: ReadonlySet<DrawerId> = new Set(['faults', 'batch', 'runs', 'compare', 'stops'])
+const editingDrawers: ReadonlySet<DrawerId> = new Set(['batch', 'runs', 'compare', 'stops'])
 
 /** Returns false if the drawer changes the shown run or derives others from it, and that run is a recording. */
 export const canOpenDrawer = (player: Player, drawer: DrawerId): boolean =>

@@ -8,7 +8,7 @@ import { spreadPositions } from '#view-model/drag/spread.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector, usePlayer, usePreviewState } from '#ui/state/usePlayer.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
-import { useElementSize } from '../pane/useAxisZoom.ts'
+import { useAreaSize } from '#ui/hooks/useAreaSize.ts'
 import { FaultHandles } from './FaultHandles.tsx'
 
 const MAX_HANDLES = 8
@@ -21,7 +21,7 @@ export function SliderHandles() {
   const player = usePlayer()
   usePreviewState()
   const surface = useRef<HTMLDivElement>(null)
-  const { width, height } = useElementSize(surface)
+  const { width, height } = useAreaSize(surface)
   // A main diagram has the handles of the faults on its lanes.
   const hasDiagram = useUiStore(({ hasArrows }) => hasArrows)
   const distance = height + GAP_PX

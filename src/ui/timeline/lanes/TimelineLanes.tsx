@@ -4,7 +4,7 @@ import { useIsLargeTextMode } from '#ui/state/selectors/layout.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState } from '#ui/state/usePlayer.ts'
-import { useElementSize } from '../pane/useAxisZoom.ts'
+import { useAreaSize } from '#ui/hooks/useAreaSize.ts'
 import { useLaneDiff } from '../useEditDiff.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -33,7 +33,7 @@ export function TimelineLanes() {
   const { loop } = usePlayerState()
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const containerRef = useRef<HTMLDivElement>(null)
-  const { width, height } = useElementSize(containerRef)
+  const { width, height } = useAreaSize(containerRef)
   const isLarge = useIsLargeTextMode()
   const isCompact = useMediaQuery(COMPACT_QUERY)
   const sizes = isCompact ? COMPACT_LANE_SIZES : isLarge ? LARGE_LANE_SIZES : DEFAULT_LANE_SIZES

@@ -1,4 +1,5 @@
-import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react'
+import { useCallback, useLayoutEffect, useRef, useState } from 'react'
+import { useAreaSize } from '#ui/hooks/useAreaSize.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
 
@@ -19,9 +20,9 @@ export function useAxisZoom(
   getLegibleZoom: (width: number) => number = () => 1,
 ) {
   const pane = useRef<HTMLFieldSetElement>(null)
-  const size = useElementSize(pane)
+  const { width, height } = useAreaSize(pane)
   const [offset, setOffset] = useState({ left: 0, top: 0 })
-  const view: TimePaneViewport = { ...size, ...offset }
+  const view: TimePaneViewport = { width, height, ...offset }
   /** Relative to the legible zoom, so that the scale stays the same when the run is extended. */
   // The visible duration is stored, so that the scale stays the same when the run grows.
   const [userSpan, setUserSpan] = useState<number | null>(null)
@@ -99,19 +100,4 @@ export function useAxisZoom(
     reveal,
     follow,
   }
-}
-
-/** Returns an element's size in pixels, or zeros before it is mounted. */
-export function useElementSize(ref: RefObject<HTMLElement | null>) {
-  const [size, setSize] = useState({ width: 0, height: 0 })
-  useLayoutEffect(() => {
-    const element = ref.current
-    if (!element) return undefined
-    const measure = () => setSize({ width: element.clientWidth, height: element.clientHeight })
-    const observer = new ResizeObserver(measure)
-    observer.observe(element)
-    measure()
-    return () => observer.disconnect()
-  }, [ref])
-  return size
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, type PointerEvent } from 'react'
+import { useEffect, useRef, type DOMAttributes, type PointerEvent } from 'react'
 import type { Player } from '#runtime/player/player.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
@@ -11,6 +11,9 @@ export interface HitTestHandlers<Item> {
   readonly hitTest: (point: Point, radius: number) => Item | undefined
   readonly onSelect: (item: Item | undefined) => void
   readonly onHover: (item: Item | undefined) => void
+  /** Returns true if it has handled the click, which then selects nothing. */
+  readonly onTap?: (event: PointerEvent) => boolean
+  readonly handlers?: DOMAttributes<HTMLElement>
 }
 
 const HIT_RADIUS_PX = { mouse: 9, finger: 22 }
@@ -73,6 +76,7 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
     player.seek(Math.round(Math.min(left + visibleWidth, Math.max(left, getPoint(event).x)) / scale))
   }
   return {
+    ...picking.handlers,
     isScrubbing,
     onPointerDown: (event: PointerEvent<HTMLElement>) => {
       if (event.button !== 0 || !event.isPrimary) return
@@ -92,7 +96,7 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
     onPointerUp: (event: PointerEvent<HTMLElement>) => {
       const { current } = press
       press.current = null
-      if (!current || current.isDrag) return
+      if (!current || current.isDrag || picking.onTap?.(event)) return
       const item = hit(event)
       onSelect(item)
       if (item === undefined) seekTo(event)

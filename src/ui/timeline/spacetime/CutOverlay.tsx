@@ -86,7 +86,9 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
                 <strong>{verdict}</strong> {details}
               </>
             )}{' '}
-            {!moved && <span className="text-muted">Drag a handle, or focus it and press the arrow keys.</span>}
+            {!moved && (
+              <span className="usage-hint text-muted">Drag a handle, or focus it and press the arrow keys.</span>
+            )}
           </>,
           status,
         )}

@@ -15,6 +15,9 @@ import { getEventX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-
 import { getLaneRoleAt, getLaneRoleSpans, type LaneRoleAndStatus } from '#view-model/scene/spacetime/role-spans.ts'
 import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { findNamedEvent } from '#view-model/scene/spacetime/named-events.ts'
+import { openArrowMenu } from './faults/arrow-menu.ts'
 
 interface EventListProps {
   readonly player: Player
@@ -54,9 +57,14 @@ export const EventButtons = memo(function EventButtons(props: EventListProps) {
     event.stopPropagation()
     onSelect(undefined)
   }
-  const onPick = (id: number) => {
-    activate(`${id}`)
-    onSelect(id)
+  // A send stands for its arrow. Where the diagram is about the order of events, it is first selected.
+  const onPick = (event: TraceEvent, button: Element) => {
+    activate(`${event.id}`)
+    const arrow = event.kind === 'send' && model.arrows.findByMessageId(event.messageId)
+    const named = findNamedEvent(model, event.id)
+    const selectsFirst = (named !== undefined || !coords.isFigure) && (named ?? event).id !== cone?.id
+    if (arrow && !selectsFirst) openArrowMenu(player, arrow, button.getBoundingClientRect())
+    else onSelect(event.id)
   }
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the container handles arrow keys for its buttons
@@ -92,7 +100,7 @@ function withRelation(event: string, relation: CausalRelation | undefined): stri
 interface EventButtonProps extends Pick<EventListProps, 'model' | 'cone' | 'coords'> {
   readonly mark: SpaceTimeEventMarker
   readonly isTabStop: boolean
-  readonly onPick: (id: number) => void
+  readonly onPick: (event: TraceEvent, button: Element) => void
 }
 
 /** An invisible button over an event on the canvas. Only its focus ring is drawn. */
@@ -108,7 +116,7 @@ function EventButton({ mark, model, cone, coords, isTabStop, onPick }: EventButt
       aria-pressed={event.id === cone?.id}
       aria-label={withRelation(label, cone?.relationOf(event.id))}
       style={{ left: getEventX(coords, event) ?? getTimeX(coords, event.at), top: getLaneY(coords, node) ?? 0 }}
-      onClick={() => onPick(event.id)}
+      onClick={({ currentTarget }) => onPick(event, currentTarget)}
     />
   )
 }

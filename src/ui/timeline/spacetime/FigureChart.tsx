@@ -10,12 +10,14 @@ import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { useIsLargeTextMode, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { useDragStore } from '../drag/store.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
-import { useElementSize } from '../pane/useAxisZoom.ts'
+import { useAreaSize } from '#ui/hooks/useAreaSize.ts'
 import { DiagramLayers, type ChartProps } from './DiagramLayers.tsx'
 import { LaneNames } from './LaneNames.tsx'
 import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import { useScroll, useZoom } from './useFraming.ts'
 import { useIsPointerResting } from '../drag/useIsPointerResting.ts'
+import { useArrowMenu } from './faults/arrow-menu.ts'
+import { getDrawn } from './faults/drawn.ts'
 import '../pane/pane.css'
 
 const CutOverlay = lazyComponent(() => import('./CutOverlay.tsx'), 'CutOverlay')
@@ -36,7 +38,7 @@ export function FigureChart(props: FigureChartProps) {
   const { player, model, highlight, isCausal, hidesRoutine, cutStatus, onSelect, onHover } = props
   const { timeline, plan } = player.run()
   const pane = useRef<HTMLFieldSetElement>(null)
-  const { width, height } = useElementSize(pane)
+  const { width, height } = useAreaSize(pane)
   const minFontPx = useMinFontPx()
   // On a slide, even larger text would leave no room for labels between the lanes.
   const scale = useIsLargeTextMode() && !minFontPx ? LARGE_TEXT_SCALE : 1
@@ -67,6 +69,12 @@ export function FigureChart(props: FigureChartProps) {
     const point = getLocalPoint(event, event.currentTarget)
     return findEventAtPoint(model, coords, getDrawnMoment(player, true).at, point, radius)
   }
+  const arrowMenu = useArrowMenu(player, () => getDrawn(model, preview, coords, getDrawnMoment(player, true).at))
+  const onRelease = (event: PointerEvent<HTMLElement>) => {
+    if (event.button !== 0 || !(event.target instanceof HTMLCanvasElement)) return
+    if (!arrowMenu.onTap(event)) onSelect(hitTest(event))
+  }
+
   return (
     <div
       className="chart"
@@ -82,7 +90,8 @@ export function FigureChart(props: FigureChartProps) {
         <div
           className="chart-lane spacetime-lane"
           style={{ width: maxLeft + layout.coords.right, height: coords.height }}
-          onPointerUp={(event) => event.target instanceof HTMLCanvasElement && onSelect(hitTest(event))}
+          {...arrowMenu.handlers}
+          onPointerUp={onRelease}
           onPointerMove={(event) => event.pointerType === 'mouse' && onHover(isDragging ? undefined : hitTest(event))}
           onPointerLeave={() => onHover(undefined)}
         >

@@ -25,7 +25,7 @@ interface LaneNamesProps {
   readonly room?: number
 }
 
-/** The nodes' names. A click selects a node, or applies the active fault tool to it. */
+/** The nodes' names. A click opens a node's menu, or applies the active fault tool to it. */
 export function LaneNames(props: LaneNamesProps) {
   const { model, coords, height } = props
   const player = usePlayer()
@@ -42,10 +42,14 @@ export function LaneNames(props: LaneNamesProps) {
   })
   // In the main figure, the user aims at a point of the lane. A name still acts at the playhead, for the keyboard.
   const tool = useUiStore((ui) => (ui.hasArrows && ui.tool !== 'skew' ? null : ui.tool))
-  const selected = useUiStore(({ selection }) => selection?.kind === 'node' && selection.id)
-  const onClick = (id: NodeId, { clientX: x, clientY: y }: MouseEvent) => {
-    if (!applyActiveFaultTool(player, { kind: 'node', id }, { x, y }))
-      useUiStore.getState().select(id === selected ? null : { kind: 'node', id })
+  const menuNode = useUiStore(({ menu }) => menu?.target.kind === 'node' && menu.target.id)
+  const openMenu = (id: NodeId, event: MouseEvent) => {
+    event.preventDefault()
+    useUiStore.getState().openMenu({ kind: 'node', id }, event.currentTarget.getBoundingClientRect())
+  }
+  const onClick = (id: NodeId, event: MouseEvent) => {
+    const anchor = event.currentTarget.getBoundingClientRect()
+    if (!applyActiveFaultTool(player, { kind: 'node', id }, anchor)) openMenu(id, event)
   }
   const rowHeight = Math.min(coords.laneSpacing, coords.firstLaneY * 2)
   return (
@@ -54,9 +58,11 @@ export function LaneNames(props: LaneNamesProps) {
         <li key={id} style={{ top: (getLaneY(coords, id) ?? 0) - rowHeight / 2, height: rowHeight }}>
           <button
             type="button"
-            aria-pressed={id === selected}
+            aria-haspopup="menu"
+            aria-expanded={id === menuNode}
             data-target={(tool && canApplyFaultTool(tool, { kind: 'node', id }, player.world(), plan)) || undefined}
             onClick={(event) => onClick(id, event)}
+            onContextMenu={(event) => openMenu(id, event)}
           >
             <NodeName name={getNodeName(plan, id)} look={looks[i] ?? 'plain'} />
             {details[i] && <small className="lane-detail">{details[i]}</small>}

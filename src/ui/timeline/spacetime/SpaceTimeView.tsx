@@ -53,6 +53,8 @@ function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCaus
     .join(' ')
 }
 
+const toUsageHint = (text: string) => <span className="usage-hint">{text}</span>
+
 export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const player = usePlayer()
   const { version } = usePreviewState()
@@ -84,7 +86,8 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
     if (viewRef.current) downloadDiagram(player, model, viewRef.current, format)
   }
 
-  const selection = useUiStore((ui) => ui.selection)
+  // A menu selects its target, but must not change the picture in which the user has just clicked.
+  const selection = useUiStore((ui) => (ui.menu ? null : ui.selection))
   const picked = useDiagramSelection((state) => state.picked)
   const [hovered, setHovered] = useState<number>()
   const eventId = picked?.selection === selection ? picked?.id : findSelectedEvent(selection, model)
@@ -110,11 +113,10 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
   const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
   const getHint = () => {
     if (!described && isFigure && (legend || !hasNamedEvents)) return describeFigure(timeline, model, isCausal)
-    if (!described)
-      return hasNamedEvents
-        ? 'Select two events to see whether they are ordered or concurrent.'
-        : 'Select an event to highlight its possible causes and effects.'
-    if (named) return canCompare && !order && 'Select another event to compare the two.'
+    if (!described && hasNamedEvents)
+      return toUsageHint('Select two events to see whether they are ordered or concurrent.')
+    if (!described) return toUsageHint('Select an event to highlight its possible causes and effects.')
+    if (named) return canCompare && !order && toUsageHint('Select another event to compare the two.')
     return isSelected && describeConcurrentEvents(model, cone)
   }
   const chart = {

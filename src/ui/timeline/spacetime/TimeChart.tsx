@@ -14,6 +14,7 @@ import {
   DEFAULT_SPACE_TIME_SIZES,
   withFullSizeLanes,
 } from './sizes.ts'
+import { useArrowMenu } from './faults/arrow-menu.ts'
 
 /** The timeline's space-time diagram: in real time, with an axis that zooms. */
 export function TimeChart(props: ChartProps) {
@@ -48,6 +49,7 @@ export function TimeChart(props: ChartProps) {
     [scale, left, right, repeatLabelX, labelRight, lanes, laneSpacing, firstLaneY, lanesHeight, hidesRoutine],
   )
 
+  const arrowMenu = useArrowMenu(player, () => ({ model, coords, until: getFurthestPlayedMoment(player).at }))
   const selectedAt = cone && model.trace[cone.id]?.at
   return (
     <ZoomableTimePane
@@ -63,6 +65,7 @@ export function TimeChart(props: ChartProps) {
         hitTest: (point, radius) => findEventAtPoint(model, coords, getFurthestPlayedMoment(player).at, point, radius),
         onSelect,
         onHover,
+        ...arrowMenu,
       }}
     >
       <DiagramLayers {...props} {...{ coords, reveal }} fontSize={sizes.fontSize} />

@@ -2,7 +2,7 @@ import { getRoundAt, getRoundStart } from '#core/engine/protocol/round-schedule.
 import type { RoundSchedule } from '#core/engine/protocol/system-model.ts'
 import { isByzantineTurn } from '#runtime/player/byzantine-turns.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { Icon } from '#ui/components/Icon.tsx'
+import { ToolButton } from '#ui/stage/tools/ToolButton.tsx'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 
 /** Goes to the next round and on until its messages have left their senders, unless a traitor must act first. */
@@ -24,15 +24,11 @@ export function NextRoundButton() {
   const isOver = usePlayerSelector(() => schedule && getRoundAt(schedule, player.getState().at) > schedule.count)
   return (
     schedule && (
-      <button
-        type="button"
-        className="tool disabled:opacity-50"
+      <ToolButton
+        command={{ label: 'Next round', icon: 'steps' }}
         disabled={isOver}
         onClick={() => goToNextRound(player, schedule)}
-      >
-        <Icon name="steps" size={22} />
-        <span className="leading-none">Next round</span>
-      </button>
+      />
     )
   )
 }

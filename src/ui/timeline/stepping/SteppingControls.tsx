@@ -20,7 +20,7 @@ const targets: readonly SeekUntilCondition[] = ['broken', 'leader', 'quiet']
 
 export function SteppingControls() {
   const player = usePlayer()
-  const { canUndo, canRedo } = usePlayerState()
+  const { canRedo } = usePlayerState()
   const { protocol } = player.run().plan
   const hasEpochs = player
     .world()
@@ -52,9 +52,6 @@ export function SteppingControls() {
       </Group>
       <LoopGroup />
       <div className="flex gap-1 border-t border-line pt-2">
-        <Button className={softDisabledClass} aria-disabled={!canUndo} onClick={() => player.undo()}>
-          <Icon name="undo" size={18} /> Undo
-        </Button>
         <Button className={softDisabledClass} aria-disabled={!canRedo} onClick={() => player.redo()}>
           <Icon name="redo" size={18} /> Redo
         </Button>

@@ -95,7 +95,7 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
         }}
       >
         {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
-        <span id={hintId} className="timeline-hint">
+        <span id={hintId} className="timeline-hint usage-hint">
           ← → event · Shift + ← → significant event · Page Up/Down pause point · ↓ ↑ 10% of the run
         </span>
       </div>

@@ -42,7 +42,7 @@ describe('diffRunSetups', () => {
   })
 
   test('reports an added intervention and a disabled safety rule', () => {
-    expect(diffRunSetups(broken, fork)).toEqual([{ label: 'At 2.00 s', a: '–', b: 'Crash S2' }])
+    expect(diffRunSetups(broken, fork)).toEqual([{ label: 'At 2.00 s', a: '–', b: 'Kill S2' }])
     const rule = protocol.rules[0]!
     const without = createRunPlan({ ...base, rulesOff: [rule.id] }, protocol)
     expect(diffRunSetups(without, broken)).toEqual([{ label: `Rule: ${rule.title}`, a: 'off', b: 'on' }])

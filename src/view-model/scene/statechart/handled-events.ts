@@ -9,7 +9,7 @@ import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 interface RecentEvents {
   /** The last event that the node handled since it last started. */
   readonly last: HandledEvent | undefined
-  /** The last event that changed or re-entered a state. */
+  /** The last event that changed the node's state. */
   readonly change: HandledEvent | undefined
 }
 
@@ -27,9 +27,7 @@ export function getRecentStatechartEvents(timeline: Timeline, moment: RunMoment,
       return { last: last ?? change, change }
     }
     if (!isMachineEvent(event)) continue
-    const handled = last ? undefined : replayEvent(event, timeline)
-    last ??= handled
-    if (handled?.edges.some(transitionExitsState)) return { last, change: handled }
+    last ??= replayEvent(event, timeline)
     if (event.kind === 'start') break
   }
   return { last, change: undefined }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { nestedTestStatechart } from '#core/engine/testing/nested-machine.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
-import { getArrowLabelLines, getTransitionLabel, wrapWords } from './transition-arrows.ts'
+import { getArrowLabelLines } from './transition-arrows.ts'
 import { buildStatechartModel } from './model.ts'
 import type { StatechartBox } from './geometry.ts'
 import { layOutStatechart, statechartPixelSizes } from './layout.ts'
@@ -25,8 +25,8 @@ const isInside = (inner: StatechartBox, outer: StatechartBox): boolean =>
 
 describe.each(machines)('%s', (_name, machine, protocol) => {
   const chart = buildStatechartModel(machine, protocol)
-  const layout = layOutStatechart(chart)
-  const { states, arrows, anyStates, maxChars, width, height } = layout
+  const layout = layOutStatechart(chart, { width: Infinity, height: Infinity })
+  const { states, arrows, anyStates, style, width, height } = layout
   const bounds: StatechartBox = { x: width / 2, y: height / 2, width, height }
 
   test("places every state inside its parent, below the parent's title", () => {
@@ -88,8 +88,8 @@ describe.each(machines)('%s', (_name, machine, protocol) => {
     for (const { arrow, label, points } of arrows) {
       expect(points.length).toBeGreaterThan(1)
       for (const lines of [
-        getArrowLabelLines(arrow, maxChars),
-        ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
+        getArrowLabelLines(arrow, style),
+        ...arrow.transitions.map((transition) => getArrowLabelLines(arrow, style, transition)),
       ]) {
         expect(lines.length * statechartPixelSizes.lineHeight).toBeLessThanOrEqual(label.height)
         expect(Math.max(...lines.map(({ length }) => length)) * statechartPixelSizes.charWidth).toBeLessThanOrEqual(
@@ -100,10 +100,8 @@ describe.each(machines)('%s', (_name, machine, protocol) => {
   })
 })
 
-test.each(protocolMachines)(
-  "%s fits a phone's width, or else uses the shortest label lines",
-  (_name, machine, protocol) => {
-    const { width, maxChars } = layOutStatechart(buildStatechartModel(machine, protocol))
-    expect(width <= 390 || maxChars === 12).toBe(true)
-  },
-)
+test.each(protocolMachines)('%s fits a phone, or else has no labels', (_name, machine, protocol) => {
+  const room = { width: 390, height: 280 }
+  const { width, height, style } = layOutStatechart(buildStatechartModel(machine, protocol), room)
+  expect((width <= room.width && height <= room.height) || style.triggers === 'none').toBe(true)
+})

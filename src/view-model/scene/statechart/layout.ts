@@ -2,25 +2,25 @@ import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '
 import {
   buildTransitionArrows,
   getArrowLabelLines,
-  getTransitionLabel,
-  wrapWords,
+  getSelfArrowLines,
+  type LabelStyle,
   type TransitionArrow,
 } from './transition-arrows.ts'
-import type { StatechartState, DrawableStatechart } from './model.ts'
+import { getStateAndAncestors, type StatechartState, type DrawableStatechart } from './model.ts'
 import { translatePoint, type StatechartBox } from './geometry.ts'
 import type { Point } from '../layout/geometry.ts'
 
-/** Statechart dimensions in pixels, for 14 px state names and 12 px labels. */
+/** Statechart dimensions in pixels, for 14 px state names and 13 px labels. */
 export const statechartPixelSizes = {
+  font: 13,
   lineHeight: 15,
   /** Average character width in an arrow's label, and in a state's name. */
-  charWidth: 5.9,
+  charWidth: 6.4,
   nameCharWidth: 7.4,
-  minWidth: 88,
-  padding: 14,
-  /** Height of a state: its name, with space below it for the word `now`. */
-  stateHeight: 48,
-  titleHeight: 30,
+  minWidth: 64,
+  padding: 10,
+  /** The height of the row with a state's name. */
+  titleHeight: 28,
   anyStateHeight: 24,
   dot: 10,
 } as const
@@ -28,6 +28,9 @@ export const statechartPixelSizes = {
 export interface PlacedStatechartState extends StatechartBox {
   readonly state: StatechartState
   readonly selfArrows: readonly TransitionArrow[]
+  readonly selfLines: readonly string[]
+  /** The nested states that are not drawn. The box has a last line for the name of the current one. */
+  readonly folded: readonly StatechartState[]
 }
 
 export interface PlacedTransitionArrow {
@@ -45,8 +48,7 @@ interface PseudoState extends StatechartBox {
 export interface StatechartLayout {
   readonly width: number
   readonly height: number
-  /** Maximum characters per line of an arrow's label. */
-  readonly maxChars: number
+  readonly style: LabelStyle
   /** The states with their positions, parents before their children. */
   readonly states: readonly PlacedStatechartState[]
   readonly arrows: readonly PlacedTransitionArrow[]
@@ -56,25 +58,48 @@ export interface StatechartLayout {
   readonly anyStates: readonly PseudoState[]
 }
 
-/** The preferred maximum width in pixels, which fits a phone. */
-const TARGET_WIDTH = 386
-const lineLengths = [24, 20, 16, 12]
+export type StatechartRoom = Pick<StatechartBox, 'width' | 'height'>
 
-/**
- * Lays out a statechart, wrapping its labels until it fits a phone. If that is not enough, it lays out the innermost states from
- * left to right, which suits a state with many successors. If nothing fits, it uses the narrowest layout.
- */
-export function layOutStatechart(chart: DrawableStatechart): StatechartLayout {
+interface LayoutStyle extends LabelStyle {
+  /** The direction of the innermost states. Left to right suits a state with many successors. */
+  readonly direction: 'TB' | 'LR'
+  /** Whether a compound state is drawn without its nested states. */
+  readonly isFolded: boolean
+  readonly hasLongArrows?: boolean
+}
+
+/** The most detailed level is first. */
+const detailLevels = [
+  { triggers: 'all', isFolded: false },
+  { triggers: 'main', isFolded: false },
+  { triggers: 'main', isFolded: true },
+  { triggers: 'none', isFolded: false },
+  { triggers: 'none', isFolded: true },
+] as const
+
+const styles = detailLevels.flatMap((level): readonly LayoutStyle[] => {
+  const lineLengths = level.triggers === 'none' ? [0] : [24, 18, 12]
+  return (['TB', 'LR'] as const).flatMap((direction) =>
+    lineLengths.map((maxChars) => ({ ...level, direction, maxChars })),
+  )
+})
+
+/** Returns the most detailed layout that fits the room, or else the layout that overflows least. Text never shrinks. */
+export function layOutStatechart(chart: DrawableStatechart, room: StatechartRoom): StatechartLayout {
   const arrows = buildTransitionArrows(chart)
-  let narrowest: StatechartLayout | undefined
-  for (const rankdir of ['TB', 'LR'] as const) {
-    for (const maxChars of lineLengths) {
-      const candidate = layOutScope(chart, arrows, null, maxChars, rankdir)
-      if (candidate.width <= TARGET_WIDTH) return candidate
-      if (!narrowest || candidate.width <= narrowest.width) narrowest = candidate
+  const getOverflow = ({ width, height }: StatechartLayout) =>
+    Math.max(0, width - room.width) + Math.max(0, height - room.height)
+
+  const tooLarge: StatechartLayout[] = []
+  for (const style of styles) {
+    const candidate = layOutScope(chart, arrows, null, style)
+    if (getOverflow(candidate) === 0) {
+      const spacious = layOutScope(chart, arrows, null, { ...style, hasLongArrows: true })
+      return getOverflow(spacious) === 0 ? spacious : candidate
     }
+    tooLarge.push(candidate)
   }
-  return narrowest as StatechartLayout
+  return tooLarge.reduce((best, other) => (getOverflow(other) < getOverflow(best) ? other : best))
 }
 
 /**
@@ -85,18 +110,17 @@ function layOutScope(
   chart: DrawableStatechart,
   arrows: readonly TransitionArrow[],
   scope: string | null,
-  maxChars: number,
-  innermostRankdir: 'TB' | 'LR',
+  style: LayoutStyle,
 ): StatechartLayout {
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>({ multigraph: true })
   const isInnermost = chart.states.every(({ parent, children }) => parent !== scope || children.length === 0)
   graph.setGraph({
-    rankdir: isInnermost ? innermostRankdir : 'TB',
+    rankdir: isInnermost ? style.direction : 'TB',
     nodesep: 8,
-    edgesep: 4,
-    ranksep: 16,
-    marginx: 2,
-    marginy: 6,
+    edgesep: style.triggers === 'none' ? 14 : 4,
+    ranksep: style.hasLongArrows ? 36 : 20,
+    marginx: 4,
+    marginy: 4,
   })
   const any = `any state of ${scope ?? 'the machine'}`
   const dot = `initial state of ${scope ?? 'the machine'}`
@@ -104,10 +128,13 @@ function layOutScope(
     .filter(({ parent }) => parent === scope)
     .map((state) => {
       const selfArrows = arrows.filter(({ from, to }) => from === state.id && to === state.id)
-      const inner =
-        state.children.length > 0 ? layOutScope(chart, arrows, state.id, maxChars, innermostRankdir) : undefined
-      graph.setNode(state.id, getStateSize(state, selfArrows, inner))
-      return { state, selfArrows, inner }
+      const selfLines = getSelfArrowLines(selfArrows, style)
+      const folded = style.isFolded ? listNestedLeaves(chart, state) : []
+      const isOpen = state.children.length > 0 && !style.isFolded
+      const inner = isOpen ? layOutScope(chart, arrows, state.id, style) : undefined
+      const content = { state, selfArrows, selfLines, folded }
+      graph.setNode(state.id, getStateSize(content, inner))
+      return { content, inner }
     })
   const own = arrows.filter((arrow) => arrow.scope === scope && arrow.from !== arrow.to)
   if (own.some(({ from }) => from === null)) {
@@ -116,7 +143,7 @@ function layOutScope(
       height: statechartPixelSizes.anyStateHeight,
     })
   }
-  for (const arrow of own) graph.setEdge(arrow.from ?? any, arrow.to, getLabelSize(arrow, maxChars), arrow.id)
+  for (const arrow of own) graph.setEdge(arrow.from ?? any, arrow.to, getLabelSize(arrow, style), arrow.id)
   const initial = chart.initials.find(({ parent }) => parent === scope)
   if (initial) {
     graph.setNode(dot, { width: statechartPixelSizes.dot, height: statechartPixelSizes.dot })
@@ -132,8 +159,8 @@ function layOutScope(
   const scopeLayout: StatechartLayout = {
     width,
     height,
-    maxChars,
-    states: children.map(({ state, selfArrows }) => ({ state, selfArrows, ...boxOf(state.id) })),
+    style,
+    states: children.map(({ content }) => ({ ...content, ...boxOf(content.state.id) })),
     arrows: own.map((arrow) => {
       const edge = graph.edge(arrow.from ?? any, arrow.to, arrow.id)
       const { x = 0, y = 0, width: labelWidth = 0, height: labelHeight = 0, points = [] } = edge
@@ -142,38 +169,48 @@ function layOutScope(
     initialDots: initial ? [{ id: dot, ...boxOf(dot), points: graph.edge(dot, initial.target).points ?? [] }] : [],
     anyStates: graph.hasNode(any) ? [{ id: any, ...boxOf(any) }] : [],
   }
-  return children.reduce((result, { state, inner, selfArrows }) => {
+  return children.reduce((result, { content: { state, selfLines }, inner }) => {
     if (!inner) return result
     const box = boxOf(state.id)
     const corner = {
       x: box.x - inner.width / 2,
-      y:
-        box.y - box.height / 2 + statechartPixelSizes.titleHeight + selfArrows.length * statechartPixelSizes.lineHeight,
+      y: box.y - box.height / 2 + statechartPixelSizes.titleHeight + selfLines.length * statechartPixelSizes.lineHeight,
     }
     return mergeLayouts(result, inner, corner)
   }, scopeLayout)
 }
 
+const listNestedLeaves = (chart: DrawableStatechart, outer: StatechartState): readonly StatechartState[] =>
+  chart.states.filter(
+    ({ id, children }) =>
+      children.length === 0 && id !== outer.id && getStateAndAncestors(chart, id).includes(outer.id),
+  )
+
 function getStateSize(
-  state: StatechartState,
-  selfArrows: readonly TransitionArrow[],
+  { state, selfLines, folded }: Omit<PlacedStatechartState, keyof StatechartBox>,
   inner: StatechartLayout | undefined,
 ): NodeLabel {
-  const { charWidth, nameCharWidth, padding, lineHeight, titleHeight, stateHeight, minWidth } = statechartPixelSizes
-  const labels = selfArrows.flatMap(({ transitions }) => transitions.map((edge) => `↻ ${getTransitionLabel(edge)}`))
-  const textWidth = Math.max(state.name.length * nameCharWidth, ...labels.map((label) => label.length * charWidth))
-  const width = Math.max(textWidth + 2 * padding, inner?.width ?? minWidth)
-  return { width, height: (inner ? inner.height + titleHeight : stateHeight) + selfArrows.length * lineHeight }
+  const { charWidth, nameCharWidth, padding, lineHeight, titleHeight, minWidth } = statechartPixelSizes
+  const texts = [...selfLines, ...folded.map(({ name }) => name)]
+  const textWidth = Math.max(state.name.length * nameCharWidth, ...texts.map((text) => text.length * charWidth))
+  const lineCount = selfLines.length + (folded.length > 0 ? 1 : 0)
+
+  return {
+    width: Math.max(textWidth + 2 * padding, inner?.width ?? minWidth),
+    height: titleHeight + lineCount * lineHeight + (inner?.height ?? 0),
+  }
 }
 
 /** Returns a label size that fits every text the arrow can show. */
-function getLabelSize(arrow: TransitionArrow, maxChars: number): EdgeLabel {
+function getLabelSize(arrow: TransitionArrow, style: LabelStyle): EdgeLabel {
+  if (style.triggers === 'none') return { width: 0, height: 0 }
+
   const texts = [
-    getArrowLabelLines(arrow, maxChars),
-    ...arrow.transitions.map((transition) => wrapWords(getTransitionLabel(transition), maxChars)),
+    getArrowLabelLines(arrow, style),
+    ...arrow.transitions.map((transition) => getArrowLabelLines(arrow, style, transition)),
   ]
   return {
-    width: Math.max(...texts.flat().map((line) => line.length)) * statechartPixelSizes.charWidth + 8,
+    width: Math.max(...texts.flat().map((line) => line.length)) * statechartPixelSizes.charWidth + 4,
     height: Math.max(...texts.map((lines) => lines.length)) * statechartPixelSizes.lineHeight + 2,
     labelpos: 'c',
   }

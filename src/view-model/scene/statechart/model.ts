@@ -109,6 +109,19 @@ export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, lea
   return [state.id, ...(state.parent === null ? [] : getStateAndAncestors(chart, state.parent))]
 }
 
+/** Removes the transitions with these guards, and the simple states that only those transitions lead to. */
+export function omitGuardedTransitions(chart: StatechartModel, guards: readonly string[]): StatechartModel {
+  const kept = chart.transitions.filter(({ edge }) => !guards.includes(edge.guard as string))
+  if (kept.length === chart.transitions.length) return chart
+
+  const isEntered = (id: string) =>
+    chart.initials.some(({ target }) => target === id) || kept.some(({ from, to }) => to === id && from !== id)
+
+  const states = chart.states.filter(({ id, children }) => children.length > 0 || isEntered(id))
+  const transitions = kept.filter(({ from }) => from === null || states.some(({ id }) => id === from))
+  return { ...chart, states, transitions }
+}
+
 /** Formats a transition's event and guard: `vote [vote granted]`, `[has majority]`, `heartbeat, otherwise`. */
 export function formatTransitionTrigger({ event, guard, otherwise }: StatechartTransition): string {
   const trigger = event ?? ''

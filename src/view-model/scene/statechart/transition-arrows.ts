@@ -44,25 +44,60 @@ function getArrowEnds(
   return entered === undefined ? undefined : { scope, from: source[depth] ?? null, to: entered }
 }
 
-export const getTransitionLabel = ({ event, guard, otherwise }: DrawableTransition): string =>
+const getTransitionLabel = ({ event, guard, otherwise }: DrawableTransition): string =>
   event ?? `[${guard ?? (otherwise ? 'else' : 'immediately')}]`
 
-/** Returns an arrow's label: each event with its guard. Several events with the same guard are listed as that guard. */
-export function getArrowLabelLines({ transitions }: TransitionArrow, maxChars: number): readonly string[] {
-  const labels = transitions.map((transition) => {
+export interface LabelStyle {
+  /** Which of an arrow's triggers its label names. */
+  readonly triggers: 'all' | 'main' | 'none'
+  readonly maxChars: number
+}
+
+/** Returns an arrow's label. If one of its transitions was just `taken`, the label names only that transition. */
+export function getArrowLabelLines(
+  arrow: TransitionArrow,
+  { triggers, maxChars }: LabelStyle,
+  taken?: DrawableTransition,
+): readonly string[] {
+  if (triggers === 'none') return []
+  if (taken) return wrapWords(getTransitionLabel(taken), maxChars)
+
+  const text = triggers === 'all' ? formatAllTriggers(arrow) : formatMainTrigger(arrow)
+  return text.split('\n').flatMap((line) => wrapWords(line, maxChars))
+}
+
+/** Lists each event with its guard. Several events with the same guard are listed as that guard. */
+const listTriggers = ({ transitions }: TransitionArrow): readonly string[] =>
+  transitions.map((transition) => {
     const { event, guard } = transition
-    const isShared = transitions.some((other) => other.guard === guard && other.event !== event)
     if (guard === null) return getTransitionLabel(transition)
+
+    const isShared = transitions.some((other) => other.guard === guard && other.event !== event)
     return event === null || isShared ? `[${guard}]` : `${event}\n[${guard}]`
   })
-  return [...new Set(labels)]
-    .join(',\n')
-    .split('\n')
-    .flatMap((text) => wrapWords(text, maxChars))
+
+const formatAllTriggers = (arrow: TransitionArrow): string => [...new Set(listTriggers(arrow))].join(',\n')
+
+/** Names the most frequent trigger. An ellipsis stands for its guard and for the other triggers. */
+function formatMainTrigger(arrow: TransitionArrow): string {
+  const names = listTriggers(arrow).map((trigger) => trigger.split('\n')[0] ?? '')
+  const count = (name: string) => names.filter((other) => other === name).length
+  const [main = ''] = names.toSorted((a, b) => count(b) - count(a))
+
+  return main === formatAllTriggers(arrow) ? main : `${main}…`
+}
+
+export const getSelfTransitionLabel = (transition: DrawableTransition): string => `↻ ${getTransitionLabel(transition)}`
+
+/** Returns the lines that list a state's self-transitions below its name. */
+export function getSelfArrowLines(arrows: readonly TransitionArrow[], { triggers }: LabelStyle): readonly string[] {
+  if (triggers === 'none') return []
+
+  return [...new Set(arrows.flatMap(({ transitions }) => transitions.map(getSelfTransitionLabel)))]
 }
 
 /** Wraps text at spaces into lines of at most `maxChars` characters. A longer word gets its own line. */
-export function wrapWords(text: string, maxChars: number): readonly string[] {
+function wrapWords(text: string, maxChars: number): readonly string[] {
   const lines: string[] = []
   for (const word of text.split(' ')) {
     const line = lines.pop()

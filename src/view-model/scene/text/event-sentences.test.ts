@@ -216,7 +216,7 @@ describe('formatting helpers', () => {
     )
     expect(labels).toMatchInlineSnapshot(`
       [
-        "Crash S1",
+        "Kill S1",
         "Restart S1",
         "Wipe S1’s disk",
         "Pause S1",

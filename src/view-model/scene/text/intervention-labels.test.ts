@@ -10,7 +10,7 @@ test('puts a unit that is a noun into the singular after 1', () => {
 
 test('names the leader in words', () => {
   const { plan } = runDefaultScenario([])
-  expect(describeIntervention({ atMs: 0, do: 'crash', node: '@leader' }, plan)).toBe('Crash the leader')
+  expect(describeIntervention({ atMs: 0, do: 'crash', node: '@leader' }, plan)).toBe('Kill the leader')
   expect(describeIntervention({ atMs: 0, do: 'cut', from: 'n2', to: '@leader' }, plan)).toBe('Cut S2 ↔ the leader')
 })
 
@@ -20,7 +20,7 @@ test.each([
   ['@follower12', 'follower 12'],
   ['@leader2', 'group 2’s leader'],
 ])('names %s in words', (node, name) => {
-  expect(describeIntervention({ atMs: 0, do: 'crash', node }, runDefaultScenario([]).plan)).toBe(`Crash ${name}`)
+  expect(describeIntervention({ atMs: 0, do: 'crash', node }, runDefaultScenario([]).plan)).toBe(`Kill ${name}`)
 })
 
 test('an editable request names its server', () => {

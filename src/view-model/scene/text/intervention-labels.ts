@@ -17,7 +17,7 @@ const roundDuration = (ms: number) => (ms < 100 ? Number(ms.toPrecision(3)) : Ma
 const formatSignedMs = (ms: number) => `${ms < 0 ? '−' : '+'}${formatMs(Math.abs(ms))}`
 
 const lifecycleLabels = {
-  crash: (node: string) => `Crash ${node}`,
+  crash: (node: string) => `Kill ${node}`,
   restart: (node: string) => `Restart ${node}`,
   wipe: (node: string) => `Wipe ${node}’s disk`,
   pause: (node: string) => `Pause ${node}`,
@@ -31,15 +31,15 @@ export const isCrashWhileSending = (
 ): intervention is InterventionOf<'crash'> & { readonly reaching: readonly string[] } =>
   intervention?.do === 'crash' && intervention.reaching !== undefined
 
-/** Returns an imperative label for an intervention: `Crash S1`, `Cut S1 ↔ S2`. */
+/** Returns an imperative label for an intervention: `Kill S1`, `Cut S1 ↔ S2`. */
 export function describeIntervention(intervention: Intervention, plan: RunPlan): string {
   const name = (id: string) => getNodeName(plan, id)
   const node = 'node' in intervention ? name(intervention.node ?? '') : ''
   if (isCrashWhileSending(intervention)) {
     const nodes = formatList(intervention.reaching.map(name))
     return nodes === ''
-      ? `Crash ${node} while sending, reaching no node`
-      : `Crash ${node} while sending, sent only to ${nodes}`
+      ? `Kill ${node} while sending, reaching no node`
+      : `Kill ${node} while sending, sent only to ${nodes}`
   }
   if (isLifecycleIntervention(intervention)) return lifecycleLabels[intervention.do](node)
   if (isOnOffNodeFault(intervention))
@@ -147,7 +147,7 @@ export const formatComposedMessage = ({ type, parts, recipients }: InterventionO
   recipients: formatList(recipients.map((id) => getNodeName(plan, id))),
 })
 
-/** Returns one label for simultaneous interventions, such as `Crash S2, S3 and S4`. */
+/** Returns one label for simultaneous interventions, such as `Kill S2, S3 and S4`. */
 export function describeInterventionGroup(interventions: readonly Intervention[], plan: RunPlan): string {
   const [first, ...others] = interventions
   if (!first) return ''

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 const notUniform: Limit = {
   title: 'No uniform agreement',
-  text: 'Crash P1 while sending, so that no node hears it. Who has delivered?',
+  text: 'Kill P1 while sending, so that no node hears it. Who has delivered?',
   setUp: [click('Broadcast')],
   steps: [crashWhileSending('n1', [])],
   violates: 'uniform-agreement',
@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Every node relays a new message to all others, so a broadcast costs O(n²) messages.',
     },
     {
-      text: 'Crash P1 while sending, so that only P2 hears it. Do the others deliver?',
+      text: 'Kill P1 while sending, so that only P2 hears it. Do the others deliver?',
       setUp: [click('Broadcast')],
       steps: (nodes) => [
         crashWhileSending('n1', ['n2']),

@@ -41,7 +41,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} delivers its own message only when a majority of the nodes has it.',
     },
     {
-      text: 'Crash P1 while sending, so that no node hears it. Has P1 delivered?',
+      text: 'Kill P1 while sending, so that no node hears it. Has P1 delivered?',
       setUp: [click('Broadcast')],
       steps: [crashWhileSending('n1', [])],
       settleMs: 400,

@@ -63,7 +63,7 @@ export const scenario: Scenario = {
     textbook: 'Majority-ack uniform reliable broadcast',
     principle:
       'If fewer than half of the nodes crash, every majority contains a correct node. So a message that a majority has relayed reaches all correct nodes.',
-    goal: 'Keep A running. Crash other nodes so that A never delivers its own message.',
+    goal: 'Keep A running. Kill other nodes so that A never delivers its own message.',
     reached: {
       expect: [{ check: 'validity', holds: false }],
       faultsMax: 3,

@@ -97,7 +97,7 @@ export const scenario: Scenario = {
       settings: { 'tail-has-lease': null, 'resend-after-repair': null },
       may: { break: ['linearizable', 'sequential', 'read-your-writes'] },
     },
-    hint: 'A tail that is cut off from the other servers, but not from Ana, does not know that it has been replaced. One safety rule stops it from serving reads. Choose “Cut off from the other servers” in the tail’s menu.',
+    hint: 'A tail that is cut off from the other servers, but not from Ana, does not know that it has been replaced. One safety rule stops it from serving reads. Click the tail and choose “Cut off”.',
     because:
       'A read is up to date only if it comes from the current tail. A replaced tail that still serves reads misses the writes that the new tail acknowledges.',
     solution: [

@@ -154,7 +154,7 @@ export const scenario: Scenario = {
       { atMs: 3905, do: 'op', client: 'c2', to: 'n2', op: 'decrement', key: 'likes', value: 15 },
     ],
     notes:
-      'Look at the counter in the Node tab. With the safety rule off, it has one entry. With the rule on, it has one entry per replica, and a merge takes the maximum of each. Then compare the variant that adds up incoming values, where one duplicated message gives a total of 20. This CRDT preserves all increments, but other types still discard updates: a last-writer-wins register drops one of two concurrent writes, and an add-wins set overrides a concurrent removal.',
+      'Click a replica, choose “Show state” and look at its counter. With the safety rule off, it has one entry. With the rule on, it has one entry per replica, and a merge takes the maximum of each. Then compare the variant that adds up incoming values, where one duplicated message gives a total of 20. This CRDT preserves all increments, but other types still discard updates: a last-writer-wins register drops one of two concurrent writes, and an add-wins set overrides a concurrent removal.',
   },
   expect: [
     { check: 'acked-writes-survive', holds: false },

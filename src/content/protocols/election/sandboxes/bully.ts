@@ -77,7 +77,7 @@ export const sandbox: AlgorithmSandbox = {
   requests: [
     { label: 'Start election', create: (_count, world) => commandLowest('elect', world) },
     {
-      label: 'Crash coordinator',
+      label: 'Kill coordinator',
       // The lowest node detects the crash, which is the worst case.
       create: (_count, world) => commandLowest(findCoordinator(world) ? 'detect' : 'elect', world),
       createFaults(_count, world) {
@@ -97,8 +97,8 @@ export const sandbox: AlgorithmSandbox = {
       answer: '{node} wins, because no node with a higher id answers.',
     },
     {
-      text: 'Click Crash coordinator. Who takes over?',
-      steps: [click('Crash coordinator'), note('suspects'), note(['isHighest', 'getsNoAnswer'])],
+      text: 'Click Kill coordinator. Who takes over?',
+      steps: [click('Kill coordinator'), note('suspects'), note(['isHighest', 'getsNoAnswer'])],
       answer: '{node} takes over, because no node with a higher id answers.',
     },
     partition,

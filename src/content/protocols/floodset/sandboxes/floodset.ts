@@ -26,7 +26,7 @@ const partition: Limit = {
 
 const tooManyCrashes: Limit = {
   title: 'A crash in every round',
-  text: 'Set Number of rounds to 2. Crash S1 while sending to S2, then S2 while sending to S3.',
+  text: 'Set Number of rounds to 2. Kill S1 while sending to S2, then S2 while sending to S3.',
   knobs: { rounds: 2 },
   setUp: atStart,
   steps: [crashWhileSending('n1', ['n2']), note('floods', { round: 2 }), crashWhileSending('n2', ['n3'])],
@@ -61,7 +61,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'After f + 1 rounds, each node decides the minimum of its set W, here {value}.',
     },
     {
-      text: 'Crash S1 while sending, so that only S2 hears it. Do the others still agree?',
+      text: 'Kill S1 while sending, so that only S2 hears it. Do the others still agree?',
       setUp: atStart,
       steps: (servers) => [crashWhileSending('n1', ['n2']), ...repeat(Math.min(3, servers - 1), note('decides'))],
       settleMs: 1,

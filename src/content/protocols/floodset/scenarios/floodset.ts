@@ -80,7 +80,7 @@ export const scenario: Scenario = {
       faultKinds: ['crash'],
       may: {},
     },
-    hint: 'Pause in round 2, while the messages of S2 are in flight. Open the menu of S2, choose “Crash while sending”, and select one receiver.',
+    hint: 'Pause in round 2, while the messages of S2 are in flight. Click S2, choose “Kill while sending”, and select one receiver.',
     solution: bothCrashes,
     notes:
       'The variant “Two crashes, three rounds” repeats the attack with f + 1 rounds. Ask why a crash between two rounds never causes disagreement: all nodes then receive the same messages. With n = f + 1, only one node survives f crashes, so the bound does not show. Fischer and Lynch proved the bound for Byzantine faults, and Lynch’s book proves it for crashes. The variant “A slow node” breaks agreement without a crash, and leads to the FLP impossibility.',

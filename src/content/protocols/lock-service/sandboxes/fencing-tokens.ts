@@ -110,7 +110,7 @@ export const sandbox: AlgorithmSandbox = {
       steps: [click('Edit'), note('granted'), note('wrote')],
     },
     {
-      text: 'Use Ana’s menu to pause her just before her write. Resume her after Ben’s. Is hers stored?',
+      text: 'Before Ana’s write, select Ana, More, Pause. Resume her after Ben’s. Is hers stored?',
       setUp: [note('checked', { node: 'c1' }), wait(20)],
       steps: [...pauseAna, note('refused')],
       answer: 'The storage has seen token {seen}, so it rejects the request with token {token}.',

@@ -86,7 +86,7 @@ export const scenario: Scenario = {
       settings: {},
       may: { ask: ['abort'] },
     },
-    hint: 'A site’s menu can abort its transaction. One abort removes two edges of the cycle.',
+    hint: 'Click a site and abort its transaction. One abort removes two edges of the cycle.',
     because:
       'A deadlock is a cycle in the wait-for graph. An aborted transaction holds no locks and waits for none, so the others can commit.',
     solution: [{ atMs: 1000, do: 'op', node: 'n3', op: 'abort' }],

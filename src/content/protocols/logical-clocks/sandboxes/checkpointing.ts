@@ -55,7 +55,7 @@ export const sandbox: AlgorithmSandbox = {
     createLogicalClocksRequest('Checkpoint', 'checkpoint'),
     createLogicalClocksRequest('Send', 'send'),
     {
-      label: 'Crash and restart',
+      label: 'Kill and restart',
       create: () => [],
       createFaults(count, world) {
         const node = pickRunningServer(world, count - 1)

@@ -67,7 +67,7 @@ const noMajority: Limit = {
 
 const forgetfulAcceptor: Limit = {
   title: 'Acceptor loses its disk',
-  text: 'After Set up, S1 and S2 have accepted X. Wipe S2’s disk from its menu. What is chosen?',
+  text: 'After Set up, S1 and S2 have accepted X. Select S2, More, Wipe disk. What is chosen?',
   size: 3,
   setUp: [...atStart, { do: 'cut', from: 'n1', to: 'n3' }, note('accepts', { node: 'n2' })],
   steps: [{ do: 'wipe', node: 'n2' }],

@@ -89,7 +89,7 @@ export const scenario: Scenario = {
     principle:
       'A candidate becomes the leader with the votes of a majority. The leader commits a new entry once a majority stores it, so a slow minority does not delay the client.',
     notes:
-      'Follow entry 2 in the table of logs, and point out that each server has its own commit index. Then ask how many servers could crash without stopping the cluster. The answer is two, because the other three are still a majority. Crash the leader to lead into the scenario on leader election.',
+      'Follow entry 2 in the table of logs, and point out that each server has its own commit index. Then ask how many servers could crash without stopping the cluster. The answer is two, because the other three are still a majority. Kill the leader to lead into the scenario on leader election.',
   },
   expect: [
     { check: 'one-leader-per-term', holds: true },

@@ -100,7 +100,7 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'Each request goes to the server with the fewest open requests.',
     },
     {
-      text: 'Slow down S1 by 150 ms. Does it get as many requests as before?',
+      text: 'Select S1, More, Slow down, and enter 150 ms. Does S1 get as many requests as before?',
       setUp: atStart,
       steps: [slowServer],
       settleMs: 400,

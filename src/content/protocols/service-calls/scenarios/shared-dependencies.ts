@@ -95,7 +95,7 @@ export const scenario: Scenario = {
     textbook: 'Single point of failure (a shared dependency)',
     principle:
       'If all replicas depend on the same machine, that machine is a single point of failure, no matter how many replicas there are.',
-    goal: 'Crash one server early enough that all of Ana’s page requests time out. There are two machines that you could crash to achieve this.',
+    goal: 'Kill one server early enough that all of Ana’s page requests time out. There are two machines that you could kill to achieve this.',
     reached: {
       expect: [
         { measure: 'ok', max: 0, missed: 'Pages that loaded for Ana: {came}.' },

@@ -28,7 +28,7 @@ const partition: Limit = {
 
 const slowMember: Limit = {
   title: 'Slow member',
-  text: 'Set up shortens the suspicion timeout. Use S1’s menu to pause it. Is it declared dead?',
+  text: 'Set up shortens the suspicion timeout. Select S1, More, Pause. Is it declared dead?',
   knobs: { suspicionMs: 300 },
   steps: [{ do: 'pause', node: 'n1' }, note('gaveUp', { peer: 'n1' })],
   shows: ({ nodes }) => nodes.some(({ state }) => state.id === 'n1' && state.up === 'paused'),

@@ -1,5 +1,4 @@
-import { useEffect, useState } from 'react'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { useState } from 'react'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
 import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
@@ -8,25 +7,17 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useHighlight } from '#ui/state/useHighlight.ts'
-import { usePlayer, usePlayerState, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { buildNarration } from '../result/headline.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
-import type { CaptionProps } from '../result/ResultCaption.tsx'
+import { ReachedCaption, ResultCaption, type CaptionProps } from '../result/ResultCaption.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
-
-const ResultCaption = lazyComponent(() => import('../result/ResultCaption.tsx'), 'ResultCaption')
-const ReachedCaption = lazyComponent<'ReachedCaption', object>(
-  () => import('../result/ResultCaption.tsx'),
-  'ReachedCaption',
-)
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
 export function Caption(props: CaptionProps) {
   const workspace = useWorkspace()
   const explained = usePlayerSelector(() => findCaptionEdit(workspace))
-  const isSandbox = useSandboxSlug() !== undefined
-  useEffect(() => (isSandbox ? undefined : [ResultCaption, ReachedCaption].forEach(({ load }) => load())), [isSandbox])
   const isHintOpen = useIsGoalHintOpen()
   const hasGoal = useLearnerGoalText() !== undefined
   const { status, isPreview } = usePlayerState()
@@ -35,8 +26,8 @@ export function Caption(props: CaptionProps) {
 
   const narration = <NarrationCaption />
   // The result at the playhead, such as “No effect yet”, could contradict the verdict about the whole run.
-  if (isSolved) return status === 'playing' ? narration : <ReachedCaption fallback={narration} />
-  return explained ? <ResultCaption {...explained} {...props} fallback={narration} /> : narration
+  if (isSolved) return status === 'playing' ? narration : <ReachedCaption />
+  return explained ? <ResultCaption {...explained} {...props} /> : narration
 }
 
 /** Returns true if the attempt reaches the goal, or if the sample solution has played to its end. */

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
+import { prepareAnswers } from '../result/useFaultAnswer.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -22,8 +23,8 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
   kill: {
     task: 'Select a server to kill.',
-    byMouse: 'Click a server or press its number. Selecting a crashed server restarts it.',
-    byTouch: 'Tap a server. Tapping a crashed server restarts it.',
+    byMouse: 'Click a server or press its number.',
+    byTouch: 'Tap a server.',
   },
   skew: {
     task: 'Select a node to skew its clock.',
@@ -43,8 +44,8 @@ const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: st
     detail: 'Select a point between two nodes’ lines. The partition starts there, and you can drag both of its ends.',
   },
   kill: {
-    task: 'Select a point on a server’s line to crash it.',
-    detail: 'Then drag the crash. Just after a broadcast, it crashes while sending. A later click restarts it.',
+    task: 'Select a point on a server’s line to kill it.',
+    detail: 'Then drag the crash. Just after a broadcast, the server crashes while sending.',
   },
   skew: { task: 'Select a node to skew its clock.', detail: 'Select its name or its line.' },
 }
@@ -61,10 +62,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
-  useEffect(() => {
-    const { plan } = player.run()
-    void import('../result/useFaultAnswer.ts').then(({ prepareAnswers }) => prepareAnswers(plan))
-  }, [player])
+  useEffect(() => prepareAnswers(player.run().plan), [player])
   useUnchangedCaptionHeight()
   const onDiagram = useUiStore(({ hasArrows }) => (hasArrows ? diagramInstructions[tool] : undefined))
   function getDetail(): string {

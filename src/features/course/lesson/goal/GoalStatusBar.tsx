@@ -28,15 +28,12 @@ export function useLearnerGoalText(): string | undefined {
   return isGoalOpen && task ? task.say : undefined
 }
 
-/**
- * Shows in one line how the learner's attempt at the goal is going, with buttons such as Hint. `hasUndo` is set if the
- * caption has its own Undo button.
- */
-export function GoalStatusBar({ hasUndo = false }: { hasUndo?: boolean }) {
+/** Shows in one line how the learner's attempt at the goal is going, with buttons such as Hint. */
+export function GoalStatusBar() {
   const task = getCurrentGoal(useWorkspace())
   const isInExercise = useIsInExercise()
   if (useLearnerGoalText() === undefined) return null
-  return isInExercise && needsStudentId(task) ? <StudentIdPrompt /> : <GoalControls hasUndo={hasUndo} />
+  return isInExercise && needsStudentId(task) ? <StudentIdPrompt /> : <GoalControls />
 }
 
 /** Asks for the id that the student's variant is derived from. The student can close the form to watch the lesson. */
@@ -65,12 +62,12 @@ function showGoalPanel(): void {
   revealInspectorTab('evidence')
 }
 
-function GoalControls({ hasUndo }: { hasUndo: boolean }) {
+function GoalControls() {
   const workspace = useWorkspace()
   const { origin, isPreset } = workspace
   const task = getCurrentGoal(workspace)
   const { hint, solution, isExercise = false } = task ?? {}
-  const { narration, shown, canUndo, isPreview } = usePlayerState()
+  const { narration, shown, isPreview } = usePlayerState()
   const ownRun = findEditedAttemptIndex(workspace)
   const status = useGoalStatus()
   const isReached = hasReached(status)
@@ -79,9 +76,7 @@ function GoalControls({ hasUndo }: { hasUndo: boolean }) {
   }, [isReached, isPreview, isPreset, isExercise, origin.id])
   const isSolution = status.kind === 'solution'
   const isInExercise = useIsInExercise()
-  const isEdited = status.kind === 'attempt' && !status.isUntouched
   const showsLimits = status.kind === 'attempt' && status.isUntouched
-  const isRefused = status.kind === 'attempt' && status.state === 'disallowed'
   const isPanelShown = useUiStore((ui) => ui.tab === 'evidence' && !ui.drawer)
   const hasSidePanel = useUiStore((ui) => !ui.isEmbedded && !ui.isPresenting && !ui.hasProgramEditor)
   // The projector shows only the goal, because the status names controls on the students' screens.
@@ -94,11 +89,6 @@ function GoalControls({ hasUndo }: { hasUndo: boolean }) {
       {isInExercise && ownRun >= 0 && ownRun !== shown && (
         <Button variant="link" className="goal-action" onClick={() => switchToRun(workspace.player, ownRun)}>
           Back to your run
-        </Button>
-      )}
-      {isRefused && canUndo && !hasUndo && (
-        <Button variant="link" className="goal-action" onClick={() => workspace.player.undo()}>
-          Undo
         </Button>
       )}
       {!isPanelShown && !isReached && (
@@ -115,9 +105,9 @@ function GoalControls({ hasUndo }: { hasUndo: boolean }) {
           Hint
         </Button>
       )}
-      {(status.kind !== 'attempt' || (isEdited && !isReached)) && (
+      {status.kind !== 'attempt' && (
         <Button variant="link" className="goal-action" onClick={() => startGoalAttempt(workspace)}>
-          {isEdited ? 'Start over' : 'Start'}
+          Start
         </Button>
       )}
       {solution && !isReached && !isSolution && (

@@ -103,7 +103,7 @@ export const followGoalLimits = (workspace: Workspace): (() => void) =>
 
     const { plan } = workspace.player.run()
     const authored = getAuthoredRun(task.authored, plan).scenario
-    return createGoalEditRules({ goal: task.reached, authored }, plan.protocol)
+    return createGoalEditRules({ goal: task.reached, authored }, workspace.player)
   })
 
 const isUntouched = ({ plan }: Run, { authored }: GoalWithScenario): boolean =>

@@ -6,9 +6,6 @@ import {
   isUneditedRun,
   type UserScriptEdit,
 } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getShownRunEntry } from '#runtime/player/run-list.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
@@ -21,11 +18,11 @@ import { getCurrentGoal } from '../goal/current-goal.ts'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { getCaptionPlan } from './caption-edit.ts'
 import { buildNarration, toHeadline } from './headline.ts'
-import { playOriginalFromFirstEdit } from './original-run.ts'
 import { usePredictionFeedback } from './prediction.ts'
 import { PredictionPrompt } from './Prompts.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
-import { getEditsKey, useFaultAnswer } from './useFaultAnswer.ts'
+import { useFaultAnswer } from './useFaultAnswer.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -37,6 +34,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const workspace = useWorkspace()
   const { player, sharedScript } = workspace
   const { answer, isStale } = useFaultAnswer(explained)
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
   const getEdit = () => getUserScriptEdits(getCaptionPlan(workspace))[explained.index]
   const isPrepared = ({ intervention, isRemoved }: UserScriptEdit) => {
     const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
@@ -47,7 +45,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
     if (!edit) return buildNarration(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
 
-    return buildResultCaption(player, edit, answer, isPrepared(edit))
+    return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit), isPresenting })
   })
   const { heading, text, result, headline } = model
 
@@ -61,7 +59,6 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
   const isMain = result?.line === 'text'
   const edit = isMain ? getEdit() : undefined
-  const hasUndoLink = isSandbox && edit !== undefined && !isPrepared(edit) && hasChangedFaults(player)
   const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
   const kind = result?.kind
@@ -79,22 +76,16 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
       tone={tone}
       editIcon={tone === 'plain' ? icon : undefined}
       heading={
-        (heading || hasUndoLink || nextStep) && (
+        (heading || nextStep) && (
           <>
-            {heading}{' '}
-            {hasUndoLink && (
-              <Button variant="link" className="caption-link" onClick={() => player.undo()}>
-                Undo
-              </Button>
-            )}
-            {nextStep}
+            {heading} {nextStep}
           </>
         )
       }
       text={text}
       headline={headline}
       result={isMain && !isStale ? result.kind : undefined}
-      action={isEditedScenario ? <UndoButtons hasGoal={hasGoal} /> : <BigPlayButton />}
+      action={<BigPlayButton />}
     >
       {detail && (
         <p className="caption-detail" data-result={isMain ? undefined : result?.kind}>
@@ -102,7 +93,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
         </p>
       )}
       {offersPrediction && <PredictionPrompt />}
-      <GoalStatusBar hasUndo={isEditedScenario} />
+      <GoalStatusBar />
     </CaptionBox>
   )
 }
@@ -136,37 +127,7 @@ function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: stri
 }
 
 const ReachedBox = (props: Pick<ComponentProps<typeof CaptionBox>, 'heading' | 'text' | 'headline' | 'result'>) => (
-  <CaptionBox tone="plain" action={<UndoButtons hasGoal />} {...props}>
-    <GoalStatusBar hasUndo />
+  <CaptionBox tone="plain" action={<BigPlayButton />} {...props}>
+    <GoalStatusBar />
   </CaptionBox>
 )
-
-/** Returns true if the last edit has changed a fault. Undo would otherwise remove something that the caption does not name. */
-function hasChangedFaults(player: Player): boolean {
-  const before = player.session().past.at(-1)
-  return before !== undefined && getEditsKey(getShownRunEntry(before).run.plan) !== getEditsKey(player.run().plan)
-}
-
-/** A goal has Start over instead of Reset. */
-function UndoButtons({ hasGoal }: { hasGoal: boolean }) {
-  const workspace = useWorkspace()
-  const { player } = workspace
-  const { canUndo, at } = usePlayerState()
-  // At time 0 there is no earlier point to return to.
-  const hasStarted = at > 0
-  return (
-    <>
-      <BigPlayButton />
-      {canUndo && (
-        <Button variant="outline" onClick={() => player.undo()}>
-          Undo <span className="text-13 opacity-70 max-tablet:hidden">U</span>
-        </Button>
-      )}
-      {!hasGoal && (hasStarted || !canUndo) && (
-        <Button variant="outline" className="play-original" onClick={() => playOriginalFromFirstEdit(workspace)}>
-          Reset
-        </Button>
-      )}
-    </>
-  )
-}

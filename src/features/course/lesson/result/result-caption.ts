@@ -22,15 +22,17 @@ export function buildResultCaption(
   player: Player,
   edit: UserScriptEdit,
   answer: FaultAnswer | undefined,
-  isFromLink: boolean,
+  { isFromLink, isPresenting }: { readonly isFromLink: boolean; readonly isPresenting: boolean },
 ): ResultCaptionModel {
   const heading = describeEdit(player, edit, isFromLink)
   const result = findLatestResult(player, answer)
   const isPending = result === undefined || result.kind === 'pending'
   if (isPending && isPausedAt(player, edit))
-    return toPending(heading, 'The run is paused. Add more faults, or press Play.')
+    return isPresenting
+      ? toPending('', heading)
+      : toPending(heading, 'The run is paused. Add more faults, or press Play.')
 
-  const limit = findLimit(player, answer)
+  const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
 
   const earlier = `Earlier, at ${formatTime(result.since, player.run().plan)}.`
@@ -126,7 +128,7 @@ function isPast(player: Player, result: Result): boolean {
 }
 
 /** Says what a scenario's answer does not cover. */
-function findLimit(player: Player, answer: FaultAnswer | undefined): Remark | undefined {
+function findLimit(player: Player, answer: FaultAnswer | undefined, isPresenting: boolean): Remark | undefined {
   const { plan } = player.run()
   if (!answer || isEndlessRun(plan)) return undefined
 
@@ -135,5 +137,6 @@ function findLimit(player: Player, answer: FaultAnswer | undefined): Remark | un
     return toRemark(`This run is long, so what your change does after ${formatTime(answer.until, plan)} is not known.`)
 
   const isCutShort = answer.isCutShort && isPlayheadAtEnd(player.session())
-  return isCutShort ? toRemark('The run ends too soon to show the whole effect. Press Play to continue it.') : undefined
+  const hint = !isPresenting && 'Press Play to continue it.'
+  return isCutShort ? toRemark(join('The run ends too soon to show the whole effect.', hint)) : undefined
 }

@@ -17,7 +17,7 @@ import { setHighlightSources } from '#ui/state/highlight.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 
 /** Identifies the edits that can have a result. */
-export const getEditsKey = memoizeWeak((plan: RunPlan) =>
+const getEditsKey = memoizeWeak((plan: RunPlan) =>
   JSON.stringify(plan.script.filter((entry) => (isEndlessRun(plan) ? isFaultOrRepair(entry) : entry.do !== 'op'))),
 )
 

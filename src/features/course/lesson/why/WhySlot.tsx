@@ -15,10 +15,10 @@ export function WhySlot() {
   const isOfRun = why?.player === player && hasSameEvents(getShownRunEntry(why.origin).run.plan, player.run().plan)
   useEffect(() => (isOfRun ? undefined : dismissWhy()), [why, isOfRun])
 
-  const inspectorKey = useUiStore((ui) =>
-    JSON.stringify([ui.tab, ui.isInspectorOpen, ui.tab === 'node' && ui.selection]),
-  )
-  useEffect(() => dismissWhy, [inspectorKey])
+  const inspectorKey = useUiStore((ui) => JSON.stringify([ui.tab, ui.isInspectorOpen]))
+  // Show state makes a new selection, even if the Node tab behind Why? already has that node.
+  const nodeTabSelection = useUiStore((ui) => ui.tab === 'node' && ui.selection)
+  useEffect(() => dismissWhy, [inspectorKey, nodeTabSelection])
 
   return isOfRun && <WhyPanel why={why} />
 }

@@ -5,6 +5,7 @@ import { MAX_STEPS } from '#practice/questions/executions/steps.ts'
 import type { ExecutionTask } from '#practice/questions/executions/task.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
+import { ResetButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -33,8 +34,16 @@ export function ExecutionCaption({ children }: { children: ReactNode }) {
   return draft && task && !hasTool ? <TargetStatus {...{ draft, task }} /> : children
 }
 
+export function ExecutionResetButton() {
+  const { player, origin } = useWorkspace()
+  const reset = () => {
+    player.editSetup(origin)
+    player.play()
+  }
+  return <ResetButton onReset={reset} />
+}
+
 function TargetStatus({ draft, task }: { draft: ExecutionDraft; task: ExecutionTask }) {
-  const { origin } = useWorkspace()
   const player = usePlayer()
   const plan = useSyncExternalStore(player.subscribe, () => player.run().plan)
   const forbidden = useMemo(() => describeForbiddenChange(task, plan), [task, plan])
@@ -49,14 +58,10 @@ function TargetStatus({ draft, task }: { draft: ExecutionDraft; task: ExecutionT
     // After a forbidden change, the answer stays as it was before.
     if (!forbidden) saveDraft({ ...draft, steps: steps.slice(0, MAX_STEPS), isPending: true })
   }, [draft, forbidden, steps])
-  const startOver = () => {
-    player.editSetup(origin)
-    player.play()
-  }
   const problem = forbidden ?? replay.problem
   const isReached = !problem && replay.isReached
   const status = problem
-    ? `This run does not count. ${problem} Undo that, or start over.`
+    ? `This run does not count. ${problem} Click Undo or Reset.`
     : isReached
       ? `✓ You reached the target in step ${replay.stepCount}.`
       : 'Pick the next step, until all of this is true:'
@@ -76,9 +81,6 @@ function TargetStatus({ draft, task }: { draft: ExecutionDraft; task: ExecutionT
         )}
       </div>
       <p>
-        <Button variant="link" onClick={startOver}>
-          Start over
-        </Button>
         <Button variant={isReached ? 'filled' : 'outline'} onClick={() => navigate(draft.page)}>
           Back to the question
         </Button>

@@ -28,8 +28,7 @@ export function GuaranteeStatusList() {
       {!hasStarted && !hasGoal && (
         <IfEditable>
           <p className="border-t border-line pt-4 text-muted">
-            Press Play, or inject a fault yourself: press and hold a server, swipe a message away, or draw a line
-            between servers.
+            Press Play, or click a server or a message to inject a fault.
           </p>
         </IfEditable>
       )}

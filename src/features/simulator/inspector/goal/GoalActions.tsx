@@ -1,59 +1,35 @@
 import { useId, useState } from 'react'
-import { getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
+import { mayAddFault } from '#core/checkers/learner-goal.ts'
 import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { NumberInput } from '#ui/components/ProtocolKnobs.tsx'
 import { Select } from '#ui/components/Select.tsx'
-import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
-import type { InterventionMenuAction } from '#ui/stage/input/actions/menu-action.ts'
-import { LinkFaults, NodeFaults, PartitionForm, useNodeOptions } from '#ui/stage/menu/FaultsPanel.tsx'
 import { openTraitorTab } from '#ui/state/actions/traitor.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { applyToMessage, isGoalAction, listMessageOptions } from './goal-actions.ts'
+import { applyToMessage, listMessageOptions } from './message-options.ts'
+import { describeNextClick } from './next-click.ts'
 
-const LINK_FAULTS = ['cut', 'slowLink', 'lossy', 'bandwidth'] as const
-/** With more kinds of fault than this, their forms would bury the goal. The Faults drawer has them all. */
-const MAX_LISTED_KINDS = 3
+/** A goal that allows more kinds of fault than this is not about messages, so its list of messages is folded. */
+const MAX_MESSAGE_GOAL_KINDS = 3
 
-/** The forms for the faults and requests that a goal allows. */
+/** Says where to act, and helps to find the right time or message. The actions themselves are in the figure's menus. */
 export function GoalActions({ goal }: { goal: LearnerGoalSpec }) {
-  const hasManyFaults = goal.faultsMax !== 0 && (goal.faultKinds?.length ?? Infinity) > MAX_LISTED_KINDS
-  const listed = hasManyFaults ? { ...goal, faultsMax: 0 } : goal
-
-  const player = usePlayer()
-  const nodes = useNodeOptions()
-  const isOffered = (action: InterventionMenuAction) => isGoalAction(action, listed, player.run().plan)
-  const actors = usePlayerSelector(() =>
-    nodes.filter(({ id }) => getPanelActions({ kind: 'node', id }, player).some(isOffered)),
-  )
+  const nextClick = usePlayerSelector((player) => describeNextClick(goal, player))
 
   const messageFault = (['hold', 'drop'] as const).find((kind) => mayAddFault(goal, kind))
-  const hasMessageForm = messageFault && !hasManyFaults
-  const hasPartitionForm = mayAddFault(listed, 'partition') || getPermission(goal, 'partition') === 'alter'
-  const hasLinkForm = !hasMessageForm && LINK_FAULTS.some((kind) => mayAddFault(listed, kind))
+  const isAboutMessages = messageFault && (goal.faultKinds?.length ?? Infinity) <= MAX_MESSAGE_GOAL_KINDS
 
   const { ask = [], change = [] } = goal.may ?? {}
-  const usesPlayhead = !hasMessageForm && (goal.faultsMax !== 0 || ask.length + change.length > 0)
+  const usesPlayhead = !isAboutMessages && (goal.faultsMax !== 0 || ask.length + change.length > 0)
   return (
-    <div className="my-2 flex flex-col gap-2 [&_li_span:first-child]:font-semibold [&_li_span:first-child]:underline [&>section]:mb-0">
+    <div className="my-2 flex flex-col gap-2">
       {usesPlayhead && <PlayheadField />}
-      {hasMessageForm && <MessageForm kind={messageFault} />}
-      {actors.length > 0 && <NodeFaults title="Actions of a node" nodes={actors} isOffered={isOffered} isBlank />}
-      {actors.length === 0 && ask.length > 0 && (
-        <p className="text-14 text-muted">No node can do that at this time. Press Play, or enter another time.</p>
-      )}
-      {hasPartitionForm && <PartitionForm nodes={nodes} />}
-      {hasLinkForm && <LinkFaults nodes={nodes} isOffered={isOffered} isBlank />}
-      {hasManyFaults && (
-        <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('faults')}>
-          Choose a fault…
-        </Button>
-      )}
-      {hasManyFaults && messageFault && (
+      {nextClick && <p className="min-h-[2lh] text-14">{nextClick}</p>}
+      {isAboutMessages && <MessageForm kind={messageFault} />}
+      {messageFault && !isAboutMessages && (
         <details>
-          <summary className="cursor-pointer py-3 text-14">{MESSAGE_VERBS[messageFault]} a message</summary>
+          <summary className="cursor-pointer py-3 text-14">Find a message</summary>
           <MessageForm kind={messageFault} />
         </details>
       )}

@@ -13,7 +13,7 @@ import { ScriptList } from '../setup/ScriptList.tsx'
 import { SettingRows } from '../setup/SettingsPanel.tsx'
 import { GoalActions } from './GoalActions.tsx'
 
-/** The goal, its limits, and a control for each change that they allow. */
+/** The goal, its limits, and the settings and actions that may change. */
 export function GoalPanel() {
   const workspace = useWorkspace()
   const task = getCurrentGoal(workspace)

@@ -8,20 +8,21 @@ import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import { getApplicableKnobs, getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { subtractInterventions } from '#core/engine/scenario/user-edits.ts'
-import { startGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
+import { getGoalAttemptStatus } from '#features/course/lesson/goal/attempt.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit } from '#lib/omit.ts'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
 import {
   buildInterventionFromForm,
   type FormValues,
   type InterventionMenuAction,
 } from '#ui/stage/input/actions/menu-action.ts'
-import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
+import { getOfferedActions } from '#ui/stage/input/actions/target-actions.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getDrawnMoment } from '#ui/timeline/furthest-moment.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
-import { isGoalAction } from './goal-actions.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
@@ -57,13 +58,16 @@ function chooseFromMenus(user: GoalUser, step: Intervention): GoalUser {
   if ('from' in step && step.from && step.to) targets.push({ kind: 'link', from: step.from, to: step.to })
 
   const offer = targets
-    .flatMap((target) => getPanelActions(target, user.player))
+    .flatMap((target) => getOfferedActions(target, user.player))
     .map((action) => buildInterventionFromForm(action, formValuesFor(action, step)))
     .find((built) => isSameJsonValue({ ...built, atMs: step.atMs }, step))
 
   // A menu does not offer what has already happened.
   return offer ? user.press(offer) : user.enterTime(step)
 }
+
+const expectOffered = ({ player }: GoalUser, action: UntimedIntervention) =>
+  expect(getEditRules(player)?.offers(action), JSON.stringify(action)).toBe(true)
 
 /** Does one step of a sample solution with the control that a learner would use. */
 function perform(user: GoalUser, step: Intervention): GoalUser {
@@ -85,18 +89,18 @@ function perform(user: GoalUser, step: Intervention): GoalUser {
     }
     case 'crash':
       if (step.reaching) return chooseFromMenus(user, step)
-      return user.useTool('kill', step.node === '@leader' ? findLeader(user) : step.node)
+      return user.choose(step.node === '@leader' ? findLeader(user) : step.node, 'crash')
     case 'heal':
+      expectOffered(user, { do: 'heal' })
       return user.press({ do: 'heal' })
     case 'partition': {
-      const [side = [], [alone = ''] = []] = step.sides
-      if (step.sides.flat().length < nodes.length) return user.choose(alone, 'cutOff')
-
-      const others = nodes.map(({ state }) => state.id).filter((id) => !side.includes(id))
-      return user.press({ do: 'partition', sides: [side, others] })
+      const [, [node = '', ...side] = []] = step.sides
+      const namesAllNodes = step.sides.flat().length === nodes.length
+      return namesAllNodes ? user.choose(node, 'partition', { side }) : user.choose(node, 'cutOff')
     }
     case 'drop':
     case 'hold':
+      expectOffered(user, step)
       return user.pickMessage(step)
     case 'release': {
       const { from, to, type } = step
@@ -106,13 +110,41 @@ function perform(user: GoalUser, step: Intervention): GoalUser {
     // The Traitor tab offers every strategy and message.
     case 'byzantine':
     case 'send':
+      expectOffered(user, step)
       return user.press(step)
     default:
       return chooseFromMenus(user, step)
   }
 }
 
-test.each(selectedScenarioIds)('the goal of %s is reached with the tools and buttons', async (id) => {
+/** Tries one offered entry of each kind at the playhead, and returns the labels of those that the goal refuses. */
+function listRefusedOffers(user: GoalUser): readonly string[] {
+  const { player, workspace } = user
+  const { nodes, inFlight, isManual } = player.world()
+  // A manual delivery is applied asynchronously, so it cannot be taken back here.
+  if (isManual) return []
+
+  const from = nodes[0]?.state.id ?? ''
+  const to = nodes.at(-1)?.state.id ?? ''
+  const targets: StageClickTarget[] = [
+    { kind: 'node', id: from },
+    { kind: 'node', id: to },
+    ...inFlight.slice(0, 1).map(({ messageId }) => ({ kind: 'message', messageId }) as const),
+    { kind: 'link', from, to },
+  ]
+  const offers = targets.flatMap((target) => getOfferedActions(target, player))
+  const oneOfEachKind = new Map(offers.map((offer) => [offer.intervention.do, offer]))
+
+  const before = player.session()
+  return [...oneOfEachKind.values()].flatMap((offer) => {
+    user.press(buildInterventionFromForm(offer, {}))
+    const status = getGoalAttemptStatus(workspace)
+    player.setSession(before, false)
+    return status.kind === 'attempt' && status.state === 'disallowed' ? offer.label : []
+  })
+}
+
+test.each(selectedScenarioIds)('the goal of %s is reached with what its menus offer', async (id) => {
   const scenario = await loadScenario(id)
   const { reached, solution } = scenario.lesson ?? {}
   if (!reached || !solution) return
@@ -125,16 +157,7 @@ test.each(selectedScenarioIds)('the goal of %s is reached with the tools and but
   const { endsAt, scenario: opened } = user.player.run().plan
   expect(getDrawnMoment(user.player, true).at).toBe(usesManualDelivery(opened) ? 0 : endsAt)
 
-  // The forms open empty, unless only one node can act.
-  const offers = user.player
-    .world()
-    .nodes.map(({ state }) => getPanelActions({ kind: 'node', id: state.id }, user.player))
-    .map((actions) => actions.filter((action) => isGoalAction(action, reached, user.player.run().plan)))
-    .filter((actions) => actions.length > 0)
-  for (const action of offers.length === 1 ? offers.flat() : []) {
-    expect(user.press(buildInterventionFromForm(action, {})).readStatus()).not.toContain(REACHED)
-    startGoalAttempt(user.workspace)
-  }
+  expect(listRefusedOffers(user)).toEqual([])
 
   // Only these entries have a Delete button beside the goal. The tools must move or replace the others.
   for (const entry of subtractInterventions(script, solved)) {
@@ -148,4 +171,5 @@ test.each(selectedScenarioIds)('the goal of %s is reached with the tools and but
     if (step.do === 'release') await vi.dynamicImportSettled()
   }
   expect(user.readStatus()).toContain(REACHED)
+  expect(listRefusedOffers(user)).toEqual([])
 })

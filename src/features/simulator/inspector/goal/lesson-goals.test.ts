@@ -1,11 +1,13 @@
 // @module-tag slow
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import { createGoalEditRules } from '#runtime/exercise/goal-edits.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
 import { createFault, getMovableFaults } from '#view-model/drag/faults.ts'
 import { FaultMove } from '#view-model/drag/move.ts'
+import { getOfferedActions } from '#ui/stage/input/actions/target-actions.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { listMessageOptions } from './goal-actions.ts'
+import { listMessageOptions } from './message-options.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
@@ -92,7 +94,11 @@ test.each<[string, string, Attempt]>([
     (user) => user.press(...['n1', 'n2', 'n3', 'n4', 'n5'].map((id) => cut(id, 'n6'))),
   ],
   ['E13', 'healing one’s own cut', (user) => user.at(150).press(cut('n1', 'ctl')).at(1000).press({ do: 'heal' })],
-  ['F5', 'restarting the killed server', (user) => user.at(2000).useTool('kill', 'n1').at(4000).useTool('kill', 'n1')],
+  [
+    'F5',
+    'restarting the killed server',
+    (user) => user.at(2000).useTool('kill', 'n1').at(4000).choose('n1', 'restart'),
+  ],
   ['M4', 'delaying the link', (user) => user.choose(link('n2', 'n3'), 'slow', { delayMs: 400 })],
   [
     'D10',
@@ -118,7 +124,8 @@ test.each<[string, string, Attempt]>([
   [
     'E16',
     'restarting the primary',
-    (user) => user.set({ knob: 'failsafe', value: 'on' }).at(3000).useTool('kill', 'n1').at(3100).useTool('kill', 'n1'),
+    (user) =>
+      user.set({ knob: 'failsafe', value: 'on' }).at(3000).useTool('kill', 'n1').at(3100).choose('n1', 'restart'),
   ],
 ])('%s accepts %s', async (id, _, attempt) => {
   expect(attempt(await GoalUser.open(id)).readStatus()).toContain(REACHED)
@@ -127,8 +134,8 @@ test.each<[string, string, Attempt]>([
 test.each<[string, string, Attempt]>([
   ['E6', 'You may only move the heal.', (user) => user],
   ['E3', 'does not allow that change. You added a heal.', (user) => user.at(5200).press({ do: 'heal' })],
-  ['E1', 'You added 1 fault, but you may not add any.', (user) => user.useTool('kill', 'n2')],
-  ['E6', 'You added a request', (user) => user.choose('c1', 'op-write')],
+  ['E1', 'You added 1 fault, but you may not add any.', (user) => user.press({ do: 'crash', node: 'n2' })],
+  ['E6', 'You added a request', (user) => user.press({ do: 'op', client: 'c1', op: 'write', key: 'x', value: 99 })],
   ['J4', 'Not reached yet. At the end of this run:', (user) => user.set({ rule: 'seeded-random', on: true })],
   ['G9', 'Not reached yet.', (user) => user.at(600).choose('c1', 'skew', { offsetMs: 0 })],
   [
@@ -146,21 +153,21 @@ test.each<[string, string, Attempt]>([
   ['A4', 'must keep timing out', (user) => user.at(105).press({ do: 'crash', node: 'c1' })],
   ['K7', 'Ana never sent her request.', (user) => user.press({ do: 'crash', node: 'c1' })],
   ['K7', 'Ana did not wait for the whole run.', (user) => user.at(1505).press({ do: 'crash', node: 'c1' })],
-  ['A9', 'does not allow that change.', (user) => user.choose(link('boss', 'w1'), 'slow', { delayMs: 20 })],
+  ['A9', 'does not allow that change.', (user) => user.press({ do: 'slowLink', from: 'boss', to: 'w1', delayMs: 20 })],
 ])('%s says “%s”', async (id, text, attempt) => {
   expect(attempt(await GoalUser.open(id)).readStatus()).toContain(text)
 })
 
 test('a fault that is tried again later takes its repair along', async () => {
   const user = await GoalUser.open('failover-to-a-stale-replica')
-  for (const atMs of [100, 200, 1500]) user.at(atMs).useTool('kill', 'n2')
+  user.at(100).choose('n2', 'crash').at(200).choose('n2', 'restart').at(1500).choose('n2', 'crash')
   expect(user.player.run().plan.script).toContainEqual({ atMs: 1600, do: 'restart', node: 'n2' })
 })
 
 test('a typed time takes the repair along only if the fault would pass it', async () => {
   const user = await GoalUser.open('failover-to-a-stale-replica')
   const getTimes = () => getAddedInterventions(user.player.run().plan).map(({ atMs }) => atMs)
-  for (const atMs of [500, 600]) user.at(atMs).useTool('kill', 'n2')
+  user.at(500).choose('n2', 'crash').at(600).choose('n2', 'restart')
 
   user.enterTime({ atMs: 300, do: 'crash', node: 'n2' })
   expect(getTimes()).toEqual([300, 600])
@@ -182,6 +189,25 @@ test('a goal offers only the tools and handles that it accepts', async () => {
   const rules = getEditRules(player)
   expect(rules?.allows('crash')).toBe(false)
   expect(player.run().plan.script.filter((entry) => rules?.mayMove(entry))).toMatchObject([{ do: 'heal' }])
+})
+
+test('after the last allowed fault, the menus offer only its repair', async () => {
+  const { player } = (await GoalUser.open('K7')).at(100).choose('w1', 'crash').at(200)
+  const listOffers = (id: string) => getOfferedActions({ kind: 'node', id }, player).map((action) => action.id)
+
+  expect(listOffers('w1')).toEqual(['restart'])
+  expect(listOffers('w2')).toEqual([])
+})
+
+test('an exercise that limits only faults still offers repairs and requests', async () => {
+  const { player } = await GoalUser.open('E3')
+  const { authored } = player.run().plan
+  const rules = createGoalEditRules({ goal: { expect: [], faultKinds: ['crash'] }, authored }, player)
+
+  expect(rules.offers({ do: 'crash', node: 'n1' })).toBe(true)
+  expect(rules.offers({ do: 'pause', node: 'n1' })).toBe(false)
+  expect(rules.offers({ do: 'heal' })).toBe(true)
+  expect(rules.offers({ do: 'op', client: 'c1', op: 'read', key: 'x' })).toBe(true)
 })
 
 test('a move is one undo step', async () => {

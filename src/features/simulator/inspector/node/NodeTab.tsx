@@ -1,11 +1,16 @@
+import { useRef } from 'react'
 import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import { useAreaSize, type AreaSize } from '#ui/hooks/useAreaSize.ts'
+import { getDefaultTab } from '#ui/state/actions/inspector.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
+import { Select } from '#ui/components/Select.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useIsRecordingShown, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import {
@@ -14,165 +19,135 @@ import {
   describeNodeCollections,
   type NodeStateFieldRow,
 } from './summary.ts'
-import { NodeStatechart, NodeTimersView } from '#features/simulator/statechart/NodeStatechart.tsx'
+import { NodeStatechart, NodeTimers } from '#features/simulator/statechart/NodeStatechart.tsx'
 import { buildNodeModels } from '#view-model/scene/nodes/node-model.ts'
-import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
-import type { InterventionMenuAction } from '#ui/stage/input/actions/menu-action.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
+import './node-tab.css'
 
 const StderrView = lazyComponent<'StderrView', { node: string }>(
   () => import('#features/algorithms/recordings/StderrView.tsx'),
   'StderrView',
 )
 
+/** Shows the node that was selected last, or else the first node: its statechart, and then its variables. */
 export function NodeTab() {
   const isRecording = useIsRecordingShown()
-  const player = usePlayer()
   const select = useUiStore((ui) => ui.select)
-  const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
-  const { nodes, summary } = usePlayerSelector(() => ({
-    nodes: player.world().nodes.map(({ state }) => ({ id: state.id, name: getNodeName(player.run().plan, state.id) })),
-    summary: selected === undefined ? undefined : getNodeSummary(player, selected),
-  }))
+  const inspected = useUiStore((ui) => ui.inspectedNode)
+  const nodes = usePlayerSelector((player) =>
+    player.world().nodes.map(({ state: { id } }) => ({ id, title: getNodeName(player.run().plan, id) })),
+  )
+  const node = (nodes.find(({ id }) => id === inspected) ?? nodes[0])?.id ?? ''
+  const summary = useVisibleSummary(node)
+
+  const scroller = useRef<HTMLDivElement>(null)
+  const area = useAreaSize(scroller)
+
   return (
     <>
-      <fieldset className="-mx-1 mb-2 flex flex-wrap gap-1">
-        <legend className="sr-only">Select a node</legend>
-        {nodes.map(({ id, name }) => (
-          <Button
-            key={id}
-            translate="no"
-            className="px-2 text-14 aria-pressed:bg-ink aria-pressed:text-bg"
-            aria-pressed={id === selected}
-            onClick={() => select(id === selected ? null : { kind: 'node', id })}
-          >
-            {name}
-          </Button>
-        ))}
-      </fieldset>
-      {summary ? (
-        <>
-          <NodeHeading summary={summary} hasClock={!isRecording} />
-          {isRecording ? <StderrView node={summary.id} /> : <SimulatedNode summary={summary} />}
-        </>
-      ) : (
-        <p className="mb-6 text-muted">
-          {isRecording ? 'Select a node to see its log and its messages.' : 'Select a node here or in the graph.'}
-        </p>
-      )}
-      <Collapsible id="everyNode" title="Summary of all nodes">
-        <NodeList hasDetails={!isRecording} />
-      </Collapsible>
+      <div className="flex shrink-0 items-center gap-2 px-3 text-14">
+        <Select
+          label="Node"
+          options={nodes}
+          value={node}
+          onChange={(id) => select({ kind: 'node', id })}
+          className="max-w-1/2"
+        />
+        <p className="line-clamp-2 flex-1 leading-tight font-semibold">{summary && formatRole(summary)}</p>
+        <CloseButton />
+      </div>
+      <div ref={scroller} className="min-h-0 flex-1 overflow-y-scroll text-13 [scrollbar-width:thin]">
+        <div className="px-3 text-14">
+          {!summary && <p className="py-3">The scenario hides the state of this node.</p>}
+          {summary && (isRecording ? <StderrView node={node} /> : <SimulatedNode summary={summary} area={area} />)}
+          <Collapsible id="everyNode" title="Summary of all nodes">
+            <NodeList hasDetails={!isRecording} />
+          </Collapsible>
+        </div>
+      </div>
     </>
   )
 }
 
-function NodeHeading({ summary, hasClock }: { summary: InspectorNodeSummary; hasClock: boolean }) {
-  const { name, label, up, clock, faults } = summary
+/** Returns nothing for a node whose state would reveal the answer to a question. */
+const useVisibleSummary = (node: string) =>
+  usePlayerSelector((player) => {
+    const hidden = getNodesWithHiddenState(player.run().plan) ?? getSpoilerHiddenNodes(player).nodes
+    return hidden.has(node) ? undefined : getNodeSummary(player, node)
+  })
+
+function formatRole({ label, up }: InspectorNodeSummary): string {
   const status = formatNodeStatus(up)
-  const state = up === 'paused' ? `${status}, ${label}` : status || label
+  return up === 'paused' ? `${status}, ${label}` : status || label
+}
+
+/** Returns to the page's usual side panel. A narrow screen has its button beside the tabs. */
+function CloseButton() {
+  const player = usePlayer()
+  const isManual = useIsDeliveryManual()
+  const isQueueTab = !useIsQueueAboveTabs() && isManual
+
+  const close = () => {
+    const { exploring, openTab } = useUiStore.getState()
+    if (exploring) openTab('explore')
+    else useUiStore.setState({ tab: isQueueTab ? 'queue' : getDefaultTab(player), isInspectorOpen: false })
+  }
+
   return (
-    <div className="mb-2">
-      <h2 className="text-20 font-bold">
-        <span translate="no">{name}</span> <span className="text-16 text-muted">{state}</span>
-      </h2>
-      <p className="text-14 text-muted">{[...(hasClock ? [`Local clock: ${clock}`] : []), ...faults].join(' · ')}</p>
-    </div>
+    <Button variant="bare" className="font-semibold max-laptop:hidden" onClick={close}>
+      Close
+      <Icon name="close" size={16} />
+    </Button>
   )
 }
 
-function SimulatedNode({ summary: { id, name, rows, isProgram } }: { summary: InspectorNodeSummary }) {
-  const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, id))
+function SimulatedNode({ summary, area }: { summary: InspectorNodeSummary; area: AreaSize }) {
+  const { id, name, isProgram } = summary
+  const hasPseudocode = useWorkspace().origin.program === undefined
+  if (isProgram) return <Variables summary={summary} />
+  // The chart's layout waits until the area is measured.
+  if (area.width === 0) return null
+
+  return (
+    <NodeStatechart node={id} area={area}>
+      {hasPseudocode && (
+        <Button variant="link" onClick={() => useUiStore.setState({ tab: 'algorithm', pseudocodeNode: id })}>
+          {`Follow ${name} in the pseudocode`}
+        </Button>
+      )}
+      <Variables summary={summary} />
+    </NodeStatechart>
+  )
+}
+
+function Variables({ summary: { id, up, rows, clock, faults, isProgram } }: { summary: InspectorNodeSummary }) {
+  const hasLostMemory = up === 'down' && !isProgram
+  const shownRows = hasLostMemory ? rows.map((row) => ({ ...row, memory: '–' })) : rows
   return (
     <>
-      <div className="mb-3 grid gap-2 text-14 empty:hidden">
-        <ActionButtons node={id} isShown={({ isNodeOperation }) => isNodeOperation === true} />
-      </div>
-      {isProgram ? (
-        <TitledSection title="State">
-          {rows.length > 0 ? (
-            <StateTable rows={rows} valueHeading="value" />
-          ) : (
-            <p className="text-muted">This node has no state in memory or on disk.</p>
-          )}
-          <NodeTimersView node={id} />
-        </TitledSection>
-      ) : (
-        <section aria-label="Statechart" className="mb-6">
-          <NodeStatechart node={id} />
-        </section>
-      )}
-      {beliefs.length > 0 && (
-        <TitledSection title="Local view vs. actual state">
-          <ul>
-            {beliefs.map(({ belief, truth, isWrong }) => (
-              <li
-                key={belief}
-                className={`flex items-baseline justify-between gap-4 border-t border-line py-2.5 ${isWrong ? '-mx-3 rounded-card border-transparent bg-bg px-3' : ''}`}
-              >
-                <span className="font-semibold">{belief}</span>
-                <span className={`text-end ${isWrong ? 'font-bold' : 'text-muted'}`}>{truth}</span>
-              </li>
-            ))}
-          </ul>
-        </TitledSection>
-      )}
-      <FaultButtons node={id} name={name} />
-      {rows.length > 0 && !isProgram && (
-        <Collapsible id="memory" title="State">
-          <StateTable rows={rows} valueHeading="in memory" />
-        </Collapsible>
-      )}
+      {rows.length > 0 && <StateTable rows={shownRows} valueHeading={isProgram ? 'value' : 'in memory'} />}
+      <p className="my-3 text-muted">{[`Local clock: ${clock}`, ...faults].join(' · ')}</p>
+      <NodeTimers node={id} isPaused={up === 'paused'} />
+      <Beliefs node={id} />
     </>
   )
 }
 
-/** The actions that get their own button. The rest are in the node's menu. */
-const COMMON_ACTIONS = new Set(['crash', 'crashWhileSending', 'restart', 'pause', 'resume', 'skew'])
+function Beliefs({ node }: { node: string }) {
+  const beliefs = usePlayerSelector((player) => getNodeBeliefs(player, node))
+  if (beliefs.length === 0) return null
 
-function ActionButtons({ node, isShown }: { node: string; isShown: (action: InterventionMenuAction) => boolean }) {
-  const player = usePlayer()
-  const openMenu = useUiStore((ui) => ui.openMenu)
-  const target = { kind: 'node', id: node } as const
-  const actions = usePlayerSelector(() => getPanelActions(target, player).filter(isShown))
-  return actions.map(({ id, label, intervention, form }) => (
-    <Button
-      key={id}
-      variant="outline"
-      className="bg-bg"
-      onClick={({ currentTarget }) => {
-        const { left, bottom } = currentTarget.getBoundingClientRect()
-        if (form) openMenu(target, { x: left, y: bottom }, id)
-        else applyUserInterventions(player, intervention)
-      }}
-    >
-      {label}
-    </Button>
-  ))
-}
-
-function FaultButtons({ node, name }: { node: string; name: string }) {
-  const openMenu = useUiStore((ui) => ui.openMenu)
-  const target = { kind: 'node', id: node } as const
-  const partitionAction = planHasClients(usePlayer().run().plan) ? 'cutOff' : 'isolate'
   return (
-    <TitledSection title="Inject a fault">
-      <div className="grid grid-cols-2 gap-2">
-        <ActionButtons node={node} isShown={({ id }) => COMMON_ACTIONS.has(id) || id === partitionAction} />
-        <Button
-          variant="outline"
-          className="bg-bg"
-          aria-label={`Actions for ${name}`}
-          aria-haspopup="menu"
-          onClick={({ currentTarget }) => {
-            const { left, bottom } = currentTarget.getBoundingClientRect()
-            openMenu(target, { x: left, y: bottom })
-          }}
-        >
-          <Icon name="more" />
-        </Button>
-      </div>
+    <TitledSection title="Local view vs. actual state">
+      <ul>
+        {beliefs.map(({ belief, truth, isWrong }) => (
+          <li key={belief} className="flex items-baseline justify-between gap-4 border-t border-line py-2.5">
+            <span className="font-semibold">{belief}</span>
+            <span className={`text-end ${isWrong ? 'font-bold' : 'text-muted'}`}>{truth}</span>
+          </li>
+        ))}
+      </ul>
     </TitledSection>
   )
 }
@@ -227,7 +202,7 @@ function StateTable({ rows, valueHeading }: { rows: readonly NodeStateFieldRow[]
             <th scope="row" translate="no" className="py-1 pe-3 text-start font-normal text-muted">
               {name}
             </th>
-            <td translate="no" className="py-1 pe-3 font-mono break-words whitespace-pre-line">
+            <td translate="no" className="py-1 pe-3 font-mono wrap-anywhere whitespace-pre-line">
               {memory}
             </td>
             {hasDisk && (

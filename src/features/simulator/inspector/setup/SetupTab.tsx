@@ -1,10 +1,10 @@
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { openJsonEditor, useScenarioDrafts } from '#features/simulator/setup/drafts.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
 import { LessonInfoSection } from '#features/course/lesson/LessonInfoSection.tsx'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
+import { PanelUndoButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { SettingsPanel } from './SettingsPanel.tsx'
 import { editScript, ScriptList } from './ScriptList.tsx'
 
@@ -42,7 +42,7 @@ export function SetupTab() {
   return (
     <>
       <div className="-mx-3 mb-1 flex flex-wrap justify-between text-14">
-        <UndoRedo />
+        <PanelUndoButton />
         <Button onClick={() => openJsonEditor()}>Edit as JSON</Button>
       </div>
       {draftCount > 0 && (
@@ -76,20 +76,5 @@ function ScriptPanel() {
         </Button>
       )}
     </>
-  )
-}
-
-function UndoRedo() {
-  const player = usePlayer()
-  const { canUndo, canRedo } = usePlayerState()
-  return (
-    <div className="flex">
-      <Button disabled={!canUndo} onClick={() => player.undo()}>
-        <Icon name="undo" size={18} /> Undo
-      </Button>
-      <Button disabled={!canRedo} onClick={() => player.redo()}>
-        <Icon name="redo" size={18} /> Redo
-      </Button>
-    </div>
   )
 }

@@ -43,5 +43,5 @@ test.each<[string, LecturePart]>([
   const result = await gradeGoalSubmission(assignment, { studentIds: [], texts: [{ name: '', text: link }] })
   const score = status.kind === 'attempt' && status.state === 'reached' ? 1 : 0
   expect(result).toMatchObject({ status: 'graded', score, typedName: 'Ana', flags: [] })
-  expect(result.answer).toMatch(/^[^;]*Crash S3$/)
+  expect(result.answer).toMatch(/^[^;]*Kill S3$/)
 })

@@ -153,15 +153,15 @@ test('forward pauses and plays a presented sandbox', async () => {
   expect(getStatus()).toBe('playing')
 })
 
-test('a prepared sandbox asks its question, and keeps its fault', async () => {
+test('a prepared sandbox starts from its beginning, asks its question, and keeps its fault', async () => {
   const workspace = await openPresetScenario('raft')
   const { player } = workspace
   player.seek(500_000)
   player.intervene({ do: 'crash', node: 'n1' })
   await followWithTraffic(player)
   player.annotate({ stops: [{ when: 500, say: 'S1 has crashed.', ask: 'And now?' }] })
-  player.seekToStart()
   page.present(workspace)
+  expect(player.getState().at).toBe(0)
   await page.press()
   await page.press()
   expect(page.view).toContain('And now?')

@@ -1,8 +1,8 @@
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
-import { getReachedPausePoints } from '#runtime/player/pause-points.ts'
+import { getApplicablePausePoints, getReachedPausePoints, getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
 import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
 import { leaveOpeningCrash } from '#features/course/lesson/opening-crash.ts'
@@ -24,6 +24,7 @@ export function trackCurrentSlide(workspace: Workspace): () => void {
   const presentIfIdle = () => {
     if (!useUiStore.getState().isPresenting || useLecturePosition.getState().slide !== null) return
     presentOpenRun(workspace)
+    if (isOwnDemo(workspace)) presentFromStart(workspace)
     sync()
   }
   let isTracking = true
@@ -62,7 +63,7 @@ function pauseAtNextResult(workspace: Workspace): void {
 export const isPresentedAlone = (workspace: Workspace): boolean => getLecturePosition(workspace)?.lecture === null
 
 /** Starts a lecture whose only part is the shown run, with its edits, at the slide that the playhead has reached. */
-export function presentOpenRun(workspace: Workspace): void {
+function presentOpenRun(workspace: Workspace): void {
   const { player } = workspace
   leaveOpeningCrash(player)
 
@@ -75,6 +76,26 @@ export function presentOpenRun(workspace: Workspace): void {
   const position = { lecture: null, part: 0, slide, answers: [...player.session().answers] }
   setLecturePosition(position, workspace)
   useLecturePosition.setState(position)
+}
+
+/** Returns true if a user has given the shown run a title or pause points, on this page or in a file. */
+function isOwnDemo(workspace: Workspace): boolean {
+  const { plan } = workspace.player.run()
+  if (workspace.player.getState().beside) return false
+
+  const ownStops = getShownRunSource(workspace).isPreset ? getUserPausePoints(plan) : getApplicablePausePoints(plan)
+  return ownStops.length > 0 || plan.scenario.title !== plan.authored.title
+}
+
+/** Presents the shown run from its start, without the answers of a rehearsal and without the author's side panel. */
+export function presentFromStart(workspace: Workspace): void {
+  const { player } = workspace
+  player.pause()
+  player.seekToStart()
+  player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
+
+  if (isPresentedAlone(workspace)) presentOpenRun(workspace)
+  useUiStore.setState({ isPresenting: true, isInspectorOpen: false, toast: null })
 }
 
 /** Presents the original run if the user has gone back to it from the edited run that they presented alone. */

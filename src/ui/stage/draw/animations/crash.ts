@@ -30,7 +30,7 @@ const CRACK_POINTS: readonly [number, number][] = [
 ]
 
 /** Returns the crack across a disc as SVG path data, without the leading `M`. */
-export const getCrackPath = (radius: number): string =>
+const getCrackPath = (radius: number): string =>
   line()(CRACK_POINTS.map(([x, y]) => [roundToTenth(x * radius), roundToTenth(y * radius)]))?.slice(1) ?? ''
 
 /** Animates a server crash: the disc cracks, drops and fades, revealing the grey disc of a crashed server. */

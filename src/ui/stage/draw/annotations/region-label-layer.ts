@@ -30,7 +30,7 @@ export class RegionLabelLayer {
       const { left, right, top, bottom } = rect
       setElementStageTarget(group.node, { kind: 'region', name, nodes })
       group.setAll({
-        'aria-label': getAriaLabel(group, 'region', name),
+        'aria-label': getAriaLabel(group, `Region ${name}`),
         'data-dimmed': String(isOutsideSpotlight(focus, ...nodes)),
       })
       hit.setRounded({ x: left, y: top, width: right - left, height: bottom - top, rx: 6 })

@@ -140,7 +140,7 @@ export class LinkRenderer {
     this.model = link
     this.group.show(showsIdle || !link.idle)
     this.group.setAll({
-      'aria-label': getAriaLabel(this.group, 'link', link.title),
+      'aria-label': getAriaLabel(this.group, link.title),
       'data-state': link.state,
       'data-line': link.lineStyle,
       'data-client': String(link.client),

@@ -165,11 +165,7 @@ export class PacketRenderer {
     this.size = { width, height }
     const held = model.heldAt !== undefined
     this.group.show(true).setAll({
-      'aria-label': getAriaLabel(
-        this.group,
-        model.waitsFor === 'scheduler' ? 'waitingMessage' : 'message',
-        model.title,
-      ),
+      'aria-label': getAriaLabel(this.group, model.title),
       'data-tone': model.tone,
       'data-routine': String(model.routine),
       'data-dot': String(labelOffset !== undefined),

@@ -251,7 +251,7 @@ class NodeRenderer {
       this.slots = slots
       const look = getNodeLook(model)
       this.group.setAll({
-        'aria-label': getAriaLabel(this.group, model.client ? 'client' : 'server', model.title),
+        'aria-label': getAriaLabel(this.group, model.title),
         'data-kind': model.kind,
         'data-up': model.up,
         'data-look': look,

@@ -1,13 +1,10 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { placeRingDetails } from '#view-model/scene/layout/ring/node-details.ts'
-import { distanceToRect, rectsOverlap, rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
+import { distanceToRect, rectsOverlap, type Rect } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
-import type { RingLayoutNodeSlot } from '#view-model/scene/layout/ring/placement.ts'
 import type { ReservedSpace } from '#view-model/scene/layout/nodes/reserved-space.ts'
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { layOutNodeText, type NodeTextLayout } from '#view-model/scene/layout/nodes/text.ts'
-import { MENU_BUTTON_SIZE } from '../../input/menu-button.ts'
 import { textWidth } from '../svg/text-width.ts'
 
 const MAX_CELLS = 2
@@ -28,12 +25,6 @@ export function allocateRingLabelSpace(
   if (!ringSlots) return details
   const discs = [...positions.values()]
   const taken: Rect[] = []
-  const [menuNode] = hovered
-  const [menuNodeAt, menuSlot] = menuNode === undefined ? [] : [positions.get(menuNode), ringSlots.get(menuNode)]
-  if (menuNodeAt && menuSlot)
-    taken.push(
-      rectAround(getRingMenuButtonPosition(menuNodeAt, menuSlot, sizes), MENU_BUTTON_SIZE / 2, MENU_BUTTON_SIZE / 2),
-    )
   const rankOf = ({ id, kind, up }: NodeViewModel): number =>
     hovered.includes(id) ? 2 + hovered.length - hovered.indexOf(id) : kind === 'leader' ? 2 : up === 'up' ? 0 : 1
   const ranked = models.map((model) => ({ model, rank: rankOf(model) })).filter(({ rank }) => rank > 0)
@@ -49,11 +40,10 @@ export function allocateRingLabelSpace(
       lines: widths.length,
       width: Math.max(0, ...widths),
       cells: rank > 1 ? Math.min(model.store[0]?.groups.length ?? 0, MAX_CELLS) : 0,
-      padding: rank > 2 ? MENU_BUTTON_SIZE : 0,
     }
     // Try positions farther inward, to avoid covering neighbouring nodes.
     const candidates = [0, 1, 2, 3, 4, 5, 6].map((steps) =>
-      placeRingDetails(position, slot, { ...request, padding: request.padding + steps * sizes.small }, box, sizes),
+      placeRingDetails(position, slot, { ...request, padding: steps * sizes.small }, box, sizes),
     )
     const isClear = ({ rect }: { readonly rect: Rect }): boolean =>
       !discs.some((disc) => distanceToRect(rect, disc) < sizes.radius)
@@ -64,16 +54,6 @@ export function allocateRingLabelSpace(
   }
   return details
 }
-
-/** Returns the position of a node's ⋯ button on the inner side of the ring, where it covers no neighbour. */
-export const getRingMenuButtonPosition = (
-  position: Point,
-  { inward }: RingLayoutNodeSlot,
-  { radius }: StageElementSizes,
-): Point => ({
-  x: position.x + inward.x * (radius + MENU_BUTTON_SIZE * 0.6),
-  y: position.y + inward.y * (radius + MENU_BUTTON_SIZE * 0.6),
-})
 
 /** Returns the parts of a node's name and role that are not `inside` its shape. */
 export const getNodeOverflowLabel = ({ name, label, client }: NodeViewModel, inside: NodeTextLayout): string =>

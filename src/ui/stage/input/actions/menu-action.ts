@@ -1,5 +1,7 @@
 import type { Value } from '#core/engine/protocol.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
+import type { IconName } from '#ui/components/Icon.tsx'
+import type { Command } from '../../commands.ts'
 
 /** A form field. `name` is the intervention property that it sets, or a path such as `patch.term` or `value.0`. */
 export type FormFieldSpec = {
@@ -13,7 +15,12 @@ export type FormFieldSpec = {
   | { readonly kind: 'text'; readonly value: string }
   | { readonly kind: 'toggle'; readonly value: boolean }
   | ChoiceField
-  | { readonly kind: 'multiChoice'; readonly value: readonly string[]; readonly choices: readonly Choice[] }
+  | {
+      readonly kind: 'multiChoice'
+      readonly value: readonly string[]
+      readonly choices: readonly Choice[]
+      readonly maxCount?: number
+    }
 )
 interface Bounds {
   readonly min?: number
@@ -37,17 +44,24 @@ interface Choice {
 export interface InterventionMenuAction {
   readonly id: string
   readonly label: string
+  readonly icon?: IconName
   readonly hint?: string
+  /** A menu starts with the `main` actions. Requests, and the rare actions without a group, are under More. */
+  readonly group?: 'main' | 'request'
   /** Whether the action destroys data that no other action can restore. */
   readonly danger?: boolean
-  /** True for an action of the algorithm itself, such as requesting a lock. It is shown as a button. */
+  /** True for an action of the algorithm itself, such as requesting a lock. */
   readonly isNodeOperation?: boolean
-  /** True if the action is possible only for a moment. Playback must then wait while the user fills in its form. */
-  readonly isTransient?: boolean
   readonly intervention: UntimedIntervention
   /** Fields to fill in before the intervention is applied. See `buildInterventionFromForm`. */
   readonly form?: readonly FormFieldSpec[]
+  /** Builds the intervention, if the form's fields are not simply its properties. */
+  readonly fromForm?: (values: FormValues) => UntimedIntervention
 }
+
+const toMain = (action: InterventionMenuAction): InterventionMenuAction => ({ ...action, group: 'main' })
+
+export const mainIf = (isLikely: boolean, action: InterventionMenuAction) => (isLikely ? toMain(action) : action)
 
 /** Creates a menu entry that applies `intervention`. Its id is the intervention's kind, such as `crash`. */
 export function createMenuAction(
@@ -56,6 +70,15 @@ export function createMenuAction(
   hint: string,
 ): InterventionMenuAction {
   return { id: intervention.do, label, hint, intervention }
+}
+
+/** Creates one of the entries with which a menu starts. */
+export function createMainAction(
+  intervention: UntimedIntervention,
+  { label, icon }: Command,
+  hint: string,
+): InterventionMenuAction {
+  return toMain({ ...createMenuAction(intervention, label, hint), icon })
 }
 
 export function createNumberFormField(
@@ -73,6 +96,8 @@ export type FormValues = Readonly<Record<string, FormValue>>
 
 /** Returns the action's intervention with the form values applied. Missing values use the field's default. */
 export function buildInterventionFromForm(action: InterventionMenuAction, values: FormValues): UntimedIntervention {
+  if (action.fromForm) return action.fromForm(values)
+
   let intervention: object = action.intervention
   for (const field of action.form ?? []) {
     const value = parseField(field, getFormFieldValue(field, values))

@@ -1,14 +1,18 @@
 import { formatClockSpeed } from '#lib/clock-speed.ts'
 import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
 import { getByzantineStrategies } from '#core/engine/byzantine/strategies.ts'
-import { onOffNodeFaultKinds } from '#core/engine/faults/interventions.ts'
+import { isFaultOrRepair, onOffNodeFaultKinds } from '#core/engine/faults/interventions.ts'
 import { DRIFT_PPM_RANGE } from '#core/engine/scenario/schema-primitives.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 import { getFirstSkew, type ClockSkew } from '#runtime/first-skew.ts'
-import { buildPartitionIntervention } from '../interventions.ts'
+import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { commands } from '../../commands.ts'
+import { getNodeNetworkActions } from './network-actions.ts'
 import {
+  createMainAction,
   createMenuAction,
+  mainIf,
   createNumberFormField,
   type FormFieldSpec,
   type InterventionMenuAction,
@@ -18,6 +22,9 @@ import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { toggleFaultLabels } from '#view-model/scene/text/toggle-fault-labels.ts'
 import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 
+/** A menu starts with at most this many of a node's own requests. */
+const MAX_MAIN_REQUESTS = 3
+
 export function getNodeMenuActions(
   node: NodeId,
   world: WorldSnapshot,
@@ -26,24 +33,30 @@ export function getNodeMenuActions(
   const view = world.nodes.find((other) => other.state.id === node)
   if (!view) return []
   if (view.client) return clientActions(node, view, world, plan)
-  const commands = view.state.up === 'up' ? getAdminActions(view, world, plan) : []
+
+  const operations = view.state.up === 'up' ? getAdminActions(view, world, plan) : []
   const hasDisk = serverHasDisk(view, plan)
-  const byzantine = byzantineActions(view, world, plan)
   const isAboutTraitors = plan.protocol.byzantine !== undefined || view.byzantine !== undefined
+  const usesClock = view.state.up !== 'down' && getOfferedFaultTools(plan, world).includes('skew')
   return [
-    ...commands.filter(({ isNodeOperation }) => isNodeOperation),
-    ...(isAboutTraitors ? byzantine : []),
-    ...lifecycleActions(node, view, hasDisk).flatMap((action) =>
-      action.id === 'crash' ? [action, ...crashWhileSendingActions(node, world, plan)] : action,
-    ),
-    ...timerActions(node, view, plan),
-    ...networkActions(node, world),
+    ...lifecycleActions(view, hasDisk),
+    ...crashWhileSendingActions(view, world, plan),
+    ...operations.map((action, i) => mainIf(action.isNodeOperation === true && i < MAX_MAIN_REQUESTS, action)),
     ...getServerRequestActions(node, world, plan),
-    ...commands.filter(({ isNodeOperation }) => !isNodeOperation),
-    ...clockActions(node, view, plan),
+    ...getNodeNetworkActions(node, world, plan),
+    ...clockActions(view, plan, usesClock),
+    ...timerActions(node, view, plan),
+    ...wipeActions(node, hasDisk),
     ...diskFaultActions(node, view, hasDisk),
-    ...(isAboutTraitors ? [] : byzantine),
+    ...byzantineActions(view, world, plan).map((action) => mainIf(isAboutTraitors, { ...action, icon: 'horns' })),
+    ...(plan.script.some(isFaultOrRepair) ? [repairAllAction] : []),
   ]
+}
+
+const repairAllAction: InterventionMenuAction = {
+  id: 'repairAll',
+  label: 'Heal and restart all',
+  intervention: { do: 'heal', all: true },
 }
 
 function byzantineActions(
@@ -76,46 +89,48 @@ function clientActions(
 ): readonly InterventionMenuAction[] {
   const clockFaults: readonly string[] = plan.protocol.clientClockFaults?.(world.config) ?? []
   return [
-    ...getClientRequestActions(node, world, plan),
-    ...lifecycleActions(node, view).filter(({ id }) => id === 'pause' || id === 'resume' || id === 'restart'),
-    ...clockActions(node, view, plan).filter(({ intervention }) => clockFaults.includes(intervention.do)),
+    ...lifecycleActions(view).filter(({ id }) => id !== 'crash'),
+    ...getClientRequestActions(node, world, plan).map((action, i) => mainIf(i < MAX_MAIN_REQUESTS, action)),
+    ...getNodeNetworkActions(node, world, plan),
+    ...clockActions(view, plan, true).filter(({ intervention }) => clockFaults.includes(intervention.do)),
   ]
 }
 
-function lifecycleActions(node: NodeId, { state }: NodeSnapshot, hasDisk = true): readonly InterventionMenuAction[] {
-  const crash = createMenuAction(
-    { do: 'crash', node },
-    'Crash',
-    hasDisk ? 'Data in memory is lost, but data on disk is preserved.' : 'The server stops and loses its state.',
-  )
+function lifecycleActions(
+  { state: { id: node, up } }: NodeSnapshot,
+  hasDisk = true,
+): readonly InterventionMenuAction[] {
+  const killHint = hasDisk
+    ? 'Data in memory is lost, but data on disk is preserved.'
+    : 'The server stops and loses its state.'
   const restartHint = hasDisk ? 'The server keeps only what it wrote to disk.' : 'The server restarts with no data.'
-  const wipe = hasDisk
-    ? [{ ...createMenuAction({ do: 'wipe', node }, 'Wipe disk', 'The server restarts with no data.'), danger: true }]
-    : []
-  switch (state.up) {
+  const resumeHint = 'Pending messages and timers are handled immediately.'
+
+  const kill = createMainAction({ do: 'crash', node }, commands.kill, killHint)
+  switch (up) {
     case 'down':
-      return [createMenuAction({ do: 'restart', node }, 'Restart', restartHint), ...wipe]
+      return [createMainAction({ do: 'restart', node }, commands.restart, restartHint)]
     case 'paused':
-      return [
-        createMenuAction({ do: 'resume', node }, 'Resume', 'Pending messages and timers are handled immediately.'),
-        crash,
-        ...wipe,
-      ]
+      return [createMainAction({ do: 'resume', node }, commands.resume, resumeHint), kill]
     case 'up':
-      return [
-        crash,
-        createMenuAction({ do: 'pause', node }, 'Pause', 'Messages and timers wait until it resumes.'),
-        ...wipe,
-      ]
+      return [kill, createMenuAction({ do: 'pause', node }, 'Pause', 'Messages and timers wait until it resumes.')]
   }
+}
+
+function wipeActions(node: NodeId, hasDisk: boolean): readonly InterventionMenuAction[] {
+  if (!hasDisk) return []
+  return [{ ...createMenuAction({ do: 'wipe', node }, 'Wipe disk', 'The server restarts with no data.'), danger: true }]
 }
 
 /** Offers a crash in the middle of a broadcast, if the node has messages in flight. */
 function crashWhileSendingActions(
-  node: NodeId,
+  { state }: NodeSnapshot,
   world: WorldSnapshot,
   plan: RunPlan,
 ): readonly InterventionMenuAction[] {
+  if (state.up === 'down') return []
+
+  const node = state.id
   const receivers = new Set(world.inFlight.flatMap(({ messageId: { from, to } }) => (from === node ? to : [])))
   // A message cannot reach a node that is down.
   const ids = world.nodes.flatMap(({ state: { id, up } }) => (receivers.has(id) && up !== 'down' ? id : []))
@@ -126,11 +141,10 @@ function crashWhileSendingActions(
     {
       ...createMenuAction(
         { do: 'crash', node, reaching: value },
-        'Crash while sending…',
+        `${commands.kill.label} while sending…`,
         'Only some receivers get its messages in flight.',
       ),
       id: 'crashWhileSending',
-      isTransient: true,
       form: [
         {
           name: 'reaching',
@@ -157,45 +171,8 @@ const timerActions = (
         intervention: { do: 'timeout', node, timer: name },
       }))
 
-function networkActions(node: NodeId, world: WorldSnapshot): readonly InterventionMenuAction[] {
-  const others = world.nodes.filter((other) => other.state.id !== node)
-  const servers = others.filter((other) => !other.client).map((other) => other.state.id)
-  // Keep the existing partition among the other nodes.
-  const sides = [[node], ...getRemainingSides(node, servers, world)]
-  const cutOff = {
-    ...createMenuAction(
-      { do: 'partition', sides },
-      'Cut off from the other servers',
-      'Clients can still reach this server.',
-    ),
-    id: 'cutOff',
-  }
-  const isolate = {
-    id: 'isolate',
-    label: 'Isolate from all nodes',
-    intervention: buildPartitionIntervention([node], world),
-  }
-  const heal: InterventionMenuAction = { id: 'heal', label: 'Heal the whole network', intervention: { do: 'heal' } }
-  const hasNetworkFault = world.sides.length > 0 || world.links.length > 0
-  // Without clients, the two are the same.
-  return [
-    ...(servers.length > 0 && servers.length < others.length ? [cutOff] : []),
-    isolate,
-    ...(hasNetworkFault ? [heal] : []),
-  ]
-}
-
-/**
- * Returns the other sides of a partition that isolates `node`. Clients that were on its side are left off every side,
- * so they can reach all nodes.
- */
-function getRemainingSides(node: NodeId, servers: readonly NodeId[], { sides }: WorldSnapshot): NodeId[][] {
-  const remaining = sides.map((side) => side.filter((id) => servers.includes(id) || !side.includes(node)))
-  const others = servers.filter((id) => !remaining.flat().includes(id))
-  return [...remaining, others].filter((part) => part.length > 0)
-}
-
-function clockActions(node: NodeId, view: NodeSnapshot, plan: RunPlan): readonly InterventionMenuAction[] {
+function clockActions(view: NodeSnapshot, plan: RunPlan, usesClock: boolean): readonly InterventionMenuAction[] {
+  const node = view.state.id
   const { slowUs, clock } = view
   const delayMs = slowUs > 0 ? microsToMs(slowUs) : 50
   const skew = getFirstSkew(plan, view)
@@ -204,7 +181,13 @@ function clockActions(node: NodeId, view: NodeSnapshot, plan: RunPlan): readonly
       ...createMenuAction({ do: 'slow', node, delayMs: 50 }, 'Slow down…', 'Enter 0 to restore normal speed.'),
       form: [createNumberFormField('delayMs', 'Processing delay per event', 'ms', delayMs, { min: 0 })],
     },
-    { id: 'skew', label: 'Skew clock…', intervention: skew, form: [createSkewField(skew)] },
+    mainIf(usesClock, {
+      id: 'skew',
+      ...commands.skew,
+      label: `${commands.skew.label}…`,
+      intervention: skew,
+      form: [createSkewField(skew)],
+    }),
     {
       ...createMenuAction({ do: 'drift', node, driftPpm: 10_000 }, 'Set clock drift…', '10,000 ppm is 1%.'),
       form: [createNumberFormField('driftPpm', 'Drift rate', 'ppm', clock.driftPpm || 10_000, DRIFT_PPM_RANGE)],

@@ -95,9 +95,8 @@ const buildAction = (
   intervention: UntimedIntervention,
   form: readonly FormFieldSpec[],
 ): InterventionMenuAction => {
-  const id = `op-${op}`
-  const text = label
-  return form.length > 0 ? { id, label: `${text}…`, intervention, form } : { id, label: text, intervention }
+  const action = { id: `op-${op}`, label, icon: 'write', group: 'request', intervention } as const
+  return form.length > 0 ? { ...action, label: `${label}…`, form } : action
 }
 
 /** Builds a field for choosing a node. `emptyLabel` adds a first choice that leaves the node unspecified. */

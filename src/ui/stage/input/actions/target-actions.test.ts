@@ -85,19 +85,21 @@ describe('getMenuActions', () => {
     expect(ids(actionsAt(run, 1000, n1)).filter((id) => id.startsWith('timeout'))).toEqual(timers)
   })
 
-  test('offers a client only its requests, pause and resume', () => {
+  test('offers a client only its requests, pause, resume and partitions', () => {
     const ana: StageClickTarget = { kind: 'node', id: 'c1' }
     const others = (actions: readonly InterventionMenuAction[]) => ids(actions).filter((id) => !id.startsWith('op-'))
-    expect(others(actionsAt(run, 1000, ana))).toEqual(['pause'])
-    expect(others(actionsAt(after({ do: 'pause', node: 'c1' }), 1000, ana))).toEqual(['resume'])
+    expect(others(actionsAt(run, 1000, ana))).toEqual(['pause', 'isolate', 'partition'])
+    expect(others(actionsAt(after({ do: 'pause', node: 'c1' }), 1000, ana))).toEqual(['resume', 'isolate', 'partition'])
   })
 
   test('offers clock drift for a client that uses its own clock', async () => {
     const locks = await loadLibraryRunForTest('E11')
     expect(ids(actionsAt(locks, 500, { kind: 'node', id: 'c1' }))).toEqual([
+      'pause',
       'op-edit',
       'op-read',
-      'pause',
+      'isolate',
+      'partition',
       'skew',
       'drift',
     ])
@@ -108,14 +110,13 @@ describe('getMenuActions', () => {
     expect(ids(actionsAt(after({ do: 'cut', from: 'n1', to: 'n2' }), 1000, n1))).toContain('heal')
   })
 
-  test('in a partition, offers only heal-all, and cutting off a node keeps the other sides', () => {
+  test('in a partition, a link’s Heal ends the partition, and cutting off a node keeps the other sides', () => {
     const slow = after({ do: 'slowLink', from: 'n1', to: 'n2', delayMs: 9 })
     expect(ids(actionsAt(slow, 1000, { kind: 'link', from: 'n1', to: 'n2' }))).toContain('heal')
     const sides = [['n1'], ['n2', 'n3']]
     const partitioned = slow.intervene(advanceTestRunToMs(slow, 1000).moment, { atMs: 1000, do: 'partition', sides })
     const link = actionsAt(partitioned, 1000, { kind: 'link', from: 'n1', to: 'n2' })
-    expect(ids(link)).toContain('healAll')
-    expect(ids(link)).not.toContain('heal')
+    expect(link[0]?.intervention).toEqual({ do: 'heal', partitionOnly: true })
     const cutOff = actionsAt(partitioned, 1000, { kind: 'node', id: 'n2' }).find(({ id }) => id === 'cutOff')
     expect(cutOff?.intervention).toEqual({ do: 'partition', sides: [['n2'], ['n1'], ['n3']] })
   })
@@ -128,7 +129,7 @@ describe('getMenuActions', () => {
     const inFlight = [{ messageId, message: { type: 'ship' }, arrivesAt: 1_010_000, sendId: 0 }]
     const offered = (overrides: Partial<WorldSnapshot>) =>
       ids(getMenuActions({ kind: 'message', messageId }, { ...world, inFlight, ...overrides }, run.plan))
-    expect(offered({})).toEqual(['drop', 'release', 'hold', 'duplicate'])
+    expect(offered({})).toEqual(['drop', 'hold', 'delay', 'release', 'duplicate'])
     expect(offered({ sides: [[from], [to]] })).toEqual(['drop'])
     expect(offered({ links: [{ from, to, cut: true, lossPct: 0, slowUs: 0, since: 0 }] })).toEqual(['drop'])
   })

@@ -44,7 +44,7 @@ export function ArrowHeads({ surface, getDrawn }: ArrowHeadsProps) {
     const handle = findHandle(event)
     if (!handle || !surface.current) return false
     const { coords } = getDrawn()
-    // A tap still selects the message.
+    // A tap is still a click on the diagram.
     DragGesture.start(event, {
       player,
       fault: handle.fault,
@@ -73,7 +73,7 @@ export function ArrowHeads({ surface, getDrawn }: ArrowHeadsProps) {
     pointed && (
       <span className="fault-handle arrow-head" data-new aria-hidden="true" style={{ left: pointed.x, top: pointed.y }}>
         <Icon name="slow" size={14} />
-        <span className="fault-hint">Drag to delay</span>
+        <span className="fault-hint usage-hint">Drag to delay</span>
       </span>
     )
   )

@@ -1,3 +1,4 @@
+import { lazy } from '#lib/memoize.ts'
 import { stripTermNumberSuffix } from '../../network/packet-labels.ts'
 import { getStageBounds } from '../nodes/extents.ts'
 import { clamp, distance, lerpPoint, rectAround, type Point } from '../geometry.ts'
@@ -59,9 +60,10 @@ export function placeNodeCaption(
 
   for (let count = wanted.length; count > 0; count--) {
     const full = wanted.slice(0, count)
+    const getWrapped = lazy(() => full.flatMap(wrapInTwo))
     const brief = full.map((line) => ({ ...line, text: stripTermNumberSuffix(line.text) }))
     for (const { areas, place } of attempts) {
-      for (const lines of [() => full, () => full.flatMap(wrapInTwo), () => brief]) {
+      for (const lines of [() => full, getWrapped, () => brief]) {
         const slot = getSlot(lines(), place)
         const rect = getTextSlotRect(slot, sizes)
         // The line box is taller than its glyphs.

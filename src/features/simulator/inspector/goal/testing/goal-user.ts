@@ -11,7 +11,7 @@ import { describeGoalStatus } from '#features/course/lesson/goal/GoalStatusBar.t
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import { buildInterventionFromForm, type FormValues } from '#ui/stage/input/actions/menu-action.ts'
-import { getPanelActions } from '#ui/stage/input/actions/target-actions.ts'
+import { getOfferedActions } from '#ui/stage/input/actions/target-actions.ts'
 import { applyActiveFaultTool, toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
@@ -19,7 +19,7 @@ import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { editScript, setEntryTime } from '../../setup/ScriptList.tsx'
-import { applyToMessage, listMessageOptions } from '../goal-actions.ts'
+import { applyToMessage, listMessageOptions } from '../message-options.ts'
 
 /** A learner who has chosen Your turn, and calls only the commands that the tools and buttons call. */
 export class GoalUser {
@@ -63,7 +63,7 @@ export class GoalUser {
   /** Chooses a menu entry of a node or a link. Throws if the menu does not have it. */
   choose(where: string | StageClickTarget, id: string, values: FormValues = {}): this {
     const target = typeof where === 'string' ? ({ kind: 'node', id: where } as const) : where
-    const action = getPanelActions(target, this.player).find((other) => other.id === id)
+    const action = getOfferedActions(target, this.player).find((other) => other.id === id)
     if (!action) throw new Error(`The menu of ${JSON.stringify(where)} has no entry ${id}.`)
     return this.press(buildInterventionFromForm(action, values))
   }

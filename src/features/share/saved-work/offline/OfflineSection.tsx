@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { cacheWholeSite, supportsServiceWorker } from '#ui/browser/service-worker.ts'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { downloadStandalonePage, singleFileBuildUrl } from '#features/share/saved-work/offline/standalone-page.ts'
+import { downloadStandalonePage, singleFileBuildUrl } from './standalone-page.ts'
 
 async function saveFile(): Promise<void> {
   if (!(await downloadStandalonePage('', '')))

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 
 /** An element's inner size and its font size, in px. */
 export type AreaSize = Readonly<Record<'width' | 'height' | 'smallPx', number>>
@@ -13,7 +14,9 @@ export function useAreaSize(
     if (!element) return undefined
     const measure = () => {
       const smallPx = Number.parseFloat(getComputedStyle(element).fontSize)
-      setSize({ width: element.clientWidth, height: element.clientHeight, smallPx })
+      const measured = { width: element.clientWidth, height: element.clientHeight, smallPx }
+      // The observer also reports the initial size, which needs no second render.
+      setSize((known) => (isSameJsonValue(known, measured) ? known : measured))
     }
     const observer = new ResizeObserver(measure)
     observer.observe(element)

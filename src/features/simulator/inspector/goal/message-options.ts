@@ -1,31 +1,12 @@
-import { getInterventionName, interventionStartsFault } from '#core/checkers/learner-edits.ts'
-import { getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
 import type { Micros } from '#core/engine/protocol.ts'
-import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import { partitionPoint } from '#lib/lists.ts'
 import type { Player } from '#runtime/player/player.ts'
-import type { InterventionMenuAction } from '#ui/stage/input/actions/menu-action.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
 import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
-
-/** Returns true if a menu entry belongs beside the goal. Moves and partitions have controls of their own there. */
-export function isGoalAction({ intervention }: InterventionMenuAction, goal: LearnerGoalSpec, plan: RunPlan): boolean {
-  const entry = { ...intervention, atMs: 0 }
-  const permission = getPermission(goal, getInterventionName(entry))
-  if (entry.do === 'partition' || permission === 'move') return false
-
-  if (interventionStartsFault(entry)) return permission === 'alter' || mayAddFault(goal, entry.do)
-  if (permission) return true
-
-  if (entry.do !== 'restart' || getPermission(goal, 'crash')) return false
-  return getAddedInterventions(plan).some((own) => own.do === 'crash' && own.node === entry.node)
-}
 
 interface MessageOption {
   readonly id: string

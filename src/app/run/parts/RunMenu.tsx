@@ -1,0 +1,38 @@
+import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { TargetMenu } from '#ui/stage/menu/TargetMenu.tsx'
+import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { useIsBuildingExecution } from '#ui/state/selectors/layout.ts'
+import { useUiStore, type StageMenuState } from '#ui/state/ui-store.ts'
+import { usePlayer } from '#ui/state/usePlayer.ts'
+import { useIsComparing } from '../run-state.ts'
+
+/** The menu on a page that shows a run. */
+export function RunMenu({ menu }: { menu: StageMenuState }) {
+  const player = usePlayer()
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
+  const hasSidePanel = !useIsComparing() && !isEmbedded
+  const showState = hasSidePanel ? openNodeInInspector : undefined
+
+  // The execution of a practice question has no faults.
+  const hasFaults = !useIsBuildingExecution()
+  const supports = (intervention: UntimedIntervention) =>
+    hasFaults || !interventionStartsFault({ ...intervention, atMs: 0 })
+
+  const apply = (intervention: UntimedIntervention) => {
+    if (!isExplainedOnHomePage(intervention)) useUiStore.setState({ onboardingStep: null })
+
+    if (menu.flight && messageFaults.includes(intervention.do)) menu.flight.apply(intervention)
+    else applyUserInterventions(player, intervention)
+  }
+  return <TargetMenu {...{ player, menu, apply, supports, showState }} />
+}
+
+const messageFaults: readonly InterventionKind[] = ['drop', 'hold', 'duplicate', 'tamper']
+const homePageActions: readonly InterventionKind[] = ['crash', 'restart', 'drop', 'cut', 'partition', 'heal']
+
+/** Any other action opens the whole page, whose caption can explain it. */
+const isExplainedOnHomePage = (intervention: UntimedIntervention): boolean =>
+  homePageActions.includes(intervention.do) && !('oneWay' in intervention)

@@ -1,0 +1,29 @@
+import { useMemo } from 'react'
+import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
+import { toShareUrl } from '#features/share/link/share-url.ts'
+import { QrCodeButton } from '#features/share/link/ShareLinkBox.tsx'
+import { encodeQrCode } from '#features/share/qr/encoder.ts'
+import { QrCode } from '#features/share/qr/QrCode.tsx'
+
+interface QrPreviewProps {
+  readonly link: string | undefined
+  /** Opens the full-page code, which also offers shorter links if this one does not fit. */
+  readonly onEnlarge: () => void
+}
+
+export function QrPreview({ link, onEnlarge }: QrPreviewProps) {
+  const code = useMemo(() => (link && isReachableFromPhones ? encodeQrCode(toShareUrl(link)) : undefined), [link])
+  if (!code) return <QrCodeButton onClick={onEnlarge} />
+
+  return (
+    <button
+      type="button"
+      aria-label="Enlarge the QR code"
+      title="Enlarge"
+      className="size-40 shrink-0 cursor-zoom-in"
+      onClick={onEnlarge}
+    >
+      <QrCode label="The link as a QR code" modules={code} />
+    </button>
+  )
+}

@@ -1,0 +1,27 @@
+import { Checkbox } from '#ui/components/Select.tsx'
+import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { StateTablePanel } from './StateTablePanel.tsx'
+
+/** The side panel's tab with the variables of all nodes. */
+export function StateTab() {
+  const hasProgramEditor = useUiStore((ui) => ui.hasProgramEditor)
+  const fitsBesideFigure = useMediaQuery(WIDE_SCREEN_QUERY) && !hasProgramEditor
+  const isOpenByDefault = useIsTableInFigure()
+  const isOpen = useUiStore((ui) => ui.isStateTableOpen) ?? isOpenByDefault
+
+  return (
+    <>
+      {fitsBesideFigure && (
+        <div className="-mt-2">
+          <Checkbox checked={isOpen} onChange={(isStateTableOpen) => useUiStore.setState({ isStateTableOpen })}>
+            Show beside the figure
+          </Checkbox>
+        </div>
+      )}
+      <StateTablePanel />
+    </>
+  )
+}

@@ -1,0 +1,105 @@
+import { useState, useSyncExternalStore } from 'react'
+import type { NodeId } from '#core/engine/protocol.ts'
+import { getEditRules } from '#runtime/player/edit-rules.ts'
+import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
+import { Icon } from '#ui/components/Icon.tsx'
+import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
+import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import { useUiStore, type StageMenuState } from '#ui/state/ui-store.ts'
+import {
+  buildInterventionFromForm,
+  type FormValues,
+  type InterventionMenuAction,
+} from '../input/actions/menu-action.ts'
+import { getOfferedActions } from '../input/actions/target-actions.ts'
+import { findPath, getMenuEntries, getMenuTitle, type MenuEntry } from './entries.ts'
+import { MenuActionForm } from './MenuActionForm.tsx'
+import { MenuList } from './MenuList.tsx'
+import { MenuPopover } from './MenuPopover.tsx'
+import { MessageFields } from './MessageFields.tsx'
+
+interface TargetMenuProps {
+  readonly player: Player
+  readonly menu: StageMenuState
+  readonly apply: (intervention: UntimedIntervention) => void
+  /** Returns false for an action that this page cannot show. */
+  readonly supports: (intervention: UntimedIntervention) => boolean
+  readonly showState?: ((node: NodeId) => void) | undefined
+}
+
+/** The menu of a node, message, link or region, on every page. A submenu or a form takes its place. */
+export function TargetMenu({ player, menu, apply, supports, showState }: TargetMenuProps) {
+  const { target, anchor } = menu
+  const close = useUiStore((ui) => ui.closeMenu)
+  useSyncExternalStore(player.subscribe, () => player.getState().version)
+  useReturnFocus()
+
+  const { plan } = player.run()
+  const getActions = (of: StageClickTarget) =>
+    getOfferedActions(of, player, of === target ? menu.flight?.at : undefined).filter((action) =>
+      supports(action.intervention),
+    )
+  const entries = getMenuEntries(target, { plan, world: player.world(), getActions, showState })
+
+  // The submenus and the form that lead to what is shown.
+  const [path, setPath] = useState(() => findPath(entries, menu.action) ?? [])
+  const opened = path.at(-1)
+  const goBack = () => setPath(path.slice(0, -1))
+
+  const perform = (action: InterventionMenuAction, values: FormValues) => {
+    close()
+    apply(buildInterventionFromForm(action, values))
+  }
+  const choose = (entry: MenuEntry) => {
+    if ('onSelect' in entry) {
+      close()
+      entry.onSelect()
+    } else if ('entries' in entry || entry.form) setPath([...path, entry])
+    else perform(entry, {})
+  }
+
+  const title = path.findLast((entry) => entry.title)?.title ?? getMenuTitle(target, plan)
+  const popover = { anchor, title, onClose: close }
+  if (opened && 'intervention' in opened) {
+    return (
+      <MenuPopover key={path.length} {...popover}>
+        <p className="menu-title">{title}</p>
+        <MenuActionForm
+          action={opened}
+          suggestsSize={!getEditRules(player)}
+          onCancel={goBack}
+          onSubmit={(values) => perform(opened, values)}
+        />
+      </MenuPopover>
+    )
+  }
+
+  if (opened && 'entries' in opened) {
+    return (
+      <MenuPopover key={path.length} {...popover}>
+        <button type="button" className="menu-title" aria-label={`Back, ${title}`} onClick={goBack}>
+          <Icon name="chevron" size={16} className="rotate-90" />
+          {title}
+        </button>
+        <MenuList title={title} entries={opened.entries} onChoose={choose} onBack={goBack} />
+      </MenuPopover>
+    )
+  }
+
+  const restriction = entries.every((entry) => 'onSelect' in entry) && describeRestriction(player)
+  return (
+    <MenuPopover key={path.length} {...popover}>
+      <p className="menu-title">{title}</p>
+      {entries.length > 0 && <MenuList title={title} entries={entries} onChoose={choose} />}
+      {restriction && <p className="max-w-56 px-4 py-1 text-13 text-muted">{restriction}</p>}
+      {target.kind === 'message' && <MessageFields player={player} messageId={target.messageId} />}
+    </MenuPopover>
+  )
+}
+
+function describeRestriction(player: Player): string | undefined {
+  if (isRecordingShown(player)) return 'A recording cannot be changed.'
+  if (getEditRules(player)) return 'The goal allows no action on it at this time.'
+  return undefined
+}

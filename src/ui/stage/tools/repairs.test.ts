@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { provideEditRules, type EditRules } from '#runtime/player/edit-rules.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { canHeal, listRestartableNodes } from './repairs.ts'
+
+const run = await loadLibraryRunForTest('E3')
+
+test('Heal is offered while a link is lossy', () => {
+  const player = createPlayer({ run, at: 0 })
+  player.intervene({ do: 'lossy', from: 'n1', to: 'n2', pct: 50 })
+  expect(canHeal(player)).toBe(true)
+
+  player.intervene({ do: 'heal' })
+  expect(canHeal(player)).toBe(false)
+})
+
+test('Restart is offered for crashed nodes, unless a goal refuses it', () => {
+  const player = createPlayer({ run, at: 0 })
+  player.intervene({ do: 'crash', node: 'n1' }, { do: 'pause', node: 'n2' })
+  expect(listRestartableNodes(player)).toEqual(['n1'])
+
+  provideEditRules(player, () => ({ offers: (action) => action.do !== 'restart' }) as unknown as EditRules)
+  expect(listRestartableNodes(player)).toEqual([])
+})

@@ -1,0 +1,90 @@
+import { useRef, type MouseEvent, type PointerEvent, type TouchEvent } from 'react'
+import { LONG_PRESS_MS } from '#ui/stage/input/gesture.ts'
+import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
+import { createDrop } from '#view-model/drag/faults.ts'
+import { microsToMs } from '#core/engine/protocol.ts'
+import { distance } from '#view-model/scene/layout/geometry.ts'
+import { distanceToPolyline } from '#view-model/scene/spacetime/coordinates.ts'
+import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
+import { buildManualDelivery, findDroppableMessage } from '#ui/stage/input/interventions.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+import { useUiStore, type MenuAnchor, type MessageFlight } from '#ui/state/ui-store.ts'
+import { commitMove, startMove } from '../../drag/gesture.ts'
+import { findNearest, getArrowsInView, type Drawn } from './drawn.ts'
+
+const RADIUS_PX = { mouse: 10, finger: 22 }
+
+/**
+ * Opens the menus of a diagram's arrows, which are on a canvas. `handlers` belong on the element that contains it. Call
+ * `onTap` when a press ends without a drag; it returns true if that was on an arrow.
+ */
+export function useArrowMenu(player: Player, getDrawn: () => Drawn) {
+  const press = useRef({ at: 0, radiusPx: RADIUS_PX.mouse })
+
+  const actOnArrow = (event: MouseEvent, act: typeof openArrowMenu): boolean => {
+    const arrow = findArrowAt(event, getDrawn(), press.current.radiusPx)
+    if (arrow) act(player, arrow, { x: event.clientX, y: event.clientY })
+    return arrow !== undefined
+  }
+
+  const onTap = (event: PointerEvent) => {
+    const isLong = event.timeStamp - press.current.at >= LONG_PRESS_MS
+    return actOnArrow(event, isLong ? openArrowMenu : clickArrow)
+  }
+  const handlers = {
+    onPointerDownCapture({ timeStamp, pointerType }: PointerEvent) {
+      press.current = { at: timeStamp, radiusPx: pointerType === 'mouse' ? RADIUS_PX.mouse : RADIUS_PX.finger }
+    },
+    onContextMenu(event: MouseEvent) {
+      if (actOnArrow(event, openArrowMenu)) event.preventDefault()
+    },
+    /** The click that follows a touch would hit the menu that the touch has just opened. */
+    onTouchEnd(event: TouchEvent) {
+      if (useUiStore.getState().menu && event.cancelable) event.preventDefault()
+    },
+  }
+  return { onTap, handlers }
+}
+
+/** Returns the arrow under the pointer. Where an arrow meets a lane, a click means the event there. */
+function findArrowAt(event: MouseEvent, drawn: Drawn, radiusPx: number): MessageArrow | undefined {
+  const point = getLocalPoint(event, event.currentTarget)
+  const nearest = findNearest(getArrowsInView(drawn), radiusPx, ({ points }) => distanceToPolyline(points, point))
+  if (!nearest) return undefined
+
+  const { arrow, points } = nearest
+  const ends = [points[0], arrow.end?.outcome === 'arrived' && points.at(-1)]
+  const eventRadiusPx = Math.min(radiusPx, drawn.coords.laneSpacing / 4)
+  const isOnEvent = ends.some((end) => end && distance(end, point) <= eventRadiusPx)
+  return isOnEvent ? undefined : arrow
+}
+
+/** Does what a click on a message does in the graph. */
+function clickArrow(player: Player, arrow: MessageArrow, anchor: MenuAnchor): void {
+  const delivery = isInFlight(player, arrow) && buildManualDelivery(arrow.messageId, player.world())
+  if (delivery) applyUserInterventions(player, delivery)
+  else openArrowMenu(player, arrow, anchor)
+}
+
+export function openArrowMenu(player: Player, arrow: MessageArrow, anchor: MenuAnchor): void {
+  const flight = isInFlight(player, arrow) ? undefined : getFlight(player, arrow)
+  useUiStore.getState().openMenu({ kind: 'message', messageId: arrow.messageId }, anchor, undefined, flight)
+}
+
+const isInFlight = (player: Player, { messageId }: MessageArrow): boolean =>
+  findDroppableMessage(messageId, player.world()) !== undefined
+
+/** Every fault of a message is placed where its drop would be. */
+function getFlight(player: Player, arrow: MessageArrow): MessageFlight | undefined {
+  const drop = createDrop(arrow)
+  if (!drop) return undefined
+
+  const { at } = drop.place
+  const apply = (intervention: UntimedIntervention) => {
+    const move = startMove(player, { ...drop, moveTo: () => [{ ...intervention, atMs: microsToMs(at) }] })
+    runOrRetryAsLongTask(() => commitMove(player, move, drop.place))
+  }
+  return { at, apply }
+}
