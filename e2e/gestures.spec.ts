@@ -75,7 +75,7 @@ for (const [input, device] of Object.entries(devices)) {
         }
         const openLink = async () => {
           await clickServer()
-          for (const entry of ['More', 'Link to', 'S1']) await click(menuItem(page, entry))
+          for (const entry of ['Links', 'S2 ↔ S1']) await click(menuItem(page, entry))
         }
 
         if (name === 'a presentation') await page.setViewportSize(projector.viewport)

@@ -47,13 +47,6 @@ for (const [screen, { viewport }] of Object.entries({ laptop, phone })) {
   })
 }
 
-test('the fonts download together with the style sheet that names them', async ({ page }) => {
-  await holdBack(page, /\/assets\/app-.*css/)
-  const fonts = [/-next-.*woff2/, /-mono-.*woff2/].map((file) => page.waitForResponse(file))
-  await page.goto('/algorithms/raft/', { waitUntil: 'commit' })
-  for (const response of await Promise.all(fonts)) expect(response.ok()).toBe(true)
-})
-
 test('the first run says that it is loading, and does not replace a page that was opened meanwhile', async ({
   page,
 }) => {

@@ -3,22 +3,21 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { appFiles, scenarioFiles, simulationFile, simulatorFiles } from '../config/chunks.js'
-import { listFonts } from '../build/html/page-template.mjs'
 import { chunkListFile, findChunksWithImports } from '../build/plugins/preload.js'
 import { findProtocolFolder } from '../build/plugins/protocol-ids.js'
 import { root } from '../process.mjs'
 
 /** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
-  firstScreen: { requests: 9, kB: 251 },
-  scenarioPage: { requests: 13, kB: 251 },
-  algorithmPage: { requests: 15, kB: 254 },
-  shareLink: { requests: 14, kB: 276 },
+  firstScreen: { requests: 9, kB: 252 },
+  scenarioPage: { requests: 13, kB: 252 },
+  algorithmPage: { requests: 17, kB: 255 },
+  shareLink: { requests: 14, kB: 277 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
-  app: { requests: 11, kB: 325 },
+  app: { requests: 14, kB: 325 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { requests: 32, kB: 692 },
+  raftSandbox: { requests: 37, kB: 692 },
   chapter: { kB: 284 },
   notes: { requests: 4, kB: 60 },
   searchText: { kB: 450 },
@@ -87,8 +86,7 @@ function checkBudget(label, downloads, { requests = Infinity, kB }) {
  */
 function getStartupFiles(path, kind = 'withoutLink', more = []) {
   const page = `${path.slice(1)}index.html`
-  // The early stage does not wait for the app's files.
-  const html = read(page).replace(/<template id="app-preloads">.*?<\/template>/, '')
+  const html = read(page)
   const linked = html.match(/(?<=<(?:script|link rel="(?!canonical))[^>]* (?:src|href)="\.\/)[^"]+/g) ?? []
   const preloads = /\{"withoutLink":.*?\}/.exec(html)?.[0]
   if (preloads === undefined) throw new Error(`${page} preloads nothing: see scripts/build/html/inline-script.js`)
@@ -170,7 +168,9 @@ const partFiles = getBuiltFiles([
   'src/features/simulator/pseudocode/AlgorithmTab.tsx',
   'src/features/simulator/state-table/StateTablePanel.tsx',
 ])
-const fonts = listFonts(join(root, 'dist'))
+const fonts = readdirSync(join(root, 'dist/assets')).flatMap((file) =>
+  file.includes('-latin-wght-normal-') ? `assets/${file}` : [],
+)
 const raftSandbox = new Set([...getStartupFiles('/algorithms/raft/'), ...runPageFiles, ...partFiles, ...fonts])
 checkBudget('The Raft sandbox, until it is ready', [[...raftSandbox]], budgets.raftSandbox)
 

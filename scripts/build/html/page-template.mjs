@@ -1,14 +1,7 @@
 /** Turns the document that Vite built into the document of one page, with markup to show until the app is ready. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import {
-  appFiles,
-  sandboxPageFile,
-  scenarioFiles,
-  simulatorFiles,
-  stageFiles,
-  welcomeFile,
-} from '../../config/chunks.js'
+import { appFiles, scenarioFiles, simulatorFiles, stageFiles } from '../../config/chunks.js'
 import { cspHash } from '../plugins/csp.js'
 import { renderInlineScript } from './inline-script.js'
 import { loadErrorScript } from './load-errors.js'
@@ -39,21 +32,6 @@ const removeUnusedRules = (css, html) =>
 const disableControls = (html) =>
   html.replaceAll(/<(?:button|input|select|textarea)\b(?![^>]* disabled=)/g, '$& disabled=""')
 
-/** Lists the fonts that an English page uses. @param {string} folder the built site */
-export const listFonts = (folder) =>
-  readdirSync(join(folder, 'assets'))
-    .filter((file) => file.includes('-latin-wght-normal-'))
-    .map((file) => `assets/${file}`)
-
-/** Returns the source files of the page that replaces an early stage. @param {string} path @param {string} html */
-function getRunPageFiles(path, html) {
-  if (path === '/') return [welcomeFile]
-  return html.includes('data-sandbox') ? [...scenarioFiles, sandboxPageFile] : scenarioFiles
-}
-
-/** @param {string} kind the link's attributes @param {string} url */
-const renderPreload = (kind, url) => `<link ${kind} crossorigin href="${url}">`
-
 /**
  * Returns a function that renders a page's document. A page with an early stage inlines the styles that it uses, for the
  * earliest possible paint, and gets the style sheets with the app. The other pages link to the sheets.
@@ -79,22 +57,6 @@ export function loadPageTemplate(folder) {
     .map((sheet) => read(sheet).replaceAll(/@font-face\{[^}]*\}/g, ''))
     .join('')
   const entryUrl = `./${getChunks([])[0]?.file}`
-  const fonts = listFonts(folder)
-
-  /** Renders the links that `preloadApp` activates. @param {string[]} runPageFiles @param {string[]} earlyFiles */
-  function renderAppPreloads(runPageFiles, earlyFiles) {
-    const files = [...appFiles, ...simulatorFiles, ...runPageFiles]
-    const earlyUrls = getUrls(earlyFiles)
-    const scripts = getUrls(files).filter((url) => !earlyUrls.includes(url))
-
-    // The scripts come first, because they still have to be compiled.
-    const links = [
-      ...scripts.map((url) => renderPreload('rel="modulepreload"', url)),
-      ...fonts.map((font) => renderPreload('rel="preload" as="font"', `./${font}`)),
-      ...getSheets(files).map((sheet) => renderPreload('rel="preload" as="style"', `./${sheet}`)),
-    ]
-    return `<template id="app-preloads">${links.join('')}</template>`
-  }
 
   /**
    * @param {import('./page-head.js').Page} page @param {string} html the prerendered markup
@@ -104,7 +66,7 @@ export function loadPageTemplate(folder) {
     const isRoot = page.path === '/'
     const hasEarlyStage = html.includes('data-stage-slot')
     const hasRun = !html.includes('"site-page"')
-    // The app's files would delay an early stage, so they are requested later.
+    // The app's files would delay an early stage, so `src/main.ts` requests them later.
     const sharedFiles = hasEarlyStage
       ? stageFiles
       : [...appFiles, ...(hasRun ? [...stageFiles, ...simulatorFiles, ...scenarioFiles] : [])]
@@ -130,7 +92,6 @@ export function loadPageTemplate(folder) {
       ...rules.map((style, rule) => `[data-rule="${rule}"]{${style}}`),
     ].join('')
     const links = sheetUrls.map((url) => `<link rel="stylesheet" href="${url}">`).join('')
-    const appPreloads = hasEarlyStage ? renderAppPreloads(getRunPageFiles(page.path, html), pageFiles) : ''
 
     /** @type {[pattern: RegExp, replace: (match: string) => string][]} */
     const changes = [
@@ -149,7 +110,6 @@ export function loadPageTemplate(folder) {
       // As a deferred script, the entry would delay `DOMContentLoaded`.
       [/<script type="module"[^>]*><\/script>(?:\s*<link rel="modulepreload"[^>]*>)*/, () => ''],
       [/<\/body>/, (match) => `<script type="module" async crossorigin src="${entryUrl}"></script>${match}`],
-      [/<\/head>/, (match) => `${appPreloads}${match}`],
       [/<body>/, () => `<body>${body}`],
     ]
     return changes.reduce((text, [pattern, replace]) => {

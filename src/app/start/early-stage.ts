@@ -3,7 +3,7 @@ import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagra
 import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
 import { loadTabAutosaveSlot } from '#features/share/saved-work/reload-state.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getEarlyInput, preloadApp, type EarlyInput } from '#ui/browser/prerendered-page.ts'
+import { getEarlyInput, type EarlyInput } from '#ui/browser/prerendered-page.ts'
 import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
 import { attachStageInput } from '#ui/stage/input/stage-input.ts'
 import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
@@ -46,7 +46,6 @@ export async function startEarlyStage(slot: Element, opening: Promise<Workspace 
   // This small file names the run's parts, so it should arrive first. The app reports a failure.
   import('../run/page-loader.ts').catch(() => undefined)
   await waitForIdlePointer(input)
-  preloadApp()
 }
 
 async function waitForIdlePointer(input: EarlyInput): Promise<void> {

@@ -11,6 +11,8 @@ export function focusedControlHandlesKey(focused: Element, key: string): boolean
   if (focused.matches('button, a, summary, [type=checkbox]') && key === ' ') return true
   // Presentation remotes send PageUp and PageDown, which these controls do not use.
   if (key.startsWith('Page') && focused.matches('[type=radio], [type=number], [role=tab]')) return false
+  // The menu of a node holds playback, so the keys that resume it must get through.
+  if (focused.closest('.context-menu [role=menu]')) return key !== ' ' && !key.startsWith('Page')
   if (focused.matches('input:not([type=checkbox]), select, textarea')) return true
   if (focused.closest('[role=menu], [role=tablist]')) return true
   const scrolls = key.startsWith('Page') || key === 'Home' || key === 'End'
@@ -21,6 +23,9 @@ let isPointerInput = false
 /** True from a click or tap until the user moves the focus with Tab. */
 let isPointerFocus = false
 let clicked: Element | null = null
+
+/** Returns true if the user's last input was a click or tap. */
+export const wasPointerUsed = (): boolean => isPointerInput
 
 function trackPointer({ type }: Event): void {
   isPointerFocus ||= type === 'pointerdown'

@@ -16,12 +16,6 @@ export function findStageSlot(): Element | undefined {
   return [...slots].find((slot) => slot.checkVisibility())
 }
 
-/** Starts to download the app's scripts, style sheets and fonts. Nothing runs until it is imported. */
-export function preloadApp(): void {
-  const links = document.querySelector<HTMLTemplateElement>('#app-preloads')
-  links?.replaceWith(links.content)
-}
-
 export const isBehindPrerenderedPage = (element: Element): boolean =>
   document.getElementById('prerender')?.contains(element) === false
 

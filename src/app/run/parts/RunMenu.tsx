@@ -18,8 +18,11 @@ export function RunMenu({ menu }: { menu: StageMenuState }) {
 
   // The execution of a practice question has no faults.
   const hasFaults = !useIsBuildingExecution()
-  const supports = (intervention: UntimedIntervention) =>
-    hasFaults || !interventionStartsFault({ ...intervention, atMs: 0 })
+  const supports = (intervention: UntimedIntervention) => {
+    // A traitor is played in the side panel.
+    if (intervention.do === 'byzantine' && !hasSidePanel) return false
+    return hasFaults || !interventionStartsFault({ ...intervention, atMs: 0 })
+  }
 
   const apply = (intervention: UntimedIntervention) => {
     if (!isExplainedOnHomePage(intervention)) useUiStore.setState({ onboardingStep: null })

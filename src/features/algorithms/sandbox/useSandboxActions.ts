@@ -14,6 +14,7 @@ import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
 import { trackSettingChanges } from '#ui/state/actions/settings.ts'
+import { describeOpenDraft } from '#features/teach/pause-points/store.ts'
 
 export const formatClusterSize = (servers: number, counted: AlgorithmSandbox['counted']): string =>
   countWithNoun(servers - (counted?.others ?? 0), counted?.noun ?? 'server')
@@ -55,13 +56,21 @@ async function replaceSandbox(
 function useSandboxReplacer() {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
-  return (load: (player: Player) => Promise<Workspace>, text?: string) =>
-    void queueRestart(workspace, (current) => replaceSandbox(opener, current, load, text))
+  return (load: (player: Player) => Promise<Workspace>, text?: string) => {
+    const replace = () => void queueRestart(workspace, (current) => replaceSandbox(opener, current, load, text))
+
+    // Undo restores the run, but not the text in an open form.
+    const warning = describeOpenDraft(workspace.player)
+    if (!warning) return replace()
+    useUiStore
+      .getState()
+      .setNotice({ text: warning, actions: [{ label: 'Discard it and start over', onClick: replace }] })
+  }
 }
 
 export function useSandboxReset(): () => void {
   const open = useSandboxReplacer()
-  return () => open(resetSandbox)
+  return () => open(resetSandbox, 'The sandbox is reset.')
 }
 
 /** Returns the actions that replace the shown sandbox with a new run. */

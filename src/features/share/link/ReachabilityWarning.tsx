@@ -29,20 +29,14 @@ export function ReachabilityWarning({ title, getLink }: LinkReachabilityProps) {
       <p className="font-semibold">{reachabilityWarning}</p>
       {singleFileBuildUrl !== undefined && (
         <>
-          <p className="mt-1">
-            Send a file instead. The file includes Faultline along with the shared content, and it opens on any
-            computer, even offline.
-          </p>
+          <p className="mt-1">Send a file instead. It opens anywhere, even offline.</p>
           <Button variant="outline" className="my-2" onClick={() => void save()}>
             <Icon name="outside" size={16} /> Save as standalone page
           </Button>
         </>
       )}
       {shareLinkDeployment.reach === 'machine' && (
-        <p className="text-muted">
-          To make links point to a hosted copy of Faultline, start this copy with that address: FAULTLINE_URL=https://…
-          npm start
-        </p>
+        <p className="text-muted">Or link to a hosted copy: FAULTLINE_URL=https://… npm start</p>
       )}
     </div>
   )

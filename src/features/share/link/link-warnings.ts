@@ -16,7 +16,7 @@ export const reachabilityWarning = warnings[shareLinkDeployment.reach]
 export const isReachableFromPhones = shareLinkDeployment.reach !== 'machine' && shareLinkDeployment.reach !== 'nowhere'
 
 export const NO_QR_CODE_NOTE =
-  'Phones cannot open this page because it is only available on this computer. To show a QR code, open Faultline from a web address, or start it with “npm start -- --classroom”.'
+  'Phones cannot open this page. For a QR code, host Faultline, or start it with “npm start -- --classroom”.'
 
 export const OMITTED_IMAGES_NOTE =
   'The images are too large for a link, and are left out. To share them, choose “Save as file” in the lecture editor.'

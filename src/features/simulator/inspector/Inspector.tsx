@@ -52,7 +52,9 @@ export function Inspector() {
     return model?.tolerates?.includes('byzantine') === true || script.some((entry) => entry.do === 'byzantine')
   })
   const isManual = useIsDeliveryManual()
-  const isQueueAbove = useIsQueueAboveTabs()
+  // The statechart needs the queue's room.
+  const isNodeOpen = useUiStore((ui) => ui.tab === 'node')
+  const isQueueAbove = useIsQueueAboveTabs() && !isNodeOpen
   const isShown: Partial<Record<TabId, boolean>> = {
     queue: isManual && !isQueueAbove,
     algorithm: !isProgram,
@@ -63,7 +65,7 @@ export function Inspector() {
   const openTab = useUiStore((ui) => ui.openTab)
   return (
     <Tabs selectedKey={tab} onSelectionChange={(key) => openTab(key as TabId)} className="flex min-h-0 flex-1 flex-col">
-      {isManual && isQueueAbove && tab !== 'node' && <ManualDeliveryPanel isAboveTabs />}
+      {isManual && isQueueAbove && <ManualDeliveryPanel isAboveTabs />}
       <div className="flex shrink-0 items-center gap-1 px-2 py-2 laptop:px-3 laptop:pt-5 laptop:pb-3">
         <TabList
           aria-label="Guarantees and details"

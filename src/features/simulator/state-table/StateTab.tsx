@@ -1,9 +1,10 @@
 import { Checkbox } from '#ui/components/Select.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { showStatechart, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { StateTablePanel } from './StateTablePanel.tsx'
+import { Button } from '#ui/components/Button.tsx'
 
 /** The side panel's tab with the variables of all nodes. */
 export function StateTab() {
@@ -14,13 +15,16 @@ export function StateTab() {
 
   return (
     <>
-      {fitsBesideFigure && (
-        <div className="-mt-2">
+      <div className="-mt-2 flex flex-wrap items-center justify-between gap-x-2">
+        <Button variant="link" className="px-0! text-14" onClick={showStatechart}>
+          Statechart
+        </Button>
+        {fitsBesideFigure && (
           <Checkbox checked={isOpen} onChange={(isStateTableOpen) => useUiStore.setState({ isStateTableOpen })}>
             Show beside the figure
           </Checkbox>
-        </div>
-      )}
+        )}
+      </div>
       <StateTablePanel />
     </>
   )

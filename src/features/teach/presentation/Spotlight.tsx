@@ -4,6 +4,7 @@ import { getElementStageTarget } from '#ui/stage/input/element-targets.ts'
 import { presentationStore } from './store.ts'
 import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 
 const POLL_INTERVAL_MS = 100
 const MARGIN = 12
@@ -26,12 +27,21 @@ interface SpotlightTarget {
   readonly cutouts: readonly Cutout[]
 }
 
+/** A click on another node only moves the spotlight. A second click opens the node's menu. */
+const skipMenuOfNewNode = () =>
+  useUiStore.subscribe(({ menu, closeMenu }, { selection }) => {
+    if (menu?.target.kind !== 'node' || menu.action) return
+    const wasLit = selection?.kind === 'node' && selection.id === menu.target.id
+    if (!wasLit) closeMenu()
+  })
+
 /** Dims the page except for the focused or selected node, and follows that node as it moves. */
 export function Spotlight() {
   const [target, setTarget] = useState<SpotlightTarget>()
   const box = useRef<HTMLDivElement>(null)
   const mask = useId()
   useDismiss(box, true, () => presentationStore.setState({ isSpotlightOn: false }), true)
+  useEffect(skipMenuOfNewNode, [])
   useEffect(() => {
     const update = () =>
       setTarget((previous) => {

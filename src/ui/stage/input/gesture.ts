@@ -65,8 +65,8 @@ export class Gesture {
   hold(): void {
     const { state, handlers } = this
     if (state.is !== 'pressed' || !state.press.target) return
-    // A slow click still applies the tool.
-    if (handlers.getActiveTool()) return
+    // A slow click still applies the tool. Only Partition shows the idle links, so their menus must open with it.
+    if (handlers.getActiveTool() && state.press.target.kind !== 'link') return
 
     this.enter({ is: 'held', press: state.press })
     handlers.openMenu(state.press.target, state.press.from)

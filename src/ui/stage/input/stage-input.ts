@@ -62,6 +62,10 @@ function createAppGestures(player: Player, renderer: StageRenderer): StageGestur
     ...faultGestures,
     applyTool: (target, pointer) => applyActiveFaultTool(player, target, pointer),
     getActiveTool: () => useUiStore.getState().tool,
+    openMenu(target, pointer) {
+      faultGestures.openMenu(target, pointer)
+      deactivateFaultTool(player)
+    },
     applyStroke(stroke) {
       faultGestures.applyStroke(stroke)
       deactivateFaultTool(player)

@@ -3,6 +3,7 @@ import { getPageRect, toPagePx } from '#ui/browser/page-scale.ts'
 import { useDismiss } from '#ui/hooks/useDismiss.ts'
 import type { MenuAnchor } from '#ui/state/ui-store.ts'
 import { placeMenu } from './placement.ts'
+import { wasPointerUsed } from '#ui/browser/keyboard-shortcuts.ts'
 import './menu.css'
 
 interface MenuPopoverProps {
@@ -28,7 +29,7 @@ export function MenuPopover({ anchor, title, onClose, children }: MenuPopoverPro
   }, [anchor])
 
   // After a click, no entry has the focus. Otherwise Space, meant to pause, would kill the server.
-  const [isByKey] = useState(() => document.querySelector(':focus-visible') !== null)
+  const [isByKey] = useState(() => !wasPointerUsed() && document.querySelector(':focus-visible') !== null)
   useLayoutEffect(() => {
     const first = ref.current?.querySelector<HTMLElement>(`input, select, [role=${isByKey ? 'menuitem' : 'menu'}]`)
     const focused = first ?? ref.current

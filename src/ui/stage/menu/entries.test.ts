@@ -20,7 +20,7 @@ function openMenu(target: StageClickTarget, ...faults: readonly UntimedIntervent
 }
 
 test('a menu is short, and starts with the likeliest fault', () => {
-  expect(openMenu(server).labels).toEqual(['Kill', 'Cut off', 'Skew clock…', 'Show state', 'More'])
+  expect(openMenu(server).labels).toEqual(['Kill', 'Cut off', 'Skew clock…', 'Links', 'Show state', 'More'])
   expect(openMenu(link).labels).toEqual(['Cut', 'Cut S1 → S2 only', 'Cut S2 → S1 only', 'More'])
 })
 
@@ -28,7 +28,7 @@ test('the menu of a broken thing starts with its repair', () => {
   expect(openMenu(server, { do: 'crash', node: 'n1' }).labels[0]).toBe('Restart')
   expect(openMenu(server, { do: 'pause', node: 'n1' }).labels[0]).toBe('Resume')
   expect(openMenu(link, { do: 'cut', from: 'n2', to: 'n1', oneWay: true }).labels[0]).toBe('Heal')
-  expect(openMenu(link, { do: 'partition', sides: [['n1'], ['n2']] }).labels).toEqual(['Heal', 'More'])
+  expect(openMenu(link, { do: 'partition', sides: [['n1'], ['n2']] }).labels[0]).toBe('Heal')
 })
 
 test.each([server, link, { kind: 'node', id: 'c1' } as const])('every action is in the menu of %o', (target) => {

@@ -45,8 +45,8 @@ export function getMenuEntries(target: StageClickTarget, source: MenuSource): re
   const all = [...main, ...requests, ...rare, ...links, ...views]
   if (all.length <= MAX_UNFOLDED) return all
 
-  const more = [...links, ...submenu({ id: 'requests', label: 'Send a request' }, requests), ...rare]
-  return [...main, ...views, ...submenu({ id: 'more', label: 'More', icon: 'more' }, more)]
+  const more = [...rare, ...submenu({ id: 'requests', label: 'Send a request' }, requests)]
+  return [...main, ...links, ...views, ...submenu({ id: 'more', label: 'More', icon: 'more' }, more)]
 }
 
 /** Returns the submenus that lead to one of the target's own actions, followed by that action if it has a form. */
@@ -68,15 +68,14 @@ function getLinkEntries(target: StageClickTarget, { plan, world, getActions }: M
     if (from === to || !areNodesLinked(from, to, plan)) return []
     const link = { kind: 'link', from, to } as const
     const title = getMenuTitle(link, plan)
-    const label = target.kind === 'node' ? getNodeName(plan, to) : `Link ${title}`
-    return submenu({ id: `link-${to}`, label, title }, getActions(link))
+    return submenu({ id: `link-${to}`, label: `Link ${title}`, icon: 'link', title }, getActions(link))
   }
 
   if (target.kind === 'message') return linkMenu(target.messageId.from, target.messageId.to)
   if (target.kind !== 'node') return []
 
   const links = world.nodes.flatMap(({ state }) => linkMenu(target.id, state.id))
-  return submenu({ id: 'links', label: 'Link to' }, links)
+  return submenu({ id: 'links', label: 'Links', icon: 'link' }, links)
 }
 
 function getViewEntries(target: StageClickTarget, { showState }: MenuSource): readonly MenuEntry[] {

@@ -42,13 +42,8 @@ export function applyActiveFaultTool(player: Player, clicked: StageClickTarget |
   const target = clicked && resolveFaultToolTarget(tool, clicked)
   const world = getToolWorld(player)
   const { plan } = player.run()
-  if (!target) return true
-
-  // A click on a node is never ignored. If the tool does not apply, the menu shows what does, such as Restart.
-  const applies = canApplyFaultTool(tool, target, world, plan)
-  if (!applies && target.kind !== 'node') return true
-
-  const intervention = applies && interventionForTool(tool, target, world)
+  if (!target || !canApplyFaultTool(tool, target, world, plan)) return true
+  const intervention = interventionForTool(tool, target, world)
   if (intervention) applyUserInterventions(player, intervention)
   deactivateFaultTool(player)
   if (!intervention) openMenu(target, pointer, tool)

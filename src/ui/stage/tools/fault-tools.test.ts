@@ -94,13 +94,13 @@ describe('stage tools', () => {
     expect(interventionForTool('cut', s2, advanceTestRunToMs(isolated, 1000).world)).toEqual({ do: 'heal' })
   })
 
-  test('Kill skips a crashed server, and Cut heals a blocked link', () => {
+  test('Kill does not restart a crashed server, and Cut heals a blocked link', () => {
     const healthy = worldAt(5000)
     expect(interventionForTool('kill', s2, healthy)).toEqual({ do: 'crash', node: 'n2' })
     expect(interventionForTool('cut', link, healthy)).toEqual({ do: 'cut', from: 'n1', to: 'n2' })
     expect(interventionForTool('cut', link, worldAt(5100))).toEqual({ do: 'heal' })
     const killed = run.edit([...run.plan.script, { atMs: 5000, do: 'crash', node: 'n2' }])
-    expect(canApplyFaultTool('kill', s2, advanceTestRunToMs(killed, 5100).world, killed.plan)).toBe(false)
+    expect(interventionForTool('kill', s2, advanceTestRunToMs(killed, 5100).world)).toBeUndefined()
   })
 })
 

@@ -27,7 +27,7 @@ export function canApplyFaultTool(
     case 'cut':
       return target.kind !== 'message'
     case 'kill':
-      return target.kind === 'node' && !isClient(target.id, world) && !isDown(target.id, world)
+      return target.kind === 'node' && !isClient(target.id, world)
     case 'skew':
       return target.kind === 'node' && (!isClient(target.id, world) || getClientClockFaults(world, plan).length > 0)
   }
@@ -45,7 +45,7 @@ const isClient = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
 const isDown = (node: NodeId, { nodes }: WorldSnapshot): boolean =>
   nodes.some(({ state }) => state.id === node && state.up === 'down')
 
-/** Returns the intervention for applying the tool, or `undefined` if the user must fill in a form first. */
+/** Returns the intervention for applying the tool, or `undefined` if the user must choose in the menu. */
 export function interventionForTool(
   tool: FaultTool,
   target: StageClickTarget,
@@ -55,7 +55,7 @@ export function interventionForTool(
   if (target.kind === 'link') return buildLinkCutOrHeal(target.from, target.to, world)
   if (target.kind === 'region') return buildRegionIsolationToggle(target.nodes, world)
   if (tool === 'cut') return buildRegionIsolationToggle([target.id], world)
-  if (tool === 'skew') return undefined
+  if (tool === 'skew' || isDown(target.id, world)) return undefined
   return { do: 'crash', node: target.id }
 }
 

@@ -7,7 +7,6 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
 import { addShownTextToLabel } from '../draw/aria-labels.ts'
-import { getToolWorld } from '#runtime/player/edit-rules.ts'
 
 const BADGE_OVERHANG_PX = 8
 /** Maximum number of numbered targets: one for each of the keys 1 to 9. */
@@ -23,7 +22,7 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
     for (const element of marked) element.removeAttribute('data-target')
     const { tool } = useUiStore.getState()
     svg.toggleAttribute('data-tool-active', tool !== null)
-    const world = getToolWorld(player)
+    const world = player.world()
     // During a drag, the tool has its target. Measuring the others would force a layout in each step.
     const isAiming = tool !== null && !player.getState().isPreview
     const elements = isAiming ? renderer.highlighter.getFocusGroups().flat() : []

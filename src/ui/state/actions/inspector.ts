@@ -65,3 +65,6 @@ export const closeExplore = (): void =>
       ? { exploring: null, tab: exploring.previousTab, isInspectorOpen: false }
       : { exploring: null },
   )
+
+/** Opens the statechart for a user who has not chosen a server. */
+export const showStatechart = (): void => revealInspectorTab('node')

@@ -30,6 +30,7 @@ import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
 import { useFaultMapSwitch } from './faults/useFaultMapSwitch.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
+import { showStatechart } from '#ui/state/actions/inspector.ts'
 import './spacetime.css'
 
 const ActionMenu = lazyComponent<'ActionMenu', ActionMenuProps>(
@@ -143,6 +144,7 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
       onAction: () => setHidesRoutine(!hidesRoutine),
     },
     canCut && { title: showsCut ? 'Hide the cut' : 'Show a cut', onAction: () => setShowsCut(!showsCut) },
+    !isEmbedded && !plan.scenario.recording && { title: 'Show a server’s statechart', onAction: showStatechart },
     !isEmbedded && { title: 'Open in worksheet', onAction: () => navigate('/practice/worksheet/#run') },
     { title: 'Download as SVG', onAction: () => void download('svg') },
     { title: 'Download as TikZ', onAction: () => void download('tikz') },

@@ -18,8 +18,8 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
   cut: {
     task: 'Draw a line to partition the network.',
-    byMouse: 'Or click a node to isolate it, or a link to cut it. Click it again to heal it.',
-    byTouch: 'Or tap a node to isolate it, or a link to cut it.',
+    byMouse: 'Or click a node to isolate it, or a link to cut it. To cut one direction, right-click the link.',
+    byTouch: 'Or tap a node to isolate it, or a link to cut it. Hold a link to cut one direction.',
   },
   kill: {
     task: 'Select a server to kill.',
@@ -37,7 +37,7 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
 const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: string }>> = {
   drop: {
     task: 'Select a message to drop.',
-    detail: 'Select any arrow. To delay a message instead, cancel and drag the head of its arrow.',
+    detail: 'Select any arrow. To delay a message instead, drag the head of its arrow without a tool.',
   },
   cut: {
     task: 'Partition the network.',

@@ -23,6 +23,7 @@ import { NodeStatechart, NodeTimers } from '#features/simulator/statechart/NodeS
 import { buildNodeModels } from '#view-model/scene/nodes/node-model.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
+import { getHiddenNodes } from '#ui/stage/hidden-state.ts'
 import './node-tab.css'
 
 const StderrView = lazyComponent<'StderrView', { node: string }>(
@@ -159,7 +160,8 @@ function NodeList({ hasDetails }: { hasDetails: boolean }) {
   const nodes = usePlayerSelector((player) => {
     const { plan } = player.run()
     const models = buildNodeModels(player.world(), plan.protocol, (id) => getNodeName(plan, id), emptyMap)
-    return models.map(({ id, title }) => {
+    const shown = models.filter(({ id }) => !getHiddenNodes(player).has(id))
+    return shown.map(({ id, title }) => {
       const { clock = '', timers = [] } = getNodeSummary(player, id) ?? {}
       return { id, title, timers, details: [`Local clock: ${clock}`, ...describeNodeCollections(player, id)] }
     })

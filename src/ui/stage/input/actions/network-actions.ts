@@ -22,18 +22,17 @@ export function getNodeNetworkActions(node: NodeId, world: WorldSnapshot, plan: 
 
   const canCutOff = topologyHasLinks(plan) && !isCutOff(node, world)
   return [
-    ...healActions(node, others, world),
+    ...healActions(node, world),
     ...cutOffActions(node, world, canCutOff),
     createPartitionAction(node, others, plan),
   ]
 }
 
-function healActions(node: NodeId, others: readonly NodeId[], world: WorldSnapshot): Actions {
+function healActions(node: NodeId, world: WorldSnapshot): Actions {
   if (world.sides.length === 0 && world.links.length === 0) return []
 
-  const isAffected = others.some((other) => isBroken(node, other, world))
   const hint = 'Repairs the whole network.'
-  return [mainIf(isAffected, { id: 'heal', ...commands.heal, hint, intervention: { do: 'heal' } })]
+  return [mainIf(isCutOff(node, world), { id: 'heal', ...commands.heal, hint, intervention: { do: 'heal' } })]
 }
 
 function cutOffActions(node: NodeId, world: WorldSnapshot, isMain: boolean): Actions {

@@ -18,6 +18,7 @@ import { getEditRules, getToolWorld } from '#runtime/player/edit-rules.ts'
 import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
 import { commands } from '../../commands.ts'
 import { getLinkActions } from './network-actions.ts'
+import { isStateHidden } from '../../hidden-state.ts'
 
 /** Returns the context menu entries for a node, message, link or region. Empty if it no longer exists. */
 export function getMenuActions(
@@ -47,7 +48,7 @@ export function getOfferedActions(
   player: Player,
   at?: Micros,
 ): readonly InterventionMenuAction[] {
-  if (isRecordingShown(player)) return []
+  if (isRecordingShown(player) || isStateHidden(target, player)) return []
 
   const { plan, timeline } = player.run()
   const world = at === undefined ? player.world() : timeline.worldAt(timeline.momentAt(at))

@@ -190,12 +190,7 @@ function LaneTargets(props: ToolTargetsProps) {
     place(event, getLaneY(coords, id) ?? 0, findAim, () => applyNow(id, event))
   }
 
-  // A server that is down now can still be killed at another time.
-  const world = player.world()
-  const isServer = (id: NodeId) => world.nodes.some(({ state, client }) => state.id === id && !client)
-  const lanes = coords.lanes.filter(
-    (id) => isServer(id) || canApplyFaultTool(tool, { kind: 'node', id }, world, model.plan),
-  )
+  const lanes = coords.lanes.filter((id) => canApplyFaultTool(tool, { kind: 'node', id }, player.world(), model.plan))
   return lanes.map((id) => (
     <button
       key={id}

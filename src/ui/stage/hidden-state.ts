@@ -1,0 +1,25 @@
+import type { NodeId } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+
+/** Returns the nodes whose faults the user is to guess. To offer Restart or Heal would give the answer away. */
+export const getHiddenNodes = (player: Player): ReadonlySet<NodeId> =>
+  getNodesWithHiddenState(player.run().plan) ?? getSpoilerHiddenNodes(player).nodes
+
+export const isStateHidden = (target: StageClickTarget, player: Player): boolean =>
+  getNodes(target).some((node) => getHiddenNodes(player).has(node))
+
+function getNodes(target: StageClickTarget): readonly NodeId[] {
+  switch (target.kind) {
+    case 'node':
+      return [target.id]
+    case 'message':
+      return [target.messageId.from, target.messageId.to]
+    case 'link':
+      return [target.from, target.to]
+    case 'region':
+      return target.nodes
+  }
+}
