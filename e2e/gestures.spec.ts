@@ -6,7 +6,7 @@ import { diagram, diagramEvent } from './pages/inspector.ts'
 import { stepForward, waitForPaint } from './pages/playback.ts'
 import { getCenter, menu, menuItem, messages, nodeCircle } from './pages/stage.ts'
 
-/** What the home page teaches works on every page: click a thing, and choose. */
+/** Checks that the home page's gesture works on every page: click a thing, and choose. */
 
 type Point = Awaited<ReturnType<typeof getCenter>>
 

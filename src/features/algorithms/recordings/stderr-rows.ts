@@ -55,7 +55,7 @@ export function getStderrRows(
   return rows.toReversed()
 }
 
-/** Returns true for a long Base64 text, which only the message card shows. */
+/** Returns true for a long Base64 text, which only the message's menu shows. */
 const isEncodedBlob = (value: unknown): boolean => typeof value === 'string' && /^[A-Za-z\d+/]{40,}=*$/.test(value)
 
 function describeEvent(event: TraceEvent, { plan }: Timeline): StderrRow | undefined {

@@ -11,7 +11,7 @@ import { getElementStageTarget } from './element-targets.ts'
 import { buildManualDelivery, findDroppableMessage } from './interventions.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
 
-/** What input on the graph does, whether by mouse, touch or keyboard. Points are in window pixels. */
+/** The effects of input on the graph, whether by mouse, touch or keyboard. Points are in window pixels. */
 export interface StageGestureHandlers {
   /** On the home page, any drag draws a line across the whole stage. */
   readonly isIntro: boolean

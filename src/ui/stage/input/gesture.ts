@@ -15,9 +15,9 @@ export type Sample = Point & { readonly at: number }
 
 interface Press {
   readonly from: Sample
-  /** What is under the pointer. It decides what a drag does. */
+  /** The target under the pointer. It decides what a drag does. */
   readonly hit: StageClickTarget | undefined
-  /** What a click means. This may be a message that the pointer has just missed. */
+  /** The target of a click. This may be a message that the pointer has just missed. */
   readonly target: StageClickTarget | undefined
 }
 

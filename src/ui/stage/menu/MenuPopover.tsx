@@ -13,7 +13,7 @@ interface MenuPopoverProps {
   readonly children: ReactNode
 }
 
-/** The box of a menu or of its form. It stands beside the anchor, and takes the focus. */
+/** The box of a menu or of its form. It appears beside the anchor, and takes the focus. */
 export function MenuPopover({ anchor, title, onClose, children }: MenuPopoverProps) {
   const ref = useRef<HTMLDialogElement>(null)
   useDismiss(ref, true, onClose)

@@ -15,7 +15,7 @@ function hasOwnChange(session: PlayerSession): boolean {
   return !hasOpenedGoal
 }
 
-/** It uses `aria-disabled`, not `disabled`, so that it keeps the focus after a click. */
+/** Uses `aria-disabled`, not `disabled`, so that it keeps the focus after a click. */
 export function UndoButton() {
   const player = usePlayer()
   usePlayerState()

@@ -20,6 +20,9 @@ test('Restart is offered for crashed nodes, unless a goal refuses it', () => {
   player.intervene({ do: 'crash', node: 'n1' }, { do: 'pause', node: 'n2' })
   expect(listRestartableNodes(player)).toEqual(['n1'])
 
-  provideEditRules(player, () => ({ offers: (action) => action.do !== 'restart' }) as unknown as EditRules)
+  provideEditRules(
+    player,
+    () => ({ offers: (action: { do: string }) => action.do !== 'restart' }) as unknown as EditRules,
+  )
   expect(listRestartableNodes(player)).toEqual([])
 })

@@ -121,7 +121,7 @@ function perform(user: GoalUser, step: Intervention): GoalUser {
 function listRefusedOffers(user: GoalUser): readonly string[] {
   const { player, workspace } = user
   const { nodes, inFlight, isManual } = player.world()
-  // A manual delivery is applied asynchronously, so it cannot be taken back here.
+  // A manual delivery is applied asynchronously, so it cannot be undone here.
   if (isManual) return []
 
   const from = nodes[0]?.state.id ?? ''
