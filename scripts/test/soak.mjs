@@ -193,7 +193,7 @@ const soakSuites = [
   {
     name: 'exploration: the outcomes contain the end of 50 runs with random faults in each sandbox',
     start: (firstSeed) =>
-      runUnitTests(['src/runtime/explore/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/runtime/explore/cases/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'per-student variants of every goal',

@@ -1,11 +1,11 @@
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
-import { checkRuns, toStallViolation } from '#runtime/explore/answer.ts'
-import { listChecks } from '#runtime/explore/checks.ts'
-import { fitToRun, type Fit } from '#runtime/explore/fit.ts'
-import { checkFurtherCases } from '#runtime/explore/further-cases.ts'
-import type { Counterexample } from '#runtime/explore/guarantee-report.ts'
-import { checkGuarantees } from '#runtime/explore/guarantees.ts'
+import { checkRuns, toStallViolation } from '#runtime/explore/report/answer.ts'
+import { listChecks } from '#runtime/explore/search/checks.ts'
+import { fitToRun, type Fit } from '#runtime/explore/cases/fit.ts'
+import { checkFurtherCases } from '#runtime/explore/cases/further-cases.ts'
+import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
+import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
 import {
   listVariants,
   loadProblem,
@@ -13,11 +13,11 @@ import {
   loadSandboxCase,
   withChosenBounds,
   type ProblemRequest,
-} from '#runtime/explore/loader.ts'
-import { StateGraph } from '#runtime/explore/outcomes.ts'
-import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/problem.ts'
-import { findContinuedRun } from '#runtime/explore/run-end.ts'
-import { DEFAULT_MAX_STATES } from '#runtime/explore/state-store.ts'
+} from '#runtime/explore/cases/loader.ts'
+import { StateGraph } from '#runtime/explore/search/outcomes.ts'
+import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/cases/problem.ts'
+import { findContinuedRun } from '#runtime/explore/report/run-end.ts'
+import { DEFAULT_MAX_STATES } from '#runtime/explore/search/state-store.ts'
 import { checkProgress, type ProgressReport } from '#runtime/fault-search/progress.ts'
 import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'

@@ -1,4 +1,4 @@
-import { toStallViolation } from '#runtime/explore/answer.ts'
+import { toStallViolation } from '#runtime/explore/report/answer.ts'
 import { isFailure } from '#runtime/fault-search/found-results.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import { formatRandomResults, type RandomSearch, type ReportedResult } from '../sim/fault-search.ts'

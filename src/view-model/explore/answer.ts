@@ -4,11 +4,16 @@ import { ANY_SERVER, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
 import { omit } from '#lib/omit.ts'
-import type { Findings, Violation } from '#runtime/explore/findings.ts'
-import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from '#runtime/explore/guarantee-report.ts'
-import type { OutcomeReport, RunPath } from '#runtime/explore/outcomes.ts'
-import type { Problem, Request } from '#runtime/explore/problem.ts'
-import type { RunEnd } from '#runtime/explore/run-end.ts'
+import type { Findings, Violation } from '#runtime/explore/report/findings.ts'
+import type {
+  CheckName,
+  Counterexample,
+  GuaranteeReport,
+  Unviolated,
+} from '#runtime/explore/report/guarantee-report.ts'
+import type { OutcomeReport, RunPath } from '#runtime/explore/search/outcomes.ts'
+import type { Problem, Request } from '#runtime/explore/cases/problem.ts'
+import type { RunEnd } from '#runtime/explore/report/run-end.ts'
 import { compareKnobValues } from '#view-model/narration/compare/setup-differences.ts'
 import { formatNumber } from '#view-model/narration/metrics.ts'
 import { BLOCKED, formatWhatCanGoWrong, getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'

@@ -1,5 +1,5 @@
 import { msToMicros } from '#core/engine/protocol.ts'
-import type { Problem } from '#runtime/explore/problem.ts'
+import type { Problem } from '#runtime/explore/cases/problem.ts'
 import { Run } from '#runtime/run.ts'
 import { getEventCaption, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
 

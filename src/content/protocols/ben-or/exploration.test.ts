@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/loader.ts'
-import { StateGraph } from '#runtime/explore/outcomes.ts'
-import type { Problem } from '#runtime/explore/problem.ts'
-import type { Witness } from '#runtime/explore/witness.ts'
+import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/cases/loader.ts'
+import { StateGraph } from '#runtime/explore/search/outcomes.ts'
+import type { Problem } from '#runtime/explore/cases/problem.ts'
+import type { Witness } from '#runtime/explore/report/witness.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { exploration } from './exploration.ts'
 import { summarizeValency } from './valency.ts'

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { checkGuarantees } from '#runtime/explore/guarantees.ts'
-import { loadProblem, loadSandboxCase, type SandboxChanges } from '#runtime/explore/loader.ts'
-import { StateGraph } from '#runtime/explore/outcomes.ts'
-import type { Problem } from '#runtime/explore/problem.ts'
+import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
+import { loadProblem, loadSandboxCase, type SandboxChanges } from '#runtime/explore/cases/loader.ts'
+import { StateGraph } from '#runtime/explore/search/outcomes.ts'
+import type { Problem } from '#runtime/explore/cases/problem.ts'
 
 async function load(slug: string, changes?: SandboxChanges) {
   return loadProblem((await loadSandboxCase(slug, changes)) as { scenario: Scenario })

@@ -2,7 +2,7 @@ import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, t
 import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import { capitalize } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
-import type { OutcomeReport } from '#runtime/explore/outcomes.ts'
+import type { OutcomeReport } from '#runtime/explore/search/outcomes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'

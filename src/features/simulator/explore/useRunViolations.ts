@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { omit } from '#lib/omit.ts'
-import { toRunViolations, type Counterexample } from '#runtime/explore/guarantee-report.ts'
+import { toRunViolations, type Counterexample } from '#runtime/explore/report/guarantee-report.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'

@@ -7,8 +7,8 @@ import type { BudgetName } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import type { InFlightMessage, NodeSnapshot } from '#core/engine/world.ts'
-import { createOpening, getRequester, type Problem, type Request } from '../problem.ts'
-import { toOutcomeInput } from '../run-end.ts'
+import { createOpening, getRequester, type Problem, type Request } from '../cases/problem.ts'
+import { toOutcomeInput } from '../report/run-end.ts'
 
 type Untimed<Entry> = Entry extends unknown ? Omit<Entry, 'atMs'> : never
 

@@ -1,10 +1,10 @@
 import { omit } from '#lib/omit.ts'
 import { listChecks, type Check } from './checks.ts'
-import { createReport, isFinished, mayWaitForever, type GuaranteeReport } from './guarantee-report.ts'
+import { createReport, isFinished, mayWaitForever, type GuaranteeReport } from '../report/guarantee-report.ts'
 import { GuaranteeSearch, type GuaranteeOptions, type Order } from './guarantee-search.ts'
 import { retryOnWrongGuess } from './ignored-messages.ts'
 import { Model } from './model.ts'
-import { createOpening, type Problem } from './problem.ts'
+import { createOpening, type Problem } from '../cases/problem.ts'
 import { DEFAULT_MAX_STATES } from './state-store.ts'
 
 /**

@@ -1,8 +1,8 @@
 import type { Bounds, BudgetName } from '#core/engine/protocol/exploration.ts'
-import { checkGuarantees } from './guarantees.ts'
-import { StateGraph } from './outcomes.ts'
+import { checkGuarantees } from '../search/guarantees.ts'
+import { StateGraph } from '../search/outcomes.ts'
 import { createOpening, type FaultyLinks, type Problem } from './problem.ts'
-import { findContinuedRun, type RunEnd } from './run-end.ts'
+import { findContinuedRun, type RunEnd } from '../report/run-end.ts'
 
 /** Chooses the bounds for a run of the user's, whose size nobody has tried in advance. */
 

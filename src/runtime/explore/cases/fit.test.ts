@@ -2,13 +2,13 @@
 import { describe, expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { combineReports } from './findings.ts'
+import { combineReports } from '../report/findings.ts'
 import { fitToRun } from './fit.ts'
-import { checkGuarantees } from './guarantees.ts'
+import { checkGuarantees } from '../search/guarantees.ts'
 import { loadProblem, withChosenBounds, type ProblemRequest } from './loader.ts'
-import { StateGraph } from './outcomes.ts'
+import { StateGraph } from '../search/outcomes.ts'
 import type { Problem } from './problem.ts'
-import { findRunViolations } from './run-end.ts'
+import { findRunViolations } from '../report/run-end.ts'
 
 const load = async (request: ProblemRequest) => (await loadProblem(request)) as Problem
 

@@ -4,11 +4,11 @@ import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
-import type { Check } from './checks.ts'
-import { mayUse } from './fixed-inputs.ts'
-import { hasFailed, type Model } from './model.ts'
-import { describeRequest, getRequester, type FaultyLinks, type Link, type Request } from './problem.ts'
-import type { Waits } from './waits.ts'
+import type { Check } from '../search/checks.ts'
+import { mayUse } from '../search/fixed-inputs.ts'
+import { hasFailed, type Model } from '../search/model.ts'
+import { describeRequest, getRequester, type FaultyLinks, type Link, type Request } from '../cases/problem.ts'
+import type { Waits } from '../search/waits.ts'
 
 /** Sentences on what a search has held fixed or left out, besides its bounds. Nodes appear by their ids. */
 

@@ -8,10 +8,10 @@ import type { WorldSnapshot } from '#core/engine/world.ts'
 import { joinWithAnd, plural } from '#lib/format-text.ts'
 import { buildFinalCheckerInput } from '#runtime/check-input.ts'
 import type { Check } from './checks.ts'
-import type { Counterexample } from './guarantee-report.ts'
+import type { Counterexample } from '../report/guarantee-report.ts'
 import type { Model } from './model.ts'
 import type { Livelock } from './waits.ts'
-import { findWitness, hasAllSteps, type Witness } from './witness.ts'
+import { findWitness, hasAllSteps, type Witness } from '../report/witness.ts'
 
 /** Returns the counterexample for a livelock, if the simulator is back where it was after one pass through the cycle. */
 export function replayLivelock(model: Model, check: Check, livelock: Livelock): Counterexample | undefined {

@@ -7,7 +7,7 @@ import { Interner } from './interner.ts'
 import { Monitor, type MonitorState } from './monitor.ts'
 import { isOptional, type Envelope, type Move } from './moves.ts'
 import { Nodes, type LocalState } from './nodes.ts'
-import { isOwnProtocol, type FaultyLinks, type Link, type Opening, type Problem } from './problem.ts'
+import { isOwnProtocol, type FaultyLinks, type Link, type Opening, type Problem } from '../cases/problem.ts'
 import { ServerStates } from './server-states.ts'
 
 /**

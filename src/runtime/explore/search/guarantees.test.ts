@@ -5,9 +5,9 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { getNotesEmittedInStep } from '#core/protocol-kit/step-effects.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { checkGuarantees } from './guarantees.ts'
-import { loadProblem, type ProblemRequest } from './loader.ts'
+import { loadProblem, type ProblemRequest } from '../cases/loader.ts'
 import { StateGraph } from './outcomes.ts'
-import { UnsupportedMomentError, type Problem } from './problem.ts'
+import { UnsupportedMomentError, type Problem } from '../cases/problem.ts'
 
 const paxos = await loadScenario('paxos')
 const oneProposal = { ...paxos, workload: paxos.workload?.slice(0, 1) ?? [] }

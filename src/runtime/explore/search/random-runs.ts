@@ -8,8 +8,8 @@ import { generateRounds } from '#runtime/fault-search/round-generator.ts'
 import { createStepDeadline, getFaultSearchScenario, SHRINK_STEPS } from '#runtime/fault-search/search.ts'
 import { shrinkScenario } from '#runtime/fault-search/shrink.ts'
 import { SIM_STEPS_PER_CPU_SECOND, TrialRunner } from '#runtime/fault-search/trial-runner.ts'
-import { toRunViolations, type Counterexample } from './guarantee-report.ts'
-import type { Problem } from './problem.ts'
+import { toRunViolations, type Counterexample } from '../report/guarantee-report.ts'
+import type { Problem } from '../cases/problem.ts'
 
 /** Where time or chance decides what a user's code does, random runs follow the exhaustive search. */
 

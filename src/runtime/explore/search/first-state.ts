@@ -6,10 +6,10 @@ import type { NodeRuntime, ScheduledEvent } from '#core/engine/run/simulation-st
 import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import { omit } from '#lib/omit.ts'
-import { getLastingFaults, type LastingFaults } from './lasting-faults.ts'
+import { getLastingFaults, type LastingFaults } from '../cases/lasting-faults.ts'
 import { VIOLATED } from './monitor.ts'
 import type { NodeData } from './nodes.ts'
-import { getRequester, UnsupportedMomentError, type Healing, type Opening, type Request } from './problem.ts'
+import { getRequester, UnsupportedMomentError, type Healing, type Opening, type Request } from '../cases/problem.ts'
 
 /** A node's request. One without `request` was made during the opening, and starts as soon as the client is idle. */
 interface PlannedOp {

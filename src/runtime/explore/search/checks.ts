@@ -13,7 +13,7 @@ import type { OperationRecord } from '#core/engine/world.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { buildFinalCheckerInput } from '#runtime/check-input.ts'
 import { createDurabilityInvariant } from './durability.ts'
-import type { Opening } from './problem.ts'
+import type { Opening } from '../cases/problem.ts'
 
 /** One of the properties that the Guarantees tab checks. */
 export interface Check {

@@ -11,9 +11,9 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { loadProblem, type ProblemRequest } from './loader.ts'
-import { StateGraph } from './outcomes.ts'
+import { StateGraph } from '../search/outcomes.ts'
 import type { Problem } from './problem.ts'
-import { toOutcomeInput } from './run-end.ts'
+import { toOutcomeInput } from '../report/run-end.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 8)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)

@@ -4,14 +4,14 @@ import type { OutcomeInput } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Simulation } from '#core/engine/simulation.ts'
 import { groupBy, isSameList } from '#lib/lists.ts'
-import { listConditions } from './assumptions.ts'
+import { listConditions } from '../report/assumptions.ts'
 import { retryOnWrongGuess } from './ignored-messages.ts'
 import { Model, type State } from './model.ts'
-import { createOpening, type Problem, type Request } from './problem.ts'
-import { findRunEnd, toHistoryInvariant, toOutcomeInput } from './run-end.ts'
+import { createOpening, type Problem, type Request } from '../cases/problem.ts'
+import { findRunEnd, toHistoryInvariant, toOutcomeInput } from '../report/run-end.ts'
 import { followRun } from './run-follower.ts'
 import { IntList, StateStore, type SearchOptions } from './state-store.ts'
-import { findWitness, hasAllSteps, type Witness } from './witness.ts'
+import { findWitness, hasAllSteps, type Witness } from '../report/witness.ts'
 
 export interface Outcome {
   readonly name: string

@@ -5,7 +5,12 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import type { Check } from './checks.ts'
 import { createNoveltyCounter, Frontier } from './frontier.ts'
-import { createReport, type Counterexample, type GuaranteeReport, type SearchFacts } from './guarantee-report.ts'
+import {
+  createReport,
+  type Counterexample,
+  type GuaranteeReport,
+  type SearchFacts,
+} from '../report/guarantee-report.ts'
 import { WrongGuessError } from './ignored-messages.ts'
 import { replayLivelock } from './livelock.ts'
 import type { Model, State } from './model.ts'
@@ -13,7 +18,7 @@ import type { Move } from './moves.ts'
 import { Risks } from './risk.ts'
 import { StateStore, type SearchOptions } from './state-store.ts'
 import { Waits } from './waits.ts'
-import { findWitness, hasAllSteps, type Ending } from './witness.ts'
+import { findWitness, hasAllSteps, type Ending } from '../report/witness.ts'
 
 export interface GuaranteeOptions extends SearchOptions {
   /** The only properties to check, whether or not the settings guarantee them. */

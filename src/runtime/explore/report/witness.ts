@@ -5,10 +5,10 @@ import { microsToMs, msToMicros, type Micros, type NodeId } from '#core/engine/p
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Model } from './model.ts'
-import type { Envelope, Move } from './moves.ts'
-import type { LocalState } from './nodes.ts'
-import { describeRequest } from './problem.ts'
+import type { Model } from '../search/model.ts'
+import type { Envelope, Move } from '../search/moves.ts'
+import type { LocalState } from '../search/nodes.ts'
+import { describeRequest } from '../cases/problem.ts'
 
 /** An execution that the search has found and the simulator has reproduced. */
 export interface Witness {

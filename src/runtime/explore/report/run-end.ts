@@ -9,9 +9,9 @@ import type { TraceEvent } from '#core/engine/trace.ts'
 import { uniqueBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
-import { getFirstState } from './first-state.ts'
+import { getFirstState } from '../search/first-state.ts'
 import { toRunViolations, type Counterexample } from './guarantee-report.ts'
-import { createOpening, isRepeated, type FaultyLinks, type Link, type Problem } from './problem.ts'
+import { createOpening, isRepeated, type FaultyLinks, type Link, type Problem } from '../cases/problem.ts'
 
 /** The rest of an ordinary run, after the moment from which a problem's executions start. */
 export interface RunEnd {

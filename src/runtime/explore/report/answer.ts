@@ -4,8 +4,8 @@ import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
 import type { Findings } from './findings.ts'
 import { toRunViolations, type Counterexample, type GuaranteeReport } from './guarantee-report.ts'
-import { isOwnProtocol, type Problem } from './problem.ts'
-import { tryRandomRuns } from './random-runs.ts'
+import { isOwnProtocol, type Problem } from '../cases/problem.ts'
+import { tryRandomRuns } from '../search/random-runs.ts'
 import { findRunViolations } from './run-end.ts'
 
 /** The steps from a report to an outcome. The library and the command share them, so that they give the same one. */

@@ -9,7 +9,7 @@ import { FIXED_INPUTS, FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInp
 import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
 import { assertFewSends } from './message-storm.ts'
 import { Table, type Interner } from './interner.ts'
-import type { LastingFaults } from './lasting-faults.ts'
+import type { LastingFaults } from '../cases/lasting-faults.ts'
 import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
 
 /** Everything that determines the future steps of one node. */
