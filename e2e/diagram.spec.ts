@@ -50,7 +50,7 @@ test.describe('on a laptop', () => {
     await page.getByRole('button', { name: 'Show graph' }).click()
     expect(await getWidth(graph)).toBeGreaterThan(2 * (await getWidth(diagram(page))))
     await laneName(page, 'S3').click()
-    await expect(laneName(page, 'S3')).toHaveAttribute('aria-pressed', 'true')
+    await expect(laneName(page, 'S3')).toHaveAttribute('aria-expanded', 'true')
   })
 
   test('the diagram downloads as SVG and as TikZ', async ({ page }) => {

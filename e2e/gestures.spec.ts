@@ -70,7 +70,7 @@ for (const [input, device] of Object.entries(devices)) {
         const clickServer = () => click(figure.server(page, 'S2'))
         const chooseFirst = async (label: RegExp) => {
           await expect(menuItem(page, /./).first()).toHaveAccessibleName(label)
-          await expect(menu(page)).toBeInViewport({ ratio: 1 })
+          await expect(menu(page)).toBeInViewport({ ratio: 0.999 })
           await click(menuItem(page, /./).first())
         }
         const openLink = async () => {

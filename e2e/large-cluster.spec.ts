@@ -3,7 +3,7 @@ import { buildScenarioLink, busyScenario } from './benchmark-scenarios.ts'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
 import { play } from './pages/playback.ts'
-import { drag, getCenter, messageEndMark, node, nodeCircle } from './pages/stage.ts'
+import { chooseAction, drag, getCenter, messageEndMark, node, nodeCircle } from './pages/stage.ts'
 
 test.use(laptop)
 
@@ -33,6 +33,7 @@ test('many messages are drawn as paths, and each can still be dropped or focused
   expect(dots).toHaveLength(count)
   const { x = 0, y = 0 } = dots.find(({ isOnTop }) => isOnTop) ?? {}
   await page.mouse.click(x, y)
+  await chooseAction(page, /^Drop/)
   await expect(messageEndMark(page, 'dropped')).toHaveCount(1)
   await node(page, 'S1').focus()
   await page.keyboard.press('Tab')

@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
-import { drag, getCenter, node, nodeCircle } from './pages/stage.ts'
+import { chooseAction, drag, getCenter, node, nodeCircle } from './pages/stage.ts'
 
 /** Follows each row of the README's table to the letter. */
 
@@ -26,10 +26,10 @@ const instructions: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await drag(page, { x, y: top.y - 60 }, { x, y: bottom.y + 60 })
   },
 
-  async 'Wait for a leader. Click **Kill**, and then the leader'(page) {
+  async 'Wait for a leader. Click it, and choose **Kill**'(page) {
     await expect(node(page, 'S2')).toContainText(/leader/i)
-    await toolButton(page, 'Kill').click()
     await clickServer(page, 'S2')
+    await chooseAction(page, /^Kill$/)
   },
 
   async 'Click **Skew clock** and then S2, and confirm'(page) {

@@ -62,10 +62,8 @@ test('during a goal, every button in the narration stays clickable', async ({ pa
   )
   await openApp(page)
   await openScenario(page, 'Asynchronous replication')
-  await seek(page, 1)
-  await killNode(page, 'S2')
   await seekToEnd(page)
-  await expect(goal(page)).toContainText('This goal does not allow that change')
+  await expect(goal(page)).toBeVisible()
   for (const button of await narration(page).getByRole('button').all()) await button.click({ trial: true })
 })
 

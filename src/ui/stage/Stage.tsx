@@ -57,7 +57,6 @@ function mountStage(
   const select = (): void => renderer.highlighter.select(useUiStore.getState().selection)
   select()
   renderer.hideRows(useUiStore.getState().isLogInTable)
-  renderer.highlighter.setTabStop(undefined)
   renderer.faultEffects = new FaultAnimations(renderer)
   addResponseCards(renderer)
 

@@ -68,7 +68,6 @@ function attachFigureInput(
   // A click reports a failed download.
   svg.addEventListener('pointerenter', () => void loadMenu().catch(() => {}), { once: true })
 
-  renderer.highlighter.setTabStop(undefined)
   const cleanups = [
     attachPointerInput(svg, renderer, handlers),
     attachKeyboardInput(svg, renderer, handlers),

@@ -16,7 +16,7 @@ function getNodes(target: StageClickTarget): readonly NodeId[] {
     case 'node':
       return [target.id]
     case 'message':
-      return [target.messageId.from, target.messageId.to]
+      return []
     case 'link':
       return [target.from, target.to]
     case 'region':

@@ -25,6 +25,8 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   // The tasks could give away the answer to a demo's question, and “Show me” would replace its run.
   const isDemo = usePlayerSelector((player) => getUserPausePoints(player.run().plan).length > 0)
   const { isReceived, shareLinkHasCustomText: isSharedDemo } = useWorkspace()
+  // An outage's sandbox has no address but a link, and its tasks say how to cause the outage.
+  const isOutage = useIsOutageSandbox()
   const isWritingDemo = usePausePointDrafts().length > 0
 
   // The tasks and limits describe the original, and the code needs their space.
@@ -37,7 +39,7 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
   if (isDemo || isSharedDemo || isWritingDemo) return null
   // A shared run opens on its result. On a phone, the caption takes the row that the prerendered page has reserved.
-  if (isReceived) return <div className="no-tasks" hidden />
+  if (isReceived && !isOutage) return <div className="no-tasks" hidden />
   return <TaskList key={key} {...{ sandbox, isCompact }} />
 }
 

@@ -47,6 +47,11 @@ export class StageTargetHighlighter {
     this.update()
   }
 
+  /** Gives the stage a tab stop once it has nodes, and again when that element is removed. */
+  ensureTabStop(): void {
+    if (!this.tabStop?.isConnected) this.setTabStop(undefined)
+  }
+
   /** Makes `element` the stage's only tab stop. `undefined` resets it to the first node. */
   setTabStop(element: SVGElement | undefined): void {
     this.tabStop?.setAttribute('tabindex', '-1')

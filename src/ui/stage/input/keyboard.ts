@@ -65,6 +65,10 @@ export function attachKeyboardInput(
     if (!isInStage(relatedTarget)) renderer.highlighter.focus(undefined)
   }
 
+  renderer.addDrawHook(() => {
+    renderer.highlighter.ensureTabStop()
+    return []
+  })
   svg.addEventListener('keydown', onKey, { signal })
   // Listen on the document: a focus listener would make the SVG itself focusable by click.
   document.addEventListener('focusin', onFocus, { signal })

@@ -18,7 +18,6 @@ import { MenuActionForm } from './MenuActionForm.tsx'
 import { MenuList } from './MenuList.tsx'
 import { MenuPopover } from './MenuPopover.tsx'
 import { MessageFields } from './MessageFields.tsx'
-import { isStateHidden } from '../hidden-state.ts'
 
 interface TargetMenuProps {
   readonly player: Player
@@ -88,7 +87,7 @@ export function TargetMenu({ player, menu, apply, supports, showState }: TargetM
     )
   }
 
-  const restriction = entries.every((entry) => 'onSelect' in entry) && describeRestriction(target, player)
+  const restriction = entries.every((entry) => 'onSelect' in entry) && describeRestriction(player)
   return (
     <MenuPopover key={path.length} {...popover}>
       <p className="menu-title">{title}</p>
@@ -99,9 +98,8 @@ export function TargetMenu({ player, menu, apply, supports, showState }: TargetM
   )
 }
 
-function describeRestriction(target: StageClickTarget, player: Player): string | undefined {
+function describeRestriction(player: Player): string | undefined {
   if (isRecordingShown(player)) return 'A recording cannot be changed.'
-  if (isStateHidden(target, player)) return 'Its actions are hidden, because they would reveal the answer.'
   if (getEditRules(player)) return 'The goal allows no action on it at this time.'
   return undefined
 }

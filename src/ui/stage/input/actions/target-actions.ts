@@ -48,10 +48,13 @@ export function getOfferedActions(
   player: Player,
   at?: Micros,
 ): readonly InterventionMenuAction[] {
-  if (isRecordingShown(player) || isStateHidden(target, player)) return []
+  if (isRecordingShown(player)) return []
 
   const { plan, timeline } = player.run()
-  const world = at === undefined ? player.world() : timeline.worldAt(timeline.momentAt(at))
+  // A hidden target keeps the actions that it had at the start, which reveal no fault.
+  const time = isStateHidden(target, player) ? 0 : at
+  const world = time === undefined ? player.world() : timeline.worldAt(timeline.momentAt(time))
+
   const rules = getEditRules(player)
   const allowed = getMenuActions(target, getToolWorld(player, world), plan).filter(
     ({ intervention }) => !rules || rules.offers(intervention),
