@@ -23,7 +23,7 @@ export function StderrView({ node }: { node: string }) {
   return (
     <section className="mb-6">
       <div className="-mt-2 flex min-h-11 items-center justify-between gap-3">
-        <h3 className="text-14 font-semibold text-muted">{isProcess ? 'Log (stderr)' : 'Messages'}</h3>
+        <h2 className="text-14 font-semibold text-muted">{isProcess ? 'Log (stderr)' : 'Messages'}</h2>
         {isProcess && (
           <label className="flex min-h-11 items-center gap-2 text-14">
             <input
