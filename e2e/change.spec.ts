@@ -29,7 +29,7 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await page.keyboard.press('End')
     await page.keyboard.insertText(' return undefined)')
     await button(page, 'Apply and run').click()
-    await expect(page.getByRole('alert')).toContainText(/Line \d+ of the changed code: Syntax error/)
+    await expect(page.getByRole('alert')).toContainText(/Line \d+ of the code: Syntax error/)
 
     await page.reload()
     await waitUntilReady(page)
@@ -54,6 +54,8 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
       .click()
     await expect(changeBar(page)).toContainText('The original algorithm violates no guarantee')
     await expect(explore(page).locator('[aria-current=step]')).toBeVisible()
+    await button(explore(page), 'Go to the step that matters').click()
+    await expect(explore(page).locator('[aria-current=step]')).toContainText('The original')
     expect(await findAxeViolations(page)).toEqual([])
   })
 
@@ -90,6 +92,13 @@ test('a student changes Paxos, plays the counterexample and shares it @journey',
     await expectDown(page, 'S2')
     await button(page, 'Reset').click()
     await expectUp(page, 'S2')
+    await expect(heading(page)).toHaveText('Paxos, changed')
+  })
+
+  await test.step('the original offers the change again', async () => {
+    await page.getByRole('link', { name: 'Algorithms' }).click()
+    await page.getByRole('link', { name: 'Paxos', exact: true }).first().click()
+    await button(page, 'Run your last change').click()
     await expect(heading(page)).toHaveText('Paxos, changed')
   })
 })

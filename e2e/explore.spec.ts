@@ -30,8 +30,8 @@ test.use(laptop)
 test('answers for Paxos, goes to a state, and plays a counterexample that can be shared', async ({ page, browser }) => {
   await explore(page, 'paxos')
   await expect(panel(page)).toContainText(HOLDS)
-  await expect(panel(page)).toContainText(/Trying larger cases|further cases were tried/)
-  await expect(panel(page)).toContainText('No stall in 500 random runs')
+  await expect(panel(page)).toContainText(/Trying larger cases|Tried in all/)
+  await expect(panel(page)).toContainText(/No stall in \d+ random runs/)
   await expect(panel(page)).toContainText('Holds: Agreement: only one value is ever chosen')
   await graph(page).getByRole('button', { name: 'Go to the point of no return' }).click()
   await expect(graph(page)).toContainText('Step 9 was the point of no return.')
@@ -100,10 +100,10 @@ test('a rule that the user has switched off carries over', async ({ page }) => {
     .uncheck()
   await inspector(page).getByRole('button', { name: 'Explore' }).click()
   await expect(panel(page)).toContainText('Your run violates a guarantee')
-  await expect(panel(page)).toContainText('The shortest counterexample has 4 steps.')
+  await expect(panel(page)).toContainText('No counterexample within the bounds is shorter.')
 
   await test.step('a timeout that is too short causes a stall, which can be played', async () => {
-    await page.keyboard.press('Escape')
+    await openApp(page, 'algorithms/paxos/')
     await expandSection(page, 'Setup', 'Settings')
     const timeout = inspector(page).getByRole('spinbutton', { name: 'Client timeout' })
     await timeout.fill('1')

@@ -7,12 +7,12 @@
 import { defineProtocol as defineUnchecked } from '#core/protocol-kit/definition.ts'
 import { checkDefinition } from '#core/protocol-kit/strict/definition.ts'
 import { toStrictProtocol } from '#core/protocol-kit/strict/protocol.ts'
-import { assertOwnCheckIds } from '#runtime/library/check-ids.ts'
+import { assertOwnCheckIds } from '#core/checkers/own-check-ids.ts'
 
 // Define a protocol
 export { defineSpec, message, type ConfigOf, type EventOf, type MessageOf, type Spec } from '#core/protocol-kit/spec.ts'
 export { ProtocolNode, setup, type StateOf } from '#core/protocol-kit/node.ts'
-export { always } from '#core/protocol-kit/always.ts'
+export { always, eventually } from '#core/protocol-kit/always.ts'
 export type { ProtocolDefinition } from '#core/protocol-kit/definition.ts'
 export type { Invariant, Metric, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
 

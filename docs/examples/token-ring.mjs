@@ -1,4 +1,8 @@
-import { always, defineProtocol, defineSpec, message, ProtocolNode, setup } from 'faultline'
+// Token ring: one token travels around a ring, and only its holder may use a shared resource.
+//
+// Try this: make `isFirst` return `this.position <= 1`.
+// The ring then has two tokens, and two holders at once.
+import { always, defineProtocol, defineSpec, eventually, message, ProtocolNode, setup } from 'faultline'
 
 export const spec = defineSpec({ messages: { token: message('TOKEN') }, timers: ['work'] })
 
@@ -29,12 +33,23 @@ export const machine = setup(spec, Member).createMachine({
   },
 })
 
+const isHolder = (server) => server.leaf.path === 'holding'
+
 export const protocol = defineProtocol(spec, machine, {
   id: 'token-ring',
+  title: 'Token ring',
   invariants: [
-    always('one-holder', 'At most one holder', (servers) => {
-      const holders = servers.filter((server) => server.leaf.path === 'holding')
-      return holders.length <= 1
-    }),
+    always('one-holder', 'At most one holder', (servers) => servers.filter(isHolder).length <= 1),
+    eventually('gets-token', 'Every server gets the token again', isHolder),
   ],
+  // No server crashes and no message is lost.
+  tolerates: ['hold', 'slowLink', 'pause', 'timeout'],
+  view: (server) => ({
+    kind: isHolder(server) ? 'holder' : 'other',
+    label: server.leaf.path,
+    timer: 'work',
+    successor: server.context.next,
+  }),
 })
+
+export const scenario = { nodes: 3, endMs: 600 }

@@ -1,6 +1,9 @@
-import { loadCode, withCode } from '#content/changeable-registry.ts'
+import { loadCode, withCode, withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
+import type { CodeUsage } from '#core/engine/program/source.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import type { EntryPoint } from './entry-point.ts'
@@ -11,6 +14,13 @@ import { changeableProtocolIds } from '#content/changeable-ids.ts'
 const loadLines = async (protocol: string) => [protocol, (await loadCode({ protocol })).split('\n')] as const
 const linesByProtocol = new Map(await Promise.all(changeableProtocolIds.map(loadLines)))
 
+const starters = import.meta.glob<string>('../../docs/examples/*.mjs', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+const linesByStarter = new Map(Object.entries(starters).map(([file, text]) => [file, text.split('\n')]))
+
 const values = [
   '0',
   '-1',
@@ -19,6 +29,8 @@ const values = [
   '-1999',
   '1e15',
   'NaN',
+  'Infinity',
+  '(() => { for (;;); })',
   'null',
   'undefined',
   'true',
@@ -45,6 +57,8 @@ const mutations: readonly (readonly [RegExp, (rng: FuzzRng, match: string, text:
   [/this\.\w+(?![\w(])/g, (rng, _match, text) => rng.pick(text.match(/this\.\w+(?![\w(])/g) ?? [])],
   [/(?<=target: )'[\w.]+'/g, (rng, _match, text) => rng.pick(text.match(/(?<=target: )'[\w.]+'/g) ?? [])],
   [/(?<=actions: )'\w+'/g, (rng, _match, text) => rng.pick(text.match(/(?<=actions: )'\w+'/g) ?? [])],
+  [/'[^']*'/g, (rng, _match, text) => rng.pick(rng.pick([values, text.match(/'[^'\n]*'/g) ?? []]))],
+  [/=> (?!\{)|return /g, (rng, match) => `${match}true ? ${rng.pick(values)} : `],
   [/guard: '\w+', /g, () => ''],
 ]
 
@@ -54,34 +68,51 @@ type LineEdit = readonly [index: number, text: string]
 function mutateLine(lines: readonly string[], rng: FuzzRng): LineEdit {
   const [pattern, mutate] = rng.pick(mutations)
   const matches = lines.flatMap((line, index) => [...line.matchAll(pattern)].map((match) => ({ line, index, match })))
+  if (matches.length === 0) return mutateLine(lines, rng)
+
   const { line, index, match } = rng.pick(matches)
 
   const replacement = mutate(rng, match[0], lines.join('\n'))
   return [index, line.slice(0, match.index) + replacement + line.slice(match.index + match[0].length)]
 }
 
+/** A message loop uses up the fuel of a whole run. The page does that in slices, but here it would only cost time. */
+function withLessFuel(protocol: Protocol): Protocol {
+  const { meter } = protocol
+  if (!meter) return protocol
+
+  const assertRunWithinLimits = (usage: CodeUsage) => meter.assertRunWithinLimits({ ...usage, fuel: 20 * usage.fuel })
+  return { ...protocol, meter: { ...meter, assertRunWithinLimits } }
+}
+
 /** Changes a few lines of an algorithm, and shows its sandbox with a restart. */
-export const changedCode: EntryPoint = {
+const createEntryPoint = (
+  linesByName: ReadonlyMap<string, readonly string[]>,
+  toScenario: (name: string, text: string) => Promise<Scenario>,
+): EntryPoint => ({
   generate(rng) {
-    const [protocol, lines] = rng.pick([...linesByProtocol])
+    const [protocol, lines] = rng.pick([...linesByName])
     return { protocol, edits: Array.from({ length: 1 + rng.below(4) }, () => mutateLine(lines, rng)) }
   },
 
   toTexts(input) {
     const { protocol, edits } = input as { protocol: string; edits: readonly LineEdit[] }
-    const lines = edits.reduce((edited, edit) => edited.with(...edit), linesByProtocol.get(protocol) ?? [])
-    return [protocol, lines.join('\n')]
+    const lines = edits.reduce((edited, edit) => edited.with(...edit), linesByName.get(protocol) ?? [])
+    return [lines.join('\n'), protocol]
   },
 
-  async open([protocol = '', text = ''], yieldTask) {
+  async open([text = '', protocol = ''], yieldTask) {
     const script = [
       { atMs: 70, do: 'crash', node: 'n2' },
       { atMs: 400, do: 'restart', node: 'n2' },
     ] as const
-    const scenario = await withCode({ ...(await loadScenario(protocol)), script, endMs: 1500 }, text)
+    const scenario = { ...(await toScenario(protocol, text)), script, endMs: 1500 }
 
-    const run = Run.create(scenario, await loadProtocolFor(scenario))
+    const run = Run.create(scenario, withLessFuel(await loadProtocolFor(scenario)))
     await renderRunHeadless(createPlayer({ run, at: 0 }), yieldTask)
     return 'opened'
   },
-}
+})
+
+export const changedCode = createEntryPoint(linesByProtocol, async (id, text) => withCode(await loadScenario(id), text))
+export const changedModule = createEntryPoint(linesByStarter, (_file, text) => withModule(text))

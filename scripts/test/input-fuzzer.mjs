@@ -39,10 +39,11 @@ const entryPoints = [
   'practice',
   'lms',
   'code',
+  'module',
 ]
 const pageEntryPoints = ['link', 'scenario', 'link', 'saved', 'history', 'lecture', 'kept', 'pasted', 'message']
 /** Entry points that run in a worker or the CLI, so that only their total time matters. */
-const offMainThread = new Set(['history', 'sim', 'join', 'encode', 'decode', 'check', 'code'])
+const offMainThread = new Set(['history', 'sim', 'join', 'encode', 'decode', 'check', 'code', 'module'])
 
 const bundleDir = join(root, '.cache/strangers-opener')
 const findingsDir = join(root, '.cache/strangers')

@@ -16,7 +16,10 @@ const codeBlocks = (page: string, language: string): string[] =>
     .lexer(read(root, page))
     .flatMap((token) => (token.type === 'code' && token.lang === language ? [`${token.text}\n`] : []))
 
-const [tokenRing = '', script = '', actors = '', clients = '', liveness = ''] = codeBlocks('docs/library.md', 'js')
+const [tokenRing = '', script = '', actors = '', clients = '', liveness = '', roles = ''] = codeBlocks(
+  'docs/library.md',
+  'js',
+)
 const [election = ''] = codeBlocks('docs/library.md', 'ts')
 const [readme = ''] = codeBlocks('README.md', 'js')
 const outputs = codeBlocks('docs/library.md', 'text')
@@ -98,6 +101,11 @@ test('the example of a livelock prints what the guide says', () => {
   expect(node('liveness.mjs').output).toBe(outputs.at(-1))
 })
 
+test('the example with two roles keeps its guarantees', () => {
+  writeFileSync(join(project, 'roles.mjs'), roles)
+  expect(faultline('explore', '--protocol', 'roles.mjs', '--timeouts', '2')).toMatchObject({ status: 0 })
+})
+
 test('the command is incomplete, as the function is, if it cannot check one of the invariants', () => {
   const readsTime = "{ id: 'late', title: 'Late', start: () => 0, step: (_state, { at }) => ({ state: at }) },"
   writeFileSync(join(project, 'timed.mjs'), tokenRing.replace('invariants: [', `invariants: [${readsTime}`))
@@ -121,7 +129,7 @@ test('the guide’s commands draw a run and a counterexample', () => {
   const commands = codeBlocks('docs/library.md', 'sh').flatMap((text) => text.match(/^faultline .*/gm) ?? [])
   const results = commands.map((command) => faultline(...command.split(' ').slice(1)))
 
-  expect(results).toMatchObject([{ status: 0 }, { status: 1, output: expect.stringContaining('crashes and restarts') }])
+  expect(results).toMatchObject([{ status: 0 }, { status: 1, output: expect.stringContaining('S1 restarts') }])
   for (const file of ['run.svg', 'counterexample.svg']) expect(read(project, file)).toContain('TOKEN')
 })
 

@@ -186,6 +186,10 @@ const soakSuites = [
       runUnitTests(['src/content/tests/exploration.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
+    name: 'exploration: the whole plan for unsafe, stalling and safe changes of the code, and for the originals',
+    start: () => runUnitTests(['src/content/tests/code-edits.shared.test.ts'], { SEARCH: 'all' }),
+  },
+  {
     name: 'progress once the faults stop: 1,000 random runs of each sandbox in each size',
     start: (firstSeed) =>
       runUnitTests(['src/content/tests/progress.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),

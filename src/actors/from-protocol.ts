@@ -14,7 +14,7 @@ import { validateWorkloadOp } from '#core/engine/scenario/references.ts'
 import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import { EFFECT_ACTION, type StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
 import { omit } from '#lib/omit.ts'
-import { createScenario } from '#runtime/library/scenario.ts'
+import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 
 const SCENARIO_FIELDS = ['nodes', 'clients', 'knobs', 'rulesOff', 'seed'] as const
 

@@ -1,11 +1,14 @@
-/** The algorithms whose code a user can change. Import this module lazily: it brings a parser and the interpreter. */
-import { applyCodeChange, toCodeChange } from '#core/code-change/change.ts'
+/** A user's code: changed algorithms and modules. Import this module lazily: it brings a parser and the interpreter. */
+import { applyCodeChange, listOutdatedParts, toCodeChange } from '#core/code-change/change.ts'
+import { createModuleProtocol } from '#core/code-change/module/protocol.ts'
+import { assertFitsModule, createModuleScenario, replaceModule } from '#core/code-change/module/scenario.ts'
 import { createChangedProtocol } from '#core/code-change/protocol.ts'
 import type { Changeable } from '#core/code-change/schemas.ts'
+import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import { withoutNarration } from '#core/engine/scenario/fields.ts'
-import type { CodeChange, Scenario } from '#core/engine/scenario/schema.ts'
+import type { CodeChange, Scenario, ScenarioCode } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
 import { changeableProtocolIds } from './changeable-ids.ts'
 
@@ -20,30 +23,69 @@ async function loadChangeable(protocolId: string): Promise<Changeable> {
 }
 
 /** Returns the code that a scenario runs, with its change. Throws a `ScenarioError` or an `OutdatedChangeError`. */
-export async function loadCode({ protocol, codeChange }: Pick<Scenario, 'protocol' | 'codeChange'>): Promise<string> {
+export async function loadCode({ protocol, codeChange, module }: ScenarioCode): Promise<string> {
+  if (module !== undefined) return module
+
   const { text } = (await loadChangeable(protocol)).source
   return codeChange ? applyCodeChange(text, codeChange) : text
 }
+
+/** Returns the parts of a change whose original has changed since the change was made. */
+export const loadOutdatedParts = async (protocol: string, change: CodeChange) =>
+  listOutdatedParts(await loadCode({ protocol }), change)
 
 /**
  * Returns a scenario that runs `text` as its code. If that is other code than before, the scenario loses its lesson and its
  * expectations. Throws a `ScenarioError` or a `CodeChangeError`.
  */
 export async function withCode(scenario: Scenario, text: string): Promise<Scenario> {
+  if (scenario.module !== undefined) return withModule(text, scenario)
+
   const codeChange = toCodeChange(await loadCode({ protocol: scenario.protocol }), text)
   if (JSON.stringify(codeChange) === JSON.stringify(scenario.codeChange)) return scenario
 
   return { ...omit(withoutNarration(scenario), 'codeChange'), ...(codeChange && { codeChange }), expect: [] }
 }
 
-/** The latest changed protocols, oldest first. */
+/**
+ * Returns a sandbox that runs a module. It keeps the cluster and the script of `previous`, unless the module now exports
+ * another scenario or cannot run them. Runs the module's top level without asking. Throws a `CodeChangeError`.
+ */
+export async function withModule(source: string, previous?: Scenario): Promise<Scenario> {
+  const text = toXmlSafeText(source.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n'))
+  if (text === previous?.module) return previous
+
+  const protocol = await loadModule(text)
+  const replaced = previous?.module && replaceModule(previous, await loadModule(previous.module), protocol)
+  return replaced || createModuleScenario(protocol)
+}
+
+const loadModule = (text: string) => loadOnce(text, () => createModuleProtocol(text))
+
+/** Loads a scenario's module, or its change of a built-in protocol. Use it through `loadProtocolFor`. */
+export async function loadUserProtocol(
+  scenario: ScenarioCode,
+  loadOriginal: (id: string) => Promise<Protocol>,
+): Promise<Protocol> {
+  const { protocol, codeChange = [], module } = scenario
+  if (module !== undefined) {
+    assertFitsModule(scenario)
+    return loadModule(module)
+  }
+
+  const original = await loadOriginal(protocol)
+  const changeable = await loadChangeable(original.id)
+  return loadOnce([original.id, codeChange], () => createChangedProtocol(original, changeable, codeChange))
+}
+
+/** The latest protocols, oldest first. */
 const cache = new Map<string, Protocol>()
 const CACHE_SIZE = 8
 
-/** Returns the same protocol for an equal change, which caches rely on. Use it through `loadProtocolFor`. */
-export async function loadChangedProtocol(original: Protocol, change: CodeChange): Promise<Protocol> {
-  const key = JSON.stringify([original.id, change])
-  const protocol = cache.get(key) ?? (await createChangedProtocol(original, await loadChangeable(original.id), change))
+/** Returns the same protocol for equal code, which caches rely on. */
+async function loadOnce(code: unknown, create: () => Promise<Protocol>): Promise<Protocol> {
+  const key = JSON.stringify(code)
+  const protocol = cache.get(key) ?? (await create())
 
   cache.delete(key)
   cache.set(key, protocol)

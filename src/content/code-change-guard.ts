@@ -1,13 +1,13 @@
-import type { CodeChange } from '#core/engine/scenario/schema.ts'
+import type { ScenarioCode } from '#core/engine/scenario/schema.ts'
 
-/** Rejects if a change of an algorithm must not run. */
-type CodeChangeGuard = (protocolId: string, change: CodeChange) => Promise<void>
+/** Rejects if a change of an algorithm, or a module, must not run. */
+type CodeChangeGuard = (code: ScenarioCode) => Promise<void>
 
 let guard: CodeChangeGuard | undefined
 
-/** Makes `loadProtocolFor` wait for `next` before it runs a change. Workers and the command line have no guard. */
+/** Makes `loadProtocolFor` wait for `next` before it runs a user's code. Workers and the command line have no guard. */
 export function guardCodeChanges(next: CodeChangeGuard): void {
   guard = next
 }
 
-export const passCodeChangeGuard: CodeChangeGuard = async (protocolId, change) => guard?.(protocolId, change)
+export const passCodeChangeGuard: CodeChangeGuard = async (code) => guard?.(code)

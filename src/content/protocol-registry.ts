@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
 import { PROGRAM_PROTOCOL_ID } from '#core/engine/program/user-program.ts'
@@ -50,22 +51,25 @@ export async function loadProtocolById(id: string): Promise<Protocol> {
 }
 
 /** Returns what a report calls a protocol. A user's protocol keeps its id, even if a built-in one has the same. */
-export const getProtocolLabel = (protocol: Protocol): string =>
-  builtInProtocols.has(protocol) ? getProtocolName(protocol.id) : protocol.id + (protocol.isChanged ? ', changed' : '')
+export function getProtocolLabel(protocol: Protocol): string {
+  if (builtInProtocols.has(protocol)) return getProtocolName(protocol.id)
+  if (protocol.module) return `${protocol.module.id}, user-created`
+  return protocol.id + (offers(protocol, 'original') ? ', changed' : '')
+}
 
 /**
- * Loads a scenario's protocol: a built-in one, a changed one, a recording's, or one compiled from the scenario's program. The
+ * Loads a scenario's protocol: a built-in one, a changed one, a module's, a recording's, or one compiled from the scenario's program. The
  * interpreter is loaded lazily, and the same program text yields the same object. Throws a `ProgramLoadError` if the program does not parse,
- * a `CodeChangeError` for a mistake in a change, and a `ScenarioError` for other invalid input.
+ * a `CodeChangeError` for a mistake in a change or a module, and a `ScenarioError` for other invalid input.
  */
 export async function loadProtocolFor(
-  scenario: Pick<Scenario, 'protocol' | 'program' | 'codeChange' | 'recording'>,
+  scenario: Pick<Scenario, 'protocol' | 'program' | 'codeChange' | 'module' | 'recording'>,
 ): Promise<Protocol> {
   const { protocol, program, codeChange, recording } = scenario
   // The static essays have no changed code. Their bundle would grow by the references to it.
-  if (codeChange !== undefined && import.meta.env.MODE !== 'book') {
-    await passCodeChangeGuard(protocol, codeChange)
-    return (await import('./changeable-registry.ts')).loadChangedProtocol(await loadProtocolById(protocol), codeChange)
+  if ((codeChange ?? scenario.module) !== undefined && import.meta.env.MODE !== 'book') {
+    await passCodeChangeGuard(scenario)
+    return (await import('./changeable-registry.ts')).loadUserProtocol(scenario, loadProtocolById)
   }
 
   if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)

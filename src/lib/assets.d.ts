@@ -15,3 +15,7 @@ declare module '*?editable' {
   export const text: string
   export const library: string
 }
+
+declare module '*?quickjs' {
+  export const script: string
+}

@@ -31,6 +31,7 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { buildFinalCheckerInput } from './check-input.ts'
 import type { Run } from './run.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { headlessRunBudget } from '#core/engine/run/budget.ts'
 
 /** The checkers of a suite, memoized so that incremental checkers can reuse their work between moments. */
@@ -200,6 +201,7 @@ export function runScenarioHeadless(
   const input = buildFinalCheckerInput(plan, suite, simulation)
   const checkerSet = cachedCheckers(suite)
   const result = { verdicts: runCheckers(checkerSet, input), measures: readMetrics(checkerSet, input) }
+  if (protocol.module) assertChecksRan(result.verdicts)
 
   return {
     ...result,
@@ -210,6 +212,13 @@ export function runScenarioHeadless(
     events: simulation.steps,
     checksum: simulation.checksum(),
     expectationResults: checkRunExpectations(plan.scenario.expect, result),
+  }
+}
+
+/** The simulator turns a check that throws into an undecided verdict, which a caller could take for a pass. */
+export function assertChecksRan(verdicts: readonly Verdict[]): void {
+  for (const { error } of verdicts) {
+    if (error !== undefined) throw new ProtocolError(error)
   }
 }
 

@@ -1,7 +1,10 @@
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { fitToRun } from '#runtime/explore/cases/fit.ts'
-import { checkFurtherCases, type CaseReport, type FurtherOptions } from '#runtime/explore/cases/further-cases.ts'
+import { loadInquiry, loadOriginal, type InquiryRequest } from '#runtime/explore/cases/inquiry-loader.ts'
+import { followPlan } from '#runtime/explore/plan.ts'
+import type { Evidence } from '#runtime/explore/report/evidence.ts'
+import { Judge } from '#runtime/explore/search/judge.ts'
 import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
 import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
 import { loadProblem, type ProblemRequest } from '#runtime/explore/cases/loader.ts'
@@ -10,7 +13,7 @@ import { createOpening, type Problem } from '#runtime/explore/cases/problem.ts'
 import { findContinuedRun } from '#runtime/explore/report/run-end.ts'
 import { findScenarioViolations } from '#runtime/program-tests/challenge-case.ts'
 
-/** The exhaustive searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
+/** Explore's searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 
 type ProgressListener = (states: number) => void
 
@@ -30,21 +33,22 @@ export const api = {
     return { requests, healing }
   },
   findContinuedRun: async (request: ProblemRequest) => findContinuedRun(await loadSupported(request)),
-  findViolations: async (scenario: Scenario) => findScenarioViolations(scenario, await loadProtocolFor(scenario)),
+  async findViolations(scenario: Scenario) {
+    const protocol = await loadProtocolFor(scenario)
+    const judge = new Judge({ scenario, protocol, original: await loadOriginal(scenario, protocol) })
+    return findScenarioViolations(scenario, protocol).map((violation) => judge.withBlame(violation))
+  },
   fitToRun: async (request: ProblemRequest) => fitToRun(await loadSupported(request)),
-  checkGuarantees: async (
-    request: ProblemRequest,
-    maxStates: number,
-    onProgress?: ProgressListener,
-    onViolation?: (report: GuaranteeReport) => void,
-  ) => checkGuarantees(await loadSupported(request), { maxStates, onProgress, onViolation }),
-  async checkFurtherCases(
-    main: ProblemRequest,
-    first: GuaranteeReport,
-    options: FurtherOptions,
-    onReport: (report: CaseReport) => Promise<void>,
+  checkGuarantees: async (request: ProblemRequest, maxStates: number) =>
+    checkGuarantees(await loadSupported(request), { maxStates }),
+  async followPlan(
+    request: InquiryRequest,
+    onEvidence: (evidence: Evidence) => Promise<void>,
+    onProgress: ProgressListener,
+    onViolation: (report: GuaranteeReport) => void,
   ) {
-    for await (const report of checkFurtherCases(main, first, options)) await onReport(report)
+    for (const evidence of followPlan(await loadInquiry(request), { onProgress, onViolation }))
+      await onEvidence(evidence)
   },
   async buildGraph(request: ProblemRequest, maxStates: number, onProgress: ProgressListener) {
     graph = new StateGraph(await loadSupported(request), { maxStates, onProgress })

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { format } from 'oxfmt'
 import { transform } from 'sucrase'
+import { minifySync } from 'vite'
 import { resolveImport } from '../../config/imports.js'
 import { root } from '../../process.mjs'
 import { removeNarration } from './narration.js'
@@ -11,7 +12,7 @@ import { parseModule } from './syntax.js'
 /** @typedef {import('./syntax.js').Node} Node */
 /** @typedef {{ name: string, text: string, node: Node, uses: string[] }} Declaration A top-level declaration. */
 
-/** `src/core/code-change/guest.js` provides these, or the text does not need them. */
+/** `src/core/code-change/in-guest` provides these, or the text does not need them. */
 const PROVIDED = new Set(['ProtocolNode', 'VotingNode', 'setup', 'spec'])
 
 const STYLE = { printWidth: 120, singleQuote: true }
@@ -22,7 +23,7 @@ const STYLE = { printWidth: 120, singleQuote: true }
  * @param {string} entry @param {string[]} omitted methods and events to leave out
  */
 export async function deriveEditableSource(entry, omitted) {
-  const { code, fileByName, files } = bundle(entry)
+  const { code, fileByName, files } = bundle(entry, isMachine, PROVIDED)
   const plain = code.replaceAll('extends VotingNode', 'extends ProtocolNode').replaceAll('setup(spec, ', 'setup(')
   const simplified = removeNarration(await formatCode(plain, true), omitted)
   const declarations = listDeclarations(parseModule(simplified))
@@ -45,6 +46,20 @@ export async function deriveEditableSource(entry, omitted) {
     library: joinDeclarations(findReachable(declarations, helpers)),
     files,
   }
+}
+
+/**
+ * Returns a script whose value is the result of a file's function `main`. It is minified, because QuickJS keeps the source
+ * in its memory, which is copied for every call.
+ * @param {string} entry
+ */
+export function deriveQuickJsScript(entry) {
+  const { dependenciesFirst, files } = bundle(entry, ({ name }) => name === 'main', new Set())
+  const code = dependenciesFirst.map(({ text }) => text).join(';\n')
+  const minified = minifySync('script.js', `(() => {\n${code}\nreturn main()\n})()`, { compress: false })
+  if (minified.errors.length > 0) throw new Error(`${entry}: ${minified.errors[0]?.message}`)
+
+  return { script: `'use strict';${minified.code}`, files }
 }
 
 /** @param {Declaration} declaration */
@@ -109,15 +124,20 @@ function readModule(file) {
   return { declarations: listDeclarations(module), imports }
 }
 
-/** Joins the machines of a file and all that they use, with that file last. @param {string} entry */
-function bundle(entry) {
+/**
+ * Joins some declarations of a file and all that they use, with that file last.
+ * @param {string} entry @param {(declaration: Declaration) => boolean} isRoot @param {Set<string>} provided names to leave out
+ */
+function bundle(entry, isRoot, provided) {
   const modules = new Map([[entry, readModule(entry)]])
   /** @type {Map<string, string>} */
   const fileByName = new Map()
+  /** @type {Declaration[]} */
+  const dependenciesFirst = []
 
   /** @param {string} name @param {string} file */
   function include(name, file) {
-    if (PROVIDED.has(name) || fileByName.get(name) === file) return
+    if (provided.has(name) || fileByName.get(name) === file) return
 
     const module = modules.get(file) ?? readModule(file)
     modules.set(file, module)
@@ -131,13 +151,14 @@ function bundle(entry) {
 
     fileByName.set(name, file)
     for (const used of declaration.uses) include(used, file)
+    dependenciesFirst.push(declaration)
   }
 
-  for (const { name } of modules.get(entry)?.declarations.filter(isMachine) ?? []) include(name, entry)
+  for (const { name } of modules.get(entry)?.declarations.filter(isRoot) ?? []) include(name, entry)
 
   const texts = [...modules].toReversed().flatMap(([file, { declarations }]) => {
     const included = declarations.filter(({ name }) => fileByName.get(name) === file)
     return joinDeclarations(included)
   })
-  return { code: texts.join('\n\n'), fileByName, files: [...modules.keys()] }
+  return { code: texts.join('\n\n'), dependenciesFirst, fileByName, files: [...modules.keys()] }
 }

@@ -10,11 +10,11 @@ const otherPages =
 
 /** Tools that prepare or analyze a run, and those that need a network or another window anyway. */
 const otherTools =
-  /\/(node_modules|src\/.*\b(batch|explore|exploration|fault-search|SetupTab|ScenarioJsonDialog|CodePanel|lecture\/(editor|exercise)|classroom\/student|gradebook|GradesDialog|SpeakerWindow|spacetime\/export))\b/
+  /\/(node_modules|src\/.*\b(batch|explore|exploration|known-runs|fault-search|SetupTab|ScenarioJsonDialog|CodePanel|lecture\/(editor|exercise)|classroom\/student|gradebook|GradesDialog|SpeakerWindow|spacetime\/export))\b/
 
 /** The first pattern that matches a lazy import names its group. The others are in the group `tools`. */
 const groupPatterns = Object.entries({
-  code: /\/src\/.*\b(challenges?|interpreter|recordings?|RecordingTab|gunzip|changeable|algorithms\/change)\b/,
+  code: /\/src\/.*\b(challenges?|interpreter|recordings?|RecordingTab|gunzip|changeable|operation-requests|algorithms\/change)\b/,
   fix: /\/(CompareView|LessonNextSteps)\./,
   formula: /\/Formula\./,
   text: /\/TextSlidePage\./,

@@ -11,7 +11,7 @@ import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '#features
 import { autosaveIfRecording } from '#features/share/saved-work/useAutosave.ts'
 import { isRecordingFile, pendingRecording } from '#features/algorithms/recordings/handover.ts'
 
-/** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter or else history. */
+/** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, module or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
   const { openDrawer, setNotice } = useUiStore.getState()
   // Close any drawer, which would cover any notice.
@@ -24,6 +24,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
   const [first] = files
   const [content] = contents
   if (!first) return undefined
+  if (files.length === 1 && (await isModuleFile(first))) return openModule(first, opener)
   if (files.length === 1 && content !== undefined) return openWorkFile(content, first.name, opener)
   if (files.length === 1 && (await isOversizedWorkFile(first))) {
     const limitMiB = untrustedInputLimits.workFileBytes / 1024 / 1024
@@ -80,6 +81,13 @@ async function readWorkFile(file: File): Promise<string | undefined> {
 
 const isOversizedWorkFile = async (file: File): Promise<boolean> =>
   file.size > untrustedInputLimits.workFileBytes && isWorkspaceOrScenario(await readFileHead(file))
+
+/** A challenge's program is a `.js` file too, but it does not import the library. */
+const isModuleFile = async (file: File): Promise<boolean> =>
+  /\.mjs$/i.test(file.name) || (/\.[jt]s$/i.test(file.name) && /['"]faultline['"]/.test(await readFileHead(file)))
+
+const openModule = (file: File, opener: WorkspaceOpener): Promise<void> =>
+  opener.workspace(async () => (await import('#features/algorithms/change/modules.ts')).openModuleFile(file))
 
 async function openChapter(file: File): Promise<void> {
   const problem = await openChapterFile(file)

@@ -30,6 +30,8 @@ async function openRun({ pathname, searchParams, hash }: URL): Promise<Workspace
   if (searchParams.has('recording'))
     return (await import('#features/algorithms/recordings/pending-recording.ts')).openPendingRecording()
   if (section === 'editor') return (await import('#features/algorithms/sandbox/workspaces.ts')).openSandboxOnSetupTab()
+  if (section === 'write')
+    return (await import('#features/algorithms/change/modules.ts')).openModulePage(searchParams.get('starter'))
 
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return openProgramLazily(program)

@@ -20,6 +20,7 @@ const DEBOUNCE_MS = 400
 async function getWorkspacePath(workspace: Workspace): Promise<string> {
   const { origin, isPreset } = getShownRunSource(workspace)
   if (getLecturePosition(workspace)?.lecture) return '/simulator/'
+  if (origin.module) return '/write/'
   if (origin.sandbox !== undefined) {
     const path = `/algorithms/${origin.sandbox}/`
     return (await isUnknownScenarioPath(path)) ? '/simulator/' : path

@@ -5,7 +5,7 @@ import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
 import { startTalkTimer } from '#features/teach/presentation/speaker/talk-timer.ts'
 import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
 import type { HandInFormProps } from '#features/teach/lecture/exercise/HandInForm.tsx'
-import { canOpenDrawer, showReadOnlyToast } from '#ui/state/selectors/read-only-recording.ts'
+import { canOpenDrawer, showReadOnlyToast } from '#ui/state/selectors/capabilities.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 
 const BatchPanel = lazyComponent(() => import('#features/simulator/batch/BatchPanel.tsx'), 'BatchPanel')

@@ -7,7 +7,7 @@ import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
-import { useIsCodeChanged, useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
 import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
 import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
 import { toComparisonPage } from './pages/comparison.tsx'
@@ -17,7 +17,7 @@ import { RunLayout } from './RunLayout.tsx'
 import { useFigures } from './useFigures.ts'
 import { useRunPage } from './useRunPage.ts'
 import { useIsComparing, useIsExploring, useRunTitle } from './run-state.ts'
-import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
+import { FigureLabel } from './parts/FigureLabel.tsx'
 import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
@@ -27,7 +27,6 @@ const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
-const ChangeBar = lazyComponent(() => import('#features/algorithms/change/ChangeBar.tsx'), 'ChangeBar')
 const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
 const StudentView = lazyComponent(() => import('#features/teach/classroom/student/StudentView.tsx'), 'StudentView')
 const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
@@ -72,13 +71,18 @@ function PageView({ page }: { page: RunPage }) {
   const figures = useFigures(page)
   const attributes = { ...useLayoutAttributes(figures), ...page.attributes }
   const isComparing = useIsComparing()
-  const label = useIsCodeChanged() ? <ChangeBar /> : <RulesLabel />
   // A wide screen has the badge in the title bar.
   const badge = !useMediaQuery(WIDE_SCREEN_QUERY) && <ThirdPartyWarning isAlone />
   const isLecturer = useClassroomRoleStore(({ role }) => role === 'lecturer')
   return (
     <FiguresContext value={figures}>
-      <RunLayout {...page} className="page-lab" attributes={attributes} badge={badge} label={!isComparing && label}>
+      <RunLayout
+        {...page}
+        className="page-lab"
+        attributes={attributes}
+        badge={badge}
+        label={!isComparing && <FigureLabel />}
+      >
         {isLecturer && <VotingStatus />}
       </RunLayout>
     </FiguresContext>

@@ -44,7 +44,7 @@ import { usePlayerState, useSandboxSlug, useWorkspace } from '#ui/state/usePlaye
 import { useSlideScale } from '#ui/slide/useSlideScale.ts'
 import { showLinkedView } from '#ui/state/link-view.ts'
 import { useIsComparing } from './run-state.ts'
-import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
+import { FigureLabel } from './parts/FigureLabel.tsx'
 import { WhySlot } from '#features/course/lesson/why/WhySlot.tsx'
 
 const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
@@ -174,7 +174,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         beforeFigure={<h1 className="sr-only">{title}</h1>}
         badge={<ThirdPartyWarning />}
         figure={figure}
-        label={!isComparing && <RulesLabel />}
+        label={!isComparing && <FigureLabel />}
         controls={!isComparing && verdicts}
         caption={!isComparing && <CaptionBand />}
         side={<WhySlot />}

@@ -7,7 +7,7 @@ import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { getTextSlide } from '#ui/state/lecture-position.ts'
 import { isBuildingExecution } from '#ui/state/selectors/execution.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import type { RunPage } from './run-page.ts'
@@ -31,7 +31,7 @@ export const useLoadedPages = create<Partial<Record<PageKind, RunPage>>>()(() =>
 export function getPageKind(workspace: Workspace): PageKind {
   const { player, origin } = workspace
   if (origin.program) return 'challenge'
-  if (isRecordingShown(player)) return 'recording'
+  if (!runOffers(player, 'editing')) return 'recording'
   if (isBuildingExecution(workspace)) return 'execution'
   return player.run().plan.scenario.sandbox === undefined ? 'scenario' : 'sandbox'
 }

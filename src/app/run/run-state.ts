@@ -1,7 +1,7 @@
 import type { Outage } from '#core/engine/scenario/schema.ts'
 import { useSyncExternalStore } from 'react'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer } from '#ui/state/usePlayer.ts'
 import { getRunTitle } from '#view-model/narration/run-title.ts'
 
 /** The title comes from the run, because the user can edit it. */
@@ -13,8 +13,8 @@ export function useIsComparing(): boolean {
 }
 
 export function useIsExploring(): boolean {
-  const isRecording = useIsRecordingShown()
-  return useUiStore((ui) => ui.exploring !== null) && !isRecording
+  const isEditable = useOffers('editing')
+  return useUiStore((ui) => ui.exploring !== null) && isEditable
 }
 
 /** Returns the name of a real failure, such as `GitHub, 2018`. */

@@ -6,7 +6,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { getEarlyInput, type EarlyInput } from '#ui/browser/prerendered-page.ts'
 import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
 import { attachStageInput } from '#ui/stage/input/stage-input.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
@@ -73,7 +73,7 @@ const waitForLongTask = () =>
 /** Returns false if the run needs a notice or an explanation, or if it shows logs or a link's own figures. */
 function canShowWithoutApp({ player, shareLinkHasCustomText, origin, notice, view }: Workspace): boolean {
   const ui = useUiStore.getState()
-  const needsText = Boolean(notice ?? ui.notice ?? shareLinkHasCustomText) || isRecordingShown(player)
+  const needsText = Boolean(notice ?? ui.notice ?? shareLinkHasCustomText) || !runOffers(player, 'editing')
   const showsLogs = player.run().plan.scenario.logs !== undefined
   const hasOtherFigures = Boolean(view?.comparison ?? view?.figure ?? view?.table ?? view?.logs ?? view?.timeline)
   return !needsText && !showsLogs && !hasOtherFigures && !origin.program && !ui.isPresenting

@@ -10,6 +10,7 @@ import { benchLongLogs } from './long-logs.ts'
 import { benchTimelineSeek } from './timeline-seek.ts'
 import { benchMaelstromRunner } from './maelstrom-runner.ts'
 import { benchClusterGrowth, benchLargeRun } from './large-clusters.ts'
+import { benchUnsafeChanges } from './unsafe-changes.ts'
 import { benchExploration } from './exploration.ts'
 import { benchHostileInput } from './hostile-input.ts'
 import { parseIntegerOption } from '../shared/arguments.ts'
@@ -49,6 +50,7 @@ const sections: readonly Section[] = [
   ['CPU time of a frame of busy Raft, over that of 5 servers', inBrowser('frames')],
   ['Grading each challenge’s solution in the page', inBrowser('programs')],
   ['Exploring every execution: states and CPU time', benchExploration],
+  ['Exploring changed code: CPU time until the answer is “unsafe”', benchUnsafeChanges],
   ['CPU time of a drag step, over that of a frame of busy Raft', inBrowser('dragging')],
 ]
 

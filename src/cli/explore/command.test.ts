@@ -33,7 +33,7 @@ afterEach(() => {
 
 test('explores the workload of a file, and names its bounds', async () => {
   const result = await explore(writeScenario(oneProposal), '--restarts', '1', '--outcomes')
-  expect(result).toMatchObject({ status: 3, outcome: 'incomplete', bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
+  expect(result).toMatchObject({ status: 0, checked: ['validity'], bounds: { timeouts: 0, restarts: 1, crashes: 0 } })
   expect(result.outcomes.map(({ name }: { name: string }) => name)).toContain('red is chosen')
   const { stdout } = await run(runExploreCommand, file, '--timeouts', '0')
   expect(stdout).toMatch(/Larger cases were not checked.*Ana: propose red.*nothing here puts it at risk: “Agreement/s)
@@ -90,7 +90,7 @@ test('prints its first answer before it tries larger cases', async () => {
   await runExploreCommand(['best-effort-broadcast'])
   expect(log.mock.calls).toEqual([
     [expect.stringContaining('Larger cases follow below.')],
-    [expect.stringMatching(/further cases? (was|were) tried/)],
+    [expect.stringMatching(/Tried in all: the executions of \d+ small cases/)],
   ])
 })
 

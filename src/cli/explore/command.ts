@@ -1,11 +1,15 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
-import { checkRuns, toStallViolation } from '#runtime/explore/report/answer.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { toStallViolation } from '#runtime/explore/report/answer.ts'
 import { listChecks } from '#runtime/explore/search/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/cases/fit.ts'
-import { checkFurtherCases } from '#runtime/explore/cases/further-cases.ts'
+import { loadInquiry } from '#runtime/explore/cases/inquiry-loader.ts'
+import type { Inquiry } from '#runtime/explore/inquiry.ts'
+import { followPlan } from '#runtime/explore/plan.ts'
+import { NO_EVIDENCE } from '#runtime/explore/report/evidence.ts'
 import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
-import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
 import {
   listVariants,
   loadProblem,
@@ -13,12 +17,19 @@ import {
   loadSandboxCase,
   withChosenBounds,
   type ProblemRequest,
+  type Unsupported,
 } from '#runtime/explore/cases/loader.ts'
 import { StateGraph } from '#runtime/explore/search/outcomes.ts'
-import { createOpening, UnsupportedMomentError, type Problem } from '#runtime/explore/cases/problem.ts'
-import { findContinuedRun } from '#runtime/explore/report/run-end.ts'
+import {
+  createOpening,
+  limitRequestStream,
+  UnsupportedMomentError,
+  type Problem,
+} from '#runtime/explore/cases/problem.ts'
+import { findContinuedRun, findOwnViolations } from '#runtime/explore/report/run-end.ts'
 import { DEFAULT_MAX_STATES } from '#runtime/explore/search/state-store.ts'
-import { checkProgress, type ProgressReport } from '#runtime/fault-search/progress.ts'
+import { checkProgress } from '#runtime/fault-search/progress.ts'
+import { lazy } from '#lib/memoize.ts'
 import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
@@ -28,8 +39,9 @@ import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../s
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
 import { formatProgress } from './progress-report.ts'
-import { formatRandomReport, toRandomJsonReport, type RandomReport } from './random-report.ts'
-import { createAnswer, formatFurtherCases, formatReport, toJsonReport, type Searched } from './report.ts'
+import { formatRandomReport, toRandomJsonReport } from './random-report.ts'
+import { toJsonReport } from './json-report.ts'
+import { createReport, formatEnding, formatReport, type Report } from './report.ts'
 
 const usage = `Tries every execution of a small cluster, and checks its guarantees.
 
@@ -37,8 +49,9 @@ const usage = `Tries every execution of a small cluster, and checks its guarante
   faultline explore --protocol ./mine.mjs [file.json] [options]
 
 A sandbox has its own small case. For a scenario, the search takes its cluster, settings and requests, but its faults
-only with --from. A violation in the scenario's own run counts too. Unless you set a bound or a limit, the command prints
-its first answer, and then goes on with larger cases for up to half a minute.
+only with --from. A violation in the scenario's own run counts too. Unless you set a bound or a limit, larger cases
+follow the first. With --source, or a sandbox with --without, known counterexamples and random runs come before it.
+The search ends at the first violation of safety. Without one, changed code can take a few minutes.
 
   --protocol F    Explore the protocol that the module F exports. See docs/library.md.
   --source FILE   Explore the algorithm with the code in FILE, an edited copy of what faultline source prints.
@@ -60,7 +73,6 @@ its first answer, and then goes on with larger cases for up to half a minute.
 For an algorithm such as Raft, it also checks in random runs that requests succeed once the faults stop, unless you pass --check.
 
 If time or chance decides what an algorithm does, the command tries random runs instead, which cannot show that a guarantee holds.
-It also tries them for a sandbox with --without, if you set no bounds and the small case has no counterexample.
 
 Exit status: 0 the checked guarantees hold within the bounds, 1 one is violated, 2 invalid input,
 3 the search is incomplete, checks no guarantee, or cannot check one of your protocol's invariants.`
@@ -71,8 +83,6 @@ const boundNames = [...budgetNames, 'rounds'] as const
 const limitOptions: readonly string[] = [...boundNames, 'check', 'max-states']
 const MAX_FROM_MS = 3_600_000
 const RANDOM_RUNS = 500
-/** Each rule of a sandbox is known to have a counterexample, so it is worth searching for longer. */
-const RANDOM_RUNS_PER_RULE = 2500
 
 const number = { type: 'string' } as const
 const parseExploreArgs = (args: readonly string[]) =>
@@ -108,8 +118,7 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
     throw new UsageError(`Expected one sandbox, scenario or link, but found ${positionals.length} arguments.`, usage)
 
   const bounds = parseBounds(values)
-  const maxStates = values['max-states'] ?? String(DEFAULT_MAX_STATES)
-  const limit = { maxStates: parseIntegerOption('max-states', maxStates, 1, MAX_STATES) }
+  const maxStates = parseIntegerOption('max-states', values['max-states'] ?? String(DEFAULT_MAX_STATES), 1, MAX_STATES)
 
   const named =
     values.protocol === undefined
@@ -118,60 +127,96 @@ export async function runExploreCommand(args: readonly string[]): Promise<ExitSt
   const input = disableSafetyRules(await withSourceFile(named, values.source), values.without ?? [])
   assertKnownCheckIds(input.scenario, input.protocol)
 
-  const moment = parseMoment(values)
-  const sandboxCases = moment ? undefined : await loadNamedCases(name ?? '', input)
-  const [first, ...variants] = sandboxCases ?? [{ ...(await loadScenarioCase(input, bounds)), ...moment }]
+  const inquiry = await loadCommandInquiry({ name, input, bounds, maxStates }, values)
+  return 'whyUnsupported' in inquiry ? printRandomReport(inquiry, input, values) : printAnswer(inquiry, values)
+}
 
-  const loaded = await loadProblem(first as ProblemRequest)
+interface Question {
+  readonly name: string | undefined
+  readonly input: LoadedScenario
+  readonly bounds: Partial<Bounds>
+  readonly maxStates: number
+}
+
+async function loadCommandInquiry(question: Question, values: Options): Promise<Inquiry | Unsupported> {
+  const { name = '', input, bounds, maxStates } = question
+  const { scenario, protocol } = input
+  const moment = parseMoment(values)
+  const sandboxCases = moment ? undefined : await loadNamedCases(name, input)
+  const [asked = { ...(await loadScenarioCase(input, bounds)), ...moment }, ...variants] = sandboxCases ?? []
+
+  const hasChosenSize = input.isPreset && name.startsWith(`${scenario.sandbox}-`)
+  const servers = hasChosenSize ? toNodeSpecs('n', scenario.nodes).length : undefined
+
+  const loaded = await loadProblem(asked)
   if ('whyUnsupported' in loaded) {
-    const reason = `An exhaustive search cannot decide this, because ${loaded.whyUnsupported}.`
-    return printRandomReport({ ...(await searchRandomRuns(input, RANDOM_RUNS)), reason, states: 0 }, input, values)
+    if (!offers(protocol, 'original')) return loaded
+
+    for (const option of listExhaustiveOptions(values)) printError(`--${option} does not apply to random runs.`)
+    return loadInquiry({
+      scenario,
+      servers,
+      ownViolations: findScenarioViolations(scenario, protocol),
+      isBounded: false,
+    })
   }
   if (bounds.rounds !== undefined && !loaded.spec.roundOf)
-    throw new UsageError(`--rounds: ${loaded.protocol.title} has no rounds. Leave the option out.`)
+    throw new UsageError(`--rounds: ${protocol.title} has no rounds. Leave the option out.`)
 
-  const fitted = { ...(first as ProblemRequest), ...(moment && fitMoment(loaded)) }
-  const request = withChosenBounds(fitted, bounds)
-  const problem = (await loadProblem(request)) as Problem
+  const isLimited = limitOptions.some((option) => option in values)
+  const fit = moment ? fitMoment(loaded) : !isLimited && limitRequestStream(loaded)
+  const first = withChosenBounds({ ...asked, ...fit }, bounds)
+  const problem = (await loadProblem(first)) as Problem
   const checks = parseChecks(values, problem)
-  const report = checkGuarantees(problem, { ...limit, checks })
 
-  // Random runs keep to no limit of the user's, so they must not overrule the answer that it has led to.
-  const isLimited = report.isFinished ? name !== input.scenario.sandbox : 'max-states' in values
-  const hasOwnQuestion = isLimited || listExhaustiveOptions(values).some((option) => option !== 'max-states')
-  if (sandboxCases && values.without && !report.counterexample && !hasOwnQuestion) {
-    const search = await searchRandomRuns(input, RANDOM_RUNS_PER_RULE)
-    const reason = 'The exhaustive search found no counterexample in the sandbox’s small case.'
-    if (search.found) return printRandomReport({ ...search, reason, states: report.states }, input, values)
+  return loadInquiry({
+    scenario,
+    servers,
+    first,
+    maxStates,
+    checks,
+    variants: isLimited ? undefined : variants,
+    ownViolations: findOwnViolations(
+      { ...problem, guaranteeIds: checks ?? problem.guaranteeIds },
+      findScenarioViolations,
+    ),
+    isBounded: isLimited || moment !== undefined,
+    isAboutOwnRun: !sandboxCases,
+  })
+}
+
+/** Prints the answer for the first case as soon as it is known, unless a reader could take it to mean that a change is safe. */
+async function printAnswer(inquiry: Inquiry, values: Options): Promise<ExitStatus> {
+  const { protocol, families } = inquiry
+  const printsEarly = !values.json && families !== undefined && !offers(protocol, 'original')
+  const getEndings = lazy(() => findEndings(inquiry, values))
+
+  let evidence = NO_EVIDENCE
+  let printed: Report | undefined
+  for (evidence of followPlan(inquiry)) {
+    if (!printsEarly || printed || evidence.cases.length === 0) continue
+
+    printed = createReport(inquiry, evidence, getEndings())
+    printEscapedLines(await formatReport(printed))
   }
 
-  const evidence = {
-    // Some algorithms show that they can block only in their outcomes.
-    outcomes: values.outcomes || problem.spec.blockedOutcome ? new StateGraph(problem, limit).report : undefined,
-    continued: moment && findContinuedRun(problem),
-    runs: checkRuns({ ...problem, guaranteeIds: checks ?? problem.guaranteeIds }, report, findScenarioViolations),
+  const report = createReport(inquiry, evidence, getEndings())
+  const original = await compareCounterexample(report.counterexample?.scenario)
+  if (values.json) printEscapedText(JSON.stringify({ ...toJsonReport(report), original }, null, 2))
+  else printEscapedLines([...(await formatEnding(report, printed)), ...(original ? [original] : [])])
+
+  await drawCounterexample(report.counterexample, protocol, values)
+  return exitStatuses[report.outcome]
+}
+
+function findEndings({ first, maxStates }: Inquiry, { outcomes: listsOutcomes = false, from }: Options) {
+  // Some algorithms show that they can block only in their outcomes.
+  const needsOutcomes = first !== undefined && (listsOutcomes || first.spec.blockedOutcome !== undefined)
+  return {
+    listsOutcomes,
+    outcomes: needsOutcomes ? new StateGraph(first, { maxStates }).report : undefined,
+    continued: first && from !== undefined ? findContinuedRun(first) : undefined,
   }
-  const listsOutcomes = values.outcomes === true
-  const hasFurtherCases = !limitOptions.some((option) => option in values)
-
-  const cases: [Searched, ...Searched[]] = [{ problem, report }]
-  const firstAnswer = createAnswer(cases, evidence)
-  if (!values.json) printEscapedLines(formatReport(firstAnswer, { listsOutcomes, goesOn: hasFurtherCases }))
-
-  const progress = reportProgress(input, values)
-
-  for await (const further of hasFurtherCases ? checkFurtherCases(request, report, { variants }) : [])
-    cases.push({ problem: (await loadProblem(further.request)) as Problem, report: further.report })
-
-  const answer = createAnswer(cases, { ...evidence, progress })
-  const shown = answer.counterexample ?? answer.stall
-  const original = await compareCounterexample(shown?.scenario)
-  if (values.json) printEscapedText(JSON.stringify({ ...toJsonReport(answer, listsOutcomes), original }, null, 2))
-  else if (hasFurtherCases) printEscapedLines(formatFurtherCases(firstAnswer, answer))
-  if (original && !values.json) printEscapedLines(['', original])
-
-  await drawCounterexample(shown, problem.protocol, values)
-  return exitStatuses[answer.outcome]
 }
 
 function parseMoment({ from, heal }: Options): Pick<ProblemRequest, 'fromMs' | 'isHealed'> | undefined {
@@ -230,28 +275,22 @@ async function loadScenarioCase(input: LoadedScenario, chosen: Partial<Bounds>):
 const listExhaustiveOptions = (values: Options): readonly string[] =>
   [...limitOptions, 'outcomes', 'from', 'heal'].filter((name) => name in values)
 
-/** Checks progress if the protocol guarantees it, and prints the result unless the output is JSON. */
-function reportProgress({ scenario, protocol }: LoadedScenario, { check, json }: Options): ProgressReport | undefined {
-  const progress = check ? undefined : checkProgress(scenario, protocol)
-  if (progress && !json) printEscapedLines(['', ...formatProgress(progress, protocol)])
-  return progress
-}
-
+/** Lists everything that goes wrong in random runs, guaranteed or not, as `sim --find` does. */
 async function printRandomReport(
-  search: Omit<RandomReport, 'unused'>,
+  { whyUnsupported }: Unsupported,
   input: LoadedScenario,
   values: Options,
 ): Promise<ExitStatus> {
-  const report = { ...search, unused: listExhaustiveOptions(values) }
+  const search = await searchRandomRuns(input, RANDOM_RUNS)
+  const report = { ...search, whyUnsupported, unused: listExhaustiveOptions(values) }
   if (!values.json) printEscapedLines(formatRandomReport(report))
 
-  const { found } = search
-  const progress = reportProgress(input, values)
-  const shown = found ? { scenario: found.scenario, verdict: found.result.verdict } : toStallViolation(progress)
-  const original = await compareCounterexample(shown?.scenario)
-  if (values.json) printEscapedText(JSON.stringify({ ...toRandomJsonReport(report, progress), original }, null, 2))
-  else if (original) printEscapedLines(['', original])
+  const progress = values.check ? undefined : checkProgress(input.scenario, input.protocol)
+  if (values.json) printEscapedText(JSON.stringify(toRandomJsonReport(report, progress), null, 2))
+  else if (progress) printEscapedLines(['', ...formatProgress(progress, input.protocol)])
 
+  const { found } = search
+  const shown = found ? { scenario: found.scenario, verdict: found.result.verdict } : toStallViolation(progress)
   await drawCounterexample(shown, input.protocol, values)
   return exitStatuses[shown ? 'violated' : 'incomplete']
 }

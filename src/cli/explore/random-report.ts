@@ -1,3 +1,4 @@
+import type { Unsupported } from '#runtime/explore/cases/loader.ts'
 import { toStallViolation } from '#runtime/explore/report/answer.ts'
 import { isFailure } from '#runtime/fault-search/found-results.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
@@ -5,16 +6,13 @@ import { formatRandomResults, type RandomSearch, type ReportedResult } from '../
 import { toJsonProgress } from './progress-report.ts'
 
 /** A random search in place of the exhaustive one. */
-export interface RandomReport extends RandomSearch {
-  /** A sentence on why the exhaustive search has no answer, and the number of states that it has visited. */
-  readonly reason: string
-  readonly states: number
+interface RandomReport extends RandomSearch, Unsupported {
   /** The options that mean nothing to a random search. */
   readonly unused: readonly string[]
 }
 
-const listRandomAssumptions = ({ reason, unused }: RandomReport): readonly string[] => [
-  `${reason} Random runs were tried instead.`,
+const listRandomAssumptions = ({ whyUnsupported, unused }: RandomReport): readonly string[] => [
+  `An exhaustive search cannot decide this, because ${whyUnsupported}. Random runs were tried instead.`,
   ...unused.map((name) => `--${name} does not apply to random runs.`),
 ]
 
@@ -27,12 +25,12 @@ const toJsonResult = ({ result, title, remark, why, scenario }: ReportedResult) 
 })
 
 export function toRandomJsonReport(search: RandomReport, progress: ProgressReport | undefined) {
-  const { found, results, headline, conditions, runs, summary, states } = search
+  const { found, results, headline, conditions, runs, summary } = search
   const stall = toStallViolation(progress)
   return {
     outcome: (found ?? stall) ? 'violated' : 'incomplete',
     search: 'random',
-    states,
+    states: 0,
     bounds: { runs },
     why: found?.why ?? stall?.verdict.why ?? (headline ? `${headline}. ${summary}` : summary),
     assumptions: [...listRandomAssumptions(search), ...conditions, ...(found?.remarks ?? [])],

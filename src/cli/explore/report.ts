@@ -1,28 +1,25 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
 import { createRunPlan, getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
 import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
 import { ANY_SERVER, type Bounds } from '#core/engine/protocol/exploration.ts'
 import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { conclude, toStallViolation, type RunEvidence } from '#runtime/explore/report/answer.ts'
-import { combineReports, type Violation } from '#runtime/explore/report/findings.ts'
-import type { Counterexample, GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
+import type { Inquiry } from '#runtime/explore/inquiry.ts'
+import { getAnswer } from '#runtime/explore/report/answer.ts'
+import type { Evidence } from '#runtime/explore/report/evidence.ts'
+import type { Violation } from '#runtime/explore/report/findings.ts'
+import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
 import type { Outcome, OutcomeReport } from '#runtime/explore/search/outcomes.ts'
 import { createOpening, describeRequest, getRequester, type Problem } from '#runtime/explore/cases/problem.ts'
 import type { RunEnd } from '#runtime/explore/report/run-end.ts'
-import type { WitnessStep } from '#runtime/explore/report/witness.ts'
-import type { ProgressReport } from '#runtime/fault-search/progress.ts'
-import {
-  CYCLE_HEADING,
-  describeBlocking,
-  describeFurtherCases,
-  describeOtherProperties,
-  describeResults,
-} from '#view-model/explore/answer.ts'
-import { listScenarioSteps } from '#view-model/narration/counterexample-report.ts'
+import { describeBlocking, describeOtherProperties, describeResults } from '#view-model/explore/answer.ts'
+import { describeEffort, describeOrigin, describeOtherSize } from '#view-model/explore/effort.ts'
+import { describeChange } from '#view-model/explore/headline.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { formatKnobValueWithUnit, getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { formatCountWithNoun, formatTableSection } from '../shared/output.ts'
-import { toJsonProgress } from './progress-report.ts'
+import { formatProgress } from './progress-report.ts'
+import { formatSteps } from './steps.ts'
 
 const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: string]>> = {
   timeouts: ['timeout', 'timeouts'],
@@ -35,32 +32,10 @@ const boundNouns: Readonly<Record<keyof Bounds, readonly [one: string, several: 
 
 const MAX_LISTED_REQUESTS = 8
 
-const toJsonCounterexample = ({ verdict, steps, cycleStart, source, isShortest, scenario }: Counterexample) => ({
-  check: verdict.check,
-  why: verdict.why,
-  isShortest,
-  steps,
-  cycleStart,
-  source,
-  counterexample: scenario,
-})
-
-const listRulesOff = ({ config: { rules } }: RunPlan) => Object.keys(rules).filter((id) => !rules[id])
+export const listRulesOff = ({ config: { rules } }: RunPlan) => Object.keys(rules).filter((id) => !rules[id])
 
 /** Durations are left out, because time does not exist in the search. */
-const listKnobs = (plan: RunPlan) => getApplicableKnobs(plan).filter(([, { unit }]) => unit !== 'ms')
-
-function toJsonCase(problem: Problem) {
-  const { plan, requests } = createOpening(problem)
-  return {
-    protocol: plan.protocol.id,
-    servers: getInitialServerIds(plan.nodes),
-    knobs: Object.fromEntries(listKnobs(plan).map(([name]) => [name, plan.config[name]])),
-    rulesOff: listRulesOff(plan),
-    fromMs: problem.fromMs ?? 0,
-    requests,
-  }
-}
+export const listKnobs = (plan: RunPlan) => getApplicableKnobs(plan).filter(([, { unit }]) => unit !== 'ms')
 
 /** A case, and the report of its search. */
 export interface Searched {
@@ -68,140 +43,100 @@ export interface Searched {
   readonly report: GuaranteeReport
 }
 
-type Cases = readonly [Searched, ...Searched[]]
-
-/** The facts besides the searches for a violation. `continued` is set if they continue a run of the user's. */
-interface Evidence {
+/** How the executions of the first case can end. `continued` is set if they continue a run of the user's. */
+interface Endings {
   readonly outcomes: OutcomeReport | undefined
+  readonly listsOutcomes: boolean
   readonly continued: RunEnd | undefined
-  readonly runs: RunEvidence
-  readonly progress?: ProgressReport | undefined
 }
 
-export function createAnswer(cases: Cases, { outcomes, continued, runs, progress }: Evidence) {
-  const [first, ...further] = cases
-  const findings = combineReports(
-    cases.map(({ report }) => report),
-    runs.violations,
-  )
-  const violation = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
-  const stall = toStallViolation(progress)
-  const blocking = describeBlocking(first.problem, first.report, outcomes, continued)
+export function createReport(inquiry: Inquiry, evidence: Evidence, { outcomes, listsOutcomes, continued }: Endings) {
+  const { scenario, protocol } = inquiry
+  const answer = getAnswer(evidence, inquiry)
+  const cases = evidence.cases.map(({ setup, timers, report }): Searched => {
+    const { spec } = inquiry.first as Problem
+    return { problem: { ...setup, protocol, spec: { ...spec, timers } }, report }
+  })
+
+  const [first] = cases
+  const blocking = first && describeBlocking(first.problem, first.report, outcomes, continued)
   return {
-    ...conclude(first.problem, first.report, findings, progress),
-    first,
-    further,
-    /** The case with the counterexample, or else the first. */
-    shown: cases[violation?.caseIndex ?? 0] as Searched,
-    counterexample: violation?.counterexample,
-    run: violation?.run,
-    progress,
-    stall,
-    runAssumptions: runs.assumptions,
-    notGuaranteed: findings.violations.filter(({ isGuaranteed }) => !isGuaranteed),
-    results: describeResults(findings, (blocking ?? stall) !== undefined, first.problem.protocol),
+    ...answer,
+    inquiry,
+    plan: createRunPlan(scenario, protocol),
+    cases,
     blocking,
-    findings,
-    outcomes,
+    results: describeResults(answer.findings, (blocking ?? evidence.stall) !== undefined, protocol),
+    outcomes: listsOutcomes ? outcomes : undefined,
   } as const
 }
 
-type Answer = ReturnType<typeof createAnswer>
+export type Report = ReturnType<typeof createReport>
 
-export function toJsonReport(answer: Answer, listsOutcomes: boolean) {
-  const { outcome, shown, further, findings, stall, counterexample = stall, progress, outcomes } = answer
-  const { problem, report } = shown
-  const isConclusive = outcome === 'holds'
-  return {
-    outcome: isConclusive && problem.protocol.isChanged ? 'no-violation' : outcome,
-    search: 'exhaustive',
-    ...(answer.results && { results: answer.results }),
-    states: report.states,
-    bounds: problem.bounds,
-    case: toJsonCase(problem),
-    warnings: report.warnings,
-    ...(outcome === 'incomplete' && { why: answer.whyIncomplete }),
-    checked: (isConclusive ? findings.holding : report.checked).map(({ id }) => id),
-    unchecked: (isConclusive ? findings.unchecked : report.unchecked).map(({ id }) => id),
-    assumptions: [...report.assumptions, ...answer.runAssumptions],
-    ...(counterexample && toJsonCounterexample(counterexample)),
-    ...(progress && { progress: toJsonProgress(progress) }),
-    notGuaranteed: answer.notGuaranteed.map((violation) => toJsonCounterexample(violation.counterexample)),
-    furtherCases: further.map((searched) => ({
-      outcome: searched.report.outcome,
-      states: searched.report.states,
-      bounds: searched.problem.bounds,
-      case: toJsonCase(searched.problem),
-    })),
-    ...(listsOutcomes &&
-      outcomes && {
-        hasAllOutcomes: outcomes.isComplete,
-        outcomes: outcomes.outcomes.map(({ witness, ...rest }) => ({ ...rest, ...witness })),
-      }),
-  }
-}
+export async function formatReport(report: Report): Promise<readonly string[]> {
+  const { violation, findings, outcomes, plan } = report
+  const shown = findShownCase(report)
+  const remarks = shown
+    ? [report.blocking ?? [], shown.report.conditions, shown.report.warnings, suggestMoment(shown.problem)]
+    : []
 
-/** With `goesOn`, larger cases are still to be tried. */
-export function formatReport(answer: Answer, { listsOutcomes = false, goesOn = false } = {}) {
-  const { shown, findings, counterexample, run, blocking } = answer
-  const { problem, report } = shown
-  const { plan } = createOpening(problem)
-  const outcomes = listsOutcomes ? answer.outcomes : undefined
-  // The conditions of the search do not apply to a random run.
-  const isRandom = run?.source === 'random'
-  const conditions = isRandom ? [] : report.conditions
-  const remarks = [blocking ?? [], answer.runAssumptions, conditions, report.warnings, suggestMoment(problem)]
   const lines = [
-    ...(answer.results ? [`${answer.results}.`] : []),
-    formatHeadline(answer, goesOn),
-    ...(run ? formatRun(run, plan) : []),
+    ...formatHeadlines(report),
     ...remarks.flat().map((text) => `! ${text}`),
-    ...(counterexample && counterexample !== run ? ['', ...formatCounterexample(counterexample, plan)] : []),
-    ...formatTableSection('Explored:', describeCase(problem)),
-    ...formatList(
-      isRandom ? 'Assumptions of the exhaustive search:' : 'Assumptions:',
-      report.assumptions.filter((text) => !conditions.includes(text)),
-    ),
-    ...formatList(
-      'Checked:',
-      findings.holding.map(({ title }) => title),
-    ),
-    ...formatList('Other properties:', describeOtherProperties(findings, problem.guaranteeIds !== undefined)),
+    ...(violation ? ['', ...(await formatSteps(violation.counterexample, plan.protocol))] : []),
+    ...(shown ? formatCase(shown, report) : []),
     ...formatList(
       'Not guaranteed with these settings, and violated in some execution (see --check):',
-      answer.notGuaranteed.map(formatViolation),
+      findings.violations.filter(({ isGuaranteed }) => !isGuaranteed).map(formatViolation),
     ),
     ...formatList(outcomes?.isComplete ? 'Possible outcomes:' : 'Possible outcomes (there may be more):', [
       ...(outcomes?.outcomes.map(formatOutcome) ?? []),
       ...(outcomes?.mayNotEnd ? ['Some executions never end'] : []),
     ]),
   ]
-  return lines.map((line) => withNodeDisplayNames(line, plan))
+  const named = shown ? createOpening(shown.problem).plan : plan
+  return lines.map((line) => withNodeDisplayNames(line, named))
 }
 
-/** Formats what the further cases have added to the first answer. */
-export function formatFurtherCases(first: Answer, final: Answer): readonly string[] {
-  const { further, findings } = final
-  const tried = describeFurtherCases(further.map(({ report }) => report))
-  if (final.counterexample !== first.counterexample)
-    return ['', `${tried} One changes the answer:`, ...formatReport(final)]
+/** Returns the case with the counterexample, or else the first. A single run belongs to no case. */
+function findShownCase({ cases, violation, blame }: Report): Searched | undefined {
+  if (violation) return violation.counterexample.source ? undefined : cases[violation.caseIndex]
+  return blame ? undefined : cases[0]
+}
 
-  const violations = findings.violations.filter(({ caseIndex }) => caseIndex > 0)
-  const holding = findings.holding.filter(({ isFurther }) => isFurther)
-  const { plan } = createOpening(final.first.problem)
-  const lines = [
-    '',
-    violations.length === 0 && further.length > 0 ? `${tried} They have shown no further violation.` : tried,
-    ...formatList(
-      'Violated in a further case:',
-      violations.map((violation) => formatViolation(violation) + (violation.isGuaranteed ? '' : ', not guaranteed')),
-    ),
-    ...formatList(
-      plan.protocol.isChanged ? 'Checked in a further case:' : 'Holds in a further case:',
-      holding.map(({ title }) => title),
-    ),
+function formatCase({ problem, report }: Searched, { findings }: Report): readonly string[] {
+  const assumptions = report.assumptions.filter((text) => !report.conditions.includes(text))
+  const checked = findings.holding.map(({ title, isFurther }) => (isFurther ? `${title} (in a further case)` : title))
+  return [
+    ...formatTableSection('Explored:', describeCase(problem)),
+    ...formatList('Assumptions:', assumptions),
+    ...formatList('Checked:', checked),
+    ...formatList('Other properties:', describeOtherProperties(findings, problem.guaranteeIds !== undefined)),
   ]
-  return lines.map((line) => withNodeDisplayNames(line, plan))
+}
+
+/** Formats the final report, without what was `printed` after the first case. */
+export async function formatEnding(report: Report, printed: Report | undefined): Promise<readonly string[]> {
+  const { evidence, violation, blame, plan } = report
+  const isSame = printed !== undefined && printed.violation?.counterexample === violation?.counterexample
+  const progress = blame === 'unsafe' ? undefined : evidence.progress
+
+  return [
+    ...(printed && !isSame ? ['', 'A later search changes the answer:'] : []),
+    ...(isSame ? formatFurtherFindings(report) : await formatReport(report)),
+    ...(progress ? ['', ...formatProgress(progress, plan.protocol)] : []),
+    '',
+    violation?.counterexample.source ? describeOrigin(violation.counterexample, plan) : describeEffort(evidence),
+  ]
+}
+
+function formatFurtherFindings({ findings }: Report): readonly string[] {
+  const violations = findings.violations
+    .filter(({ caseIndex }) => caseIndex > 0)
+    .map((violation) => formatViolation(violation) + (violation.isGuaranteed ? '' : ', not guaranteed'))
+  const holding = findings.holding.flatMap(({ title, isFurther }) => (isFurther ? title : []))
+
+  return [...formatList('Violated in a further case:', violations), ...formatList('Holds in a further case:', holding)]
 }
 
 function formatViolation({ counterexample: { verdict, isHeldBack }, run }: Violation): string {
@@ -241,44 +176,37 @@ function describeCase(problem: Problem): readonly (readonly string[])[] {
   ]
 }
 
-const sourceNames = { run: 'the scenario’s own run', test: 'a test', random: 'a random run' }
+const sourceNames = { run: 'the scenario’s own run', test: 'a test', known: 'a known run', random: 'a random run' }
 
-function formatHeadline(answer: Answer, goesOn: boolean): string {
-  const { outcome, whyIncomplete, first, shown, findings, counterexample, run, results } = answer
-  const count = formatCountWithNoun(shown.report.states, 'state')
+function formatHeadlines(report: Report): readonly string[] {
+  const { inquiry, results, violation, counterexample } = report
+  const otherSize = counterexample && describeOtherSize(counterexample, inquiry.scenario)
+  const violated = [violation && formatViolated(violation, report), otherSize].filter((line) => line !== undefined)
+
+  if (offers(inquiry.protocol, 'original')) {
+    const { text, detail = '' } = describeChange(report, inquiry.protocol)
+    return [`${text}. ${detail}`.trim(), ...violated]
+  }
+  return [...(results ? [`${results}.`] : []), ...(counterexample ? violated : [formatNoViolation(report)])]
+}
+
+function formatViolated({ counterexample, caseIndex, run }: Violation, { cases }: Report): string {
   if (run?.source) return `✗ Violated in ${sourceNames[run.source]}: ${run.verdict.title}`
-  if (counterexample) return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
 
-  const larger = goesOn ? 'Larger cases follow below.' : describeFurtherCases([])
-  if (outcome === 'incomplete' && first.report.isFinished) return `? Incomplete. ${whyIncomplete} (${count}) ${larger}`
+  const count = formatCountWithNoun(cases[caseIndex]?.report.states ?? 0, 'state')
+  return `✗ Violated: ${counterexample.verdict.title} (found among ${count})`
+}
+
+function formatNoViolation({ outcome, whyIncomplete, cases, evidence, findings, results }: Report): string {
+  const { states, isFinished } = (cases[0] as Searched).report
+  const count = formatCountWithNoun(states, 'state')
+  const larger = evidence.stage ? 'Larger cases follow below.' : 'Larger cases were not checked.'
+  if (outcome === 'incomplete' && isFinished) return `? Incomplete. ${whyIncomplete} (${count}) ${larger}`
   if (outcome === 'incomplete') return `? Incomplete after ${count}, which proves nothing. ${whyIncomplete}`
 
-  if (first.problem.protocol.isChanged) return `No violation found within these bounds (${count}). ${larger}`
-
-  const lead = findings.unchecked.length > 0 ? 'Partial answer. ' : results ? '' : '✓ '
-  return `${lead}The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
-}
-
-/** The user knows the faults of their own run. */
-function formatRun({ scenario, source, verdict }: Counterexample, { protocol }: RunPlan): readonly string[] {
-  if (source !== 'random') return [verdict.why]
-
-  const entries = listScenarioSteps(createRunPlan(scenario, protocol)).map(({ time, summary }) => [time, summary])
-  const title = `The run has the seed ${scenario.seed}, and ${entries.length === 0 ? 'no faults.' : 'these events:'}`
-  return [title, ...formatTableSection(title, entries).slice(2), verdict.why]
-}
-
-function formatCounterexample(counterexample: Counterexample, plan: RunPlan): readonly string[] {
-  const { steps, cycleStart, isShortest, verdict } = counterexample
-  const title = `${isShortest ? 'A shortest counterexample within the bounds' : 'A counterexample'}:`
-  const toRow = ({ from, node, text }: WitnessStep, i: number) => [
-    `${i + 1}.`,
-    withNodeDisplayNames(from === undefined ? node : `${from} → ${node}`, plan),
-    text,
-  ]
-  const rows = formatTableSection(title, steps.map(toRow)).slice(2)
-  const marked = cycleStart === undefined ? rows : rows.toSpliced(cycleStart, 0, `  ${CYCLE_HEADING}`)
-  return [...(rows.length > 0 ? [title] : []), ...marked, verdict.why]
+  const text = `The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
+  if (findings.unchecked.length > 0) return `Partial answer. ${text}`
+  return results ? text : `✓ ${text}`
 }
 
 function formatBounds(bounds: Bounds): string {

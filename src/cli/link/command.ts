@@ -9,11 +9,11 @@ import { getScenarioLabel } from '../shared/names.ts'
 
 const usage = `Encodes a scenario as a link, or decodes a link into its scenario.
 
-  faultline link encode <scenario | sandbox | file.json> [--full]
+  faultline link encode <scenario | sandbox | file.json | module.mjs> [--full]
   faultline link decode <link>
 
 A link is a full URL, or the part that starts at the #. decode prints the scenario as JSON, which encode and sim accept.
-encode leaves out the speaker notes, unless you pass --full.`
+encode leaves out the speaker notes, unless you pass --full. A module runs in QuickJS, without your permissions.`
 
 export async function runLinkCommand(args: readonly string[]): Promise<ExitStatus> {
   const { values, positionals } = parseArguments(usage, args, { full: { type: 'boolean' } })
@@ -35,8 +35,11 @@ async function encode(name: string, keepsNotes: boolean): Promise<void> {
   const { origin, isPreset, variant, scenario, protocol } = await loadScenarioArgument(name)
   assertKnownCheckIds(scenario, protocol)
   const { timeline, plan } = Run.create(scenario, protocol)
+  const checksum = timeline.checksum()
+  if (protocol.module && timeline.codeError) throw timeline.codeError
+
   const run = { origin, isPreset, ...(variant !== undefined && { variant }), scenario: plan.scenario }
-  const text = createShareLink({ ...run, protocolVersion: protocol.version, checksum: timeline.checksum() }, protocol, {
+  const text = createShareLink({ ...run, protocolVersion: protocol.version, checksum }, protocol, {
     keepsNotes,
   })
   printEscapedLines([text])

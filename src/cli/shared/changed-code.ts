@@ -1,4 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
+import { offers } from '#core/engine/capabilities.ts'
 import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { headlessRunBudget } from '#core/engine/run/budget.ts'
@@ -22,7 +23,7 @@ export async function withSourceFile(input: LoadedScenario, file: string | undef
 
   const { withCode } = await import('#content/changeable-registry.ts')
   const scenario = await withCode(input.scenario, readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))
-  if (!scenario.codeChange) printError(`${file} has no change, so the original algorithm runs.`)
+  if (!scenario.codeChange && !scenario.module) printError(`${file} has no change, so the original algorithm runs.`)
   if (scenario === input.scenario) return input
 
   const { isPreset } = input
@@ -31,8 +32,8 @@ export async function withSourceFile(input: LoadedScenario, file: string | undef
 
 /** Compares a failing run of a changed algorithm with the original's. Returns undefined for any other run. */
 export async function compareWithOriginal(run: HeadlessRunResult): Promise<string | undefined> {
-  const { id, isChanged } = run.plan.protocol
-  return isChanged && describeOriginalRun(run, await loadProtocolById(id))
+  const { protocol } = run.plan
+  return offers(protocol, 'original') ? describeOriginalRun(run, await loadProtocolById(protocol.id)) : undefined
 }
 
 /** Like `compareWithOriginal`, for a counterexample that a search has found. */

@@ -1,5 +1,5 @@
 import { fstatSync, writeFileSync } from 'node:fs'
-import { OutdatedChangeError } from '#core/code-change/error.ts'
+import { OutdatedChangeError, type OutdatedPart } from '#core/code-change/error.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { HistoryParseError } from '#core/history/parse-error.ts'
@@ -39,13 +39,14 @@ function findSourceLine(error: ProtocolError): string {
   return place === undefined ? '' : ` (${decodeURI(place.slice(place.lastIndexOf('/') + 1))})`
 }
 
-function formatOutdatedChange({ message, parts }: OutdatedChangeError): string {
+/** Prints a message, and each part in both versions. */
+export function printOutdatedParts(message: string, parts: readonly OutdatedPart[]): void {
   const quote = (text: string) => (text.replace(/^\n+/, '') || '(nothing)').replaceAll(/^/gm, '  | ')
   const comparisons = parts.flatMap(({ name, original, changed }) => [
     `${name} in this version:\n${quote(original)}`,
     `${name} in the change:\n${quote(changed)}`,
   ])
-  return [message, ...comparisons].join('\n\n')
+  console.error(escapeControlChars([message, ...comparisons].join('\n\n')))
 }
 
 /** Ends the command if stdout cannot be written, as after `> file` on a full disk. */
@@ -78,7 +79,7 @@ export async function runCli(main: Command): Promise<void> {
     process.exitCode = 2
     // Keep the newlines, because usage errors include the help text.
     if (error instanceof UsageError) console.error(escapeControlChars(error.message))
-    else if (error instanceof OutdatedChangeError) console.error(escapeControlChars(formatOutdatedChange(error)))
+    else if (error instanceof OutdatedChangeError) printOutdatedParts(error.message, error.parts)
     else if (error instanceof ProtocolError) printError(error.message + findSourceLine(error))
     else if (isBadInput(error)) printError(error.message)
     else if (isDiskFull(error)) printError(new OutputFileError('A temporary file', error).message)

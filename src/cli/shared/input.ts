@@ -8,10 +8,10 @@ import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parse
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { parseJsonSource } from '#core/history/json/scanner.ts'
 import { loadProtocolFor, UnknownIdError } from '#content/protocol-registry.ts'
-import { createScenario } from '#runtime/library/scenario.ts'
+import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 import { openShareLink, type RunFingerprint } from '#runtime/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
-import { UsageError } from './command.ts'
+import { printOutdatedParts, UsageError } from './command.ts'
 import { getScenarioLabel, loadBuiltInRun } from './names.ts'
 
 export interface LoadedScenario {
@@ -32,15 +32,42 @@ export interface LoadedScenario {
 
 /** Loads a scenario by name, id, file name or link. Throws `UsageError`, `ScenarioError` or `ShareLinkError`. */
 export async function loadScenarioArgument(name: string, variant?: string): Promise<LoadedScenario> {
-  if (/#|%23/.test(name) && !existsSync(name)) return openLinkInput(name, variant)
+  const isLink = /#|%23/.test(name) && !existsSync(name)
+  const loaded = await (isLink ? openLinkInput(name, variant) : openNamedInput(name, variant))
+
+  await warnIfOutdated(loaded.scenario)
+  return loaded
+}
+
+async function warnIfOutdated({ protocol, codeChange }: Scenario): Promise<void> {
+  if (!codeChange) return
+
+  const { loadOutdatedParts } = await import('#content/changeable-registry.ts')
+  const parts = await loadOutdatedParts(protocol, codeChange)
+  if (parts.length > 0)
+    printOutdatedParts(
+      'The original has changed since this change was made. The change replaces these parts anyway.',
+      parts,
+    )
+}
+
+async function openNamedInput(name: string, variant?: string): Promise<LoadedScenario> {
   const preset = await loadBuiltInRun(name)
-  const origin = preset ?? parseScenario(withFileDefaults(readScenarioFile(name)))
+  const origin = preset ?? (await loadFile(name))
   return {
     ...withVariant(origin, variant),
     isPreset: preset !== undefined,
     protocol: await loadProtocolFor(origin).catch(suggestOwnProtocol),
     isEdited: false,
   }
+}
+
+/** A module is only read as text, and runs in QuickJS. */
+async function loadFile(name: string): Promise<Scenario> {
+  if (!/\.m?js$/i.test(name)) return parseScenario(withFileDefaults(readScenarioFile(name)))
+
+  const { withModule } = await import('#content/changeable-registry.ts')
+  return withModule(readTextFile(name, 'a file', 'a module', untrustedInputLimits.workFileBytes))
 }
 
 /** The counterexample of a user's protocol is a scenario file that names an unknown protocol. */
@@ -103,12 +130,16 @@ function readScenarioFile(name: string): unknown {
 
 /** Reads a JSON file. Throws `UsageError` if it is missing or too large, and `HistoryParseError` if it is not JSON. */
 export function readJsonFile(name: string, description: string, maxBytes: number): unknown {
+  return parseJsonSource({ name, text: readTextFile(name, 'a JSON file', description, maxBytes), firstLine: 1 })
+}
+
+function readTextFile(name: string, kind: string, description: string, maxBytes: number): string {
   const stats = existsSync(name) ? statSync(name) : undefined
-  if (!stats?.isFile()) throw new UsageError(`'${name}' is not a file. Pass a JSON file that contains ${description}.`)
+  if (!stats?.isFile()) throw new UsageError(`'${name}' is not a file. Pass ${kind} that contains ${description}.`)
   if (stats.size > maxBytes) {
     throw new UsageError(
       `'${name}' is too large (${stats.size} bytes). The limit for ${description} is ${maxBytes} bytes.`,
     )
   }
-  return parseJsonSource({ name, text: readFileSync(name, 'utf8').replace(/^\uFEFF/, ''), firstLine: 1 })
+  return readFileSync(name, 'utf8').replace(/^\uFEFF/, '')
 }

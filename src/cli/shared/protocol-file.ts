@@ -1,11 +1,11 @@
-/** Loads the module that `--protocol` names. Only that option loads code: no scenario file or link can. */
+/** Loads the module that `--protocol` names. Only that option imports code. Any other module runs in QuickJS. */
 import { statSync } from 'node:fs'
 import { register } from 'node:module'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { isProtocol } from '#runtime/library/scenario.ts'
+import { isProtocol } from '#core/engine/scenario/own-protocol.ts'
 import * as library from '../../faultline.ts'
 import { UsageError } from './command.ts'
 

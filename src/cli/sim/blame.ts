@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
@@ -14,7 +15,7 @@ const MAX_STEPS = 200_000
 
 /** Returns false for a recording, which has no other runs, and for a run that is too large. */
 export const isWorthRerunning = ({ plan, events }: HeadlessRunResult): boolean =>
-  !plan.protocol.tape && events <= MAX_STEPS
+  offers(plan.protocol, 'editing') && events <= MAX_STEPS
 
 export const toFaultJson = (fault: Intervention, plan: RunPlan) => ({
   atMs: fault.atMs,

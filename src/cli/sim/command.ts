@@ -230,6 +230,7 @@ function computeCost({ origin, variant, protocol, isEdited }: LoadedScenario, ru
 function recordRun(scenario: Scenario, protocol: Protocol, budget: RunBudget) {
   const run = Run.create(scenario, protocol, undefined, budget)
   run.timeline.advanceTo(run.plan.endsAt)
+  if (run.timeline.codeError) throw run.timeline.codeError
   return run
 }
 

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { editCode, type Replacement } from '#testing/changed-code.ts'
@@ -46,8 +46,9 @@ test('finds a counterexample, whose file and link carry the change', async () =>
   expect((await run(runSimCommand, link)).stdout).toMatch(/paxos, changed.*The original algorithm.*✗ +one-value/s)
 
   counterexample.codeChange[0].hash = 'old'
-  const outdated = runSimCommand([write('run.json', JSON.stringify(counterexample))])
-  expect(await catchCliErrorMessage(outdated)).toMatch(/another version.*Paxos.sendAccept/)
+  const outdated = await run(runSimCommand, write('run.json', JSON.stringify(counterexample)))
+  expect(outdated.stdout).toMatch(/✗ +one-value/)
+  expect(console.error).toHaveBeenCalledWith(expect.stringMatching(/has changed since.*Paxos.sendAccept/s))
 })
 
 test('gives a changed algorithm no tick, and none of the original’s outcomes', async () => {
@@ -85,7 +86,9 @@ test('finds that acceptances with different numbers must not be added up, which 
       this.acceptedBy = acceptsLocally ? [...new Set([...earlier, this.self])] : earlier`,
     ],
   )
-  expect((await run(runExploreCommand, 'paxos', '--source', file)).stdout).toContain('✗ Violated: Agreement')
+  expect((await run(runExploreCommand, 'paxos', '--source', file)).stdout).toMatch(
+    /is unsafe.*✗ Violated.*: Agreement/s,
+  )
 })
 
 test('says that a request succeeds only with the original', async () => {
@@ -157,4 +160,14 @@ test('does not explore a message storm', async () => {
 
 test('names the algorithms that can be changed', async () => {
   expect(await catchCliErrorMessage(runSourceCommand(['swim']))).toMatch(/can be changed: chain-replication, /)
+})
+
+test('a module runs in QuickJS, from a file, a link or a scenario', async () => {
+  const tokenRing = readFileSync('docs/examples/token-ring.mjs', 'utf8')
+  const text = `${tokenRing}if (typeof process === 'object') throw new Error('imported')\n${'// Long.\n'.repeat(2000)}`
+  const { stdout: link } = await run(runLinkCommand, 'encode', write('ring.mjs', text))
+  const file = write('ring.json', (await run(runLinkCommand, 'decode', link)).stdout)
+
+  expect((await run(runSourceCommand, file)).stdout).toBe(text.trimEnd())
+  expect((await run(runSimCommand, link, '--until', '100')).stdout).toContain('token-ring, user-created')
 })

@@ -10,7 +10,8 @@ const usage = `Prints the code of an algorithm, so that you can change it.
   faultline source <algorithm | scenario | file.json | link> > mine.js
 
 The algorithms are ${changeableProtocolIds.join(', ')}.
-If a file or a link has a change, the code includes it. To run your code, pass --source mine.js to sim or explore.
+If a file or a link has a change, the code includes it. If it has a module, that is the code.
+To run your code, pass --source mine.js to sim or explore.
 See docs/change-the-algorithm.md.`
 
 export async function runSourceCommand(args: readonly string[]): Promise<ExitStatus> {

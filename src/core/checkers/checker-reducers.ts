@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '#core/engine/protocol.ts'
 import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
@@ -18,6 +19,7 @@ import { lastServerMessageReducer } from './reducers/last-message.ts'
 import { getReplicatedLogReducer } from './reducers/replicated-log-changes.ts'
 import { createStoredWritesDiffer } from './reducers/stored-writes-diff.ts'
 import { createInvariantMonitor, type InvariantMonitorState } from './reducers/invariant-monitor.ts'
+import { getFirstTimerReducer } from './reducers/first-timer.ts'
 import { getSimultaneousFailuresReducer } from './reducers/simultaneous-failures.ts'
 import { createSplitBrainReducer, type NodesAcceptingWrites } from './reducers/split-brain-writers.ts'
 import { withWriteLossTimes, type WriteDurabilityGetter } from './durability/loss-time.ts'
@@ -63,8 +65,8 @@ export function createCheckerReducers(
   }))
   const { metrics } = protocol
   const readability = getCheckabilityReducer(protocol)
-  const failures = getSimultaneousFailuresReducer(protocol)
-  const invariantReducers = [readability ?? [], failures ?? [], invariants.map(({ monitor }) => monitor)].flat()
+  const forSystemModel = [getSimultaneousFailuresReducer(protocol) ?? [], getFirstTimerReducer(protocol) ?? []].flat()
+  const invariantReducers = [readability ?? [], forSystemModel, invariants.map(({ monitor }) => monitor)].flat()
   const withLossTimes = withWriteLossTimes((input) => getWriteDurability(input, copyChanges))
   const durability = withPersistentLosses(withLossTimes, copyChanges)
   return {
@@ -81,7 +83,9 @@ export function createCheckerReducers(
     metrics,
     // Memoized, as several checkers need it. Empty if writes are unreadable, so they are not shown as lost.
     durability: memoizeWeak((input) =>
-      !protocol.tape && whyProgramDataUncheckable(input, 'writes') === undefined ? durability(input) : new Map(),
+      offers(protocol, 'serverState') && whyProgramDataUncheckable(input, 'writes') === undefined
+        ? durability(input)
+        : new Map(),
     ),
   }
 }

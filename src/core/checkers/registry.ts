@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
 import { microsToMs, type OpOutcome } from '#core/engine/protocol.ts'
@@ -172,7 +173,10 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
   const linearizable = createLinearizableChecker(linearizability)
   // A recording does not show the servers' data, and has its own isolation checkers.
   const getIsolation =
-    installed && !protocol.tape && showsData && memoizeWeak(createRunIsolationCheck(protocol, installed))
+    installed &&
+    offers(protocol, 'serverState') &&
+    showsData &&
+    memoizeWeak(createRunIsolationCheck(protocol, installed))
   const isolation = getIsolation
     ? commonIsolationLevels.map((level) => createIsolationChecker(level, getIsolation))
     : []
@@ -211,7 +215,7 @@ export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMet
       ),
       ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
       ...includeIf<RunMetric>(
-        showsData && !protocol.tape,
+        showsData && offers(protocol, 'serverState'),
         {
           id: 'ackedLost',
           unit: 'writes',

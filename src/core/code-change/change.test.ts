@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { applyCodeChange, findAffectedMethods, toCodeChange } from './change.ts'
+import { applyCodeChange, findAffectedMethods, listOutdatedParts, toCodeChange } from './change.ts'
 import { OutdatedChangeError } from './error.ts'
 import { listCodeParts } from './parts.ts'
 
@@ -73,20 +73,39 @@ test('restores exactly the text that was edited', () => {
   )
 })
 
-test('reports a part whose original has changed, with both texts, but accepts new comments and other parts', () => {
+test('reports a part whose original has changed, with both texts, but not new comments and other parts', () => {
   const change = toChange('next(this.count)', '7')
-  const apply = (before: string, after: string) => () => applyCodeChange(original.replace(before, after), change)
+  const listOutdated = (before: string, after: string) => listOutdatedParts(original.replace(before, after), change)
 
-  expect(apply('add() {', 'add() { // One more.')).not.toThrow()
-  expect(apply('LIMIT = 3', 'LIMIT = 4')()).toMatch(/count = 7.*LIMIT = 4/s)
-  expect(apply('add()', 'increase()')).toThrow(OutdatedChangeError)
-  expect(apply('next(this.count)', '1')).toThrow(
-    expect.objectContaining({
-      parts: [
-        { name: 'Counter.add', original: expect.stringContaining('= 1'), changed: expect.stringContaining('= 7') },
-      ],
-    }),
-  )
+  expect(listOutdated('add() {', 'add() { // One more.')).toEqual([])
+  expect(listOutdated('LIMIT = 3', 'LIMIT = 4')).toEqual([])
+  expect(listOutdated('next(this.count)', '1')).toEqual([
+    { name: 'Counter.add', original: expect.stringContaining('= 1'), changed: expect.stringContaining('= 7') },
+  ])
+})
+
+test('applies a change to a later original, unless the changed part is gone', () => {
+  const change = toChange('next(this.count)', '7')
+  const apply = (before: string, after: string) => applyCodeChange(original.replace(before, after), change)
+
+  expect(apply('LIMIT = 3', 'LIMIT = 4')).toMatch(/count = 7.*LIMIT = 4/s)
+  expect(apply('next(this.count)', '1')).toContain('count = 7')
+  expect(() => apply('add()', 'increase()')).toThrow(OutdatedChangeError)
+})
+
+test('keeps a new part in its class if the part before it is gone', () => {
+  const change = toChange('limit = LIMIT', 'limit = LIMIT\n  sum = 0')
+  expect(applyCodeChange(original.replace('limit =', 'max ='), change)).toContain('sum = 0\n}')
+})
+
+test('accepts the hashes in the links of version 1.2', () => {
+  const raft = `class Server {
+    hasMajority() {
+      const { votes } = this
+      return votes.length > 0 && getMajorityVoteResult(votes) === 'won'
+    }
+  }`
+  expect(listOutdatedParts(raft, [{ name: 'Server.hasMajority', hash: '1umkaxi', text: '' }])).toEqual([])
 })
 
 test('finds the methods that can reach a changed part', () => {

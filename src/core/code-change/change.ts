@@ -3,10 +3,10 @@ import { hashId } from '#core/engine/primitives/random.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
 import { groupBy } from '#lib/lists.ts'
-import { CodeChangeError, OutdatedChangeError } from './error.ts'
+import { CodeChangeError, OutdatedChangeError, type OutdatedPart } from './error.ts'
 import { assertReadable, listCodeParts, type CodePart } from './parts.ts'
 
-/** Ignores comments and layout, so that a new comment in the original does not make a link outdated. */
+/** Ignores comments and layout. Links contain these hashes, so the function must never change. */
 const hashPart = ({ tokens }: CodePart): string => (hashId(tokens.join(' ')) >>> 0).toString(36)
 
 const indexParts = (parts: readonly CodePart[]) => new Map(parts.map((part) => [part.name, part]))
@@ -43,27 +43,54 @@ function assertShort({ name, text, line }: CodePart): void {
     throw new CodeChangeError(`${name} has more than ${paragraphChars} characters. Split it.`, line)
 }
 
-/** Returns exactly the text from which `toCodeChange` made `change`. Throws a `CodeChangeError` or an `OutdatedChangeError`. */
+/** Returns the changed parts whose original is no longer the code that the change was made in. */
+export function listOutdatedParts(original: string, change: CodeChange): readonly OutdatedPart[] {
+  const before = indexParts(listCodeParts(original))
+
+  return change.flatMap(({ name, hash, text }) => {
+    const old = before.get(name)
+    const isCurrent = hash === (old && hashPart(old))
+    return isCurrent ? [] : { name, original: old?.text ?? '', changed: text }
+  })
+}
+
+/**
+ * Returns exactly the text from which `toCodeChange` made `change`. An outdated part replaces today's original. Throws a
+ * `CodeChangeError` or an `OutdatedChangeError`.
+ */
 export function applyCodeChange(original: string, change: CodeChange): string {
   assertReadable(change.map(({ text }) => text).join(''))
 
-  const before = indexParts(listCodeParts(original))
-  const parts = [...before.values()].map(({ name, text }) => ({ name, text }))
-  const findIndex = (name: string) => parts.findIndex((part) => part.name === name)
+  const originalParts = listCodeParts(original)
+  assertPartsExist(originalParts, change)
 
-  const outdated = []
-  for (const { name, hash, after, text } of change) {
-    const old = before.get(name)
-    const hasPlace = after === undefined ? old !== undefined : after === '' || findIndex(after) >= 0
-    if (!hasPlace || hash !== (old && hashPart(old))) outdated.push({ name, original: old?.text ?? '', changed: text })
-
-    const index = findIndex(name)
+  const parts = originalParts.map(({ name, text }) => ({ name, text }))
+  for (const { name, after, text } of change) {
+    const index = parts.findIndex((part) => part.name === name)
     if (index >= 0) parts.splice(index, 1)
-    parts.splice(after === undefined ? index : findIndex(after) + 1, 0, { name, text })
+    parts.splice(after === undefined ? index : findPlace(parts, name, after), 0, { name, text })
   }
 
-  if (outdated.length > 0) throw new OutdatedChangeError(outdated)
   return parts.map(({ text }) => text).join('')
+}
+
+/** Nothing would call the replacement of a part that is gone, so a run would show the original as if it were the change. */
+function assertPartsExist(original: readonly CodePart[], change: CodeChange): void {
+  const before = indexParts(original)
+  const isNew = ({ hash, after }: CodeChange[number]) => hash === undefined && after !== undefined
+
+  const gone = change.filter((part) => !isNew(part) && !before.has(part.name))
+  if (gone.length > 0)
+    throw new OutdatedChangeError(gone.map(({ name, text }) => ({ name, original: '', changed: text })))
+}
+
+/** Returns the index for a new or moved part. If the part before it is gone, it goes to the end of its class or object. */
+function findPlace(parts: readonly Pick<CodePart, 'name'>[], name: string, after: string): number {
+  const names = parts.map((part) => part.name)
+  if (after === '' || names.includes(after)) return names.indexOf(after) + 1
+
+  const parent = name.split('.').slice(0, -1).join('.')
+  return names.indexOf(`${parent}:end`)
 }
 
 /** Returns a test for the methods that differ from the original's, or use something that does. It compares only names. */
@@ -88,10 +115,10 @@ export function findAffectedMethods(original: readonly CodePart[], parts: readon
   return (method: string): boolean => affectsAll || affected.has(method)
 }
 
-const inputNames = { clock: ['now', 'wallTime'], random: ['random'] }
+const inputNames = { clock: ['now', 'wallTime', 'mono', 'wall'], random: ['random'] }
 
 /** Returns the lines of a part, without its comments. */
-function listLines(part: CodePart | undefined): readonly string[] {
+export function listLines(part: CodePart | undefined): readonly string[] {
   const lines = part?.code.replaceAll(/\/\*.*?\*\/|\/\/[^\n]*/gs, '').split('\n') ?? []
   return lines.map((line) => line.trim())
 }

@@ -1,12 +1,12 @@
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 
-/** A mistake in a user's change of an algorithm. `line` counts from 1 in the changed text. */
+/** A mistake in a user's module, or change of an algorithm. `line` counts from 1 in the user's text. */
 export class CodeChangeError extends ProtocolError {
   readonly problem: string
   readonly line: number | undefined
 
-  constructor(problem: string, line?: number) {
-    super(`${line === undefined ? 'The changed code' : `Line ${line} of the changed code`}: ${problem}`)
+  constructor(problem: string, line?: number, options?: ErrorOptions) {
+    super(`${line === undefined ? 'The code' : `Line ${line} of the code`}: ${problem}`, options)
     this.problem = problem
     this.line = line
   }
@@ -19,12 +19,22 @@ export interface OutdatedPart {
   readonly changed: string
 }
 
+/** A change cannot run, because the original no longer has some of the parts that it changes. */
 export class OutdatedChangeError extends CodeChangeError {
   readonly parts: readonly OutdatedPart[]
 
   constructor(parts: readonly OutdatedPart[]) {
     const names = parts.map(({ name }) => name).join(', ')
-    super(`It was written for another version of the algorithm. Make the change again in ${names}.`)
+    super(`It was written for another version of the algorithm. This one has no ${names}. Make the change again.`)
     this.parts = parts
+  }
+}
+
+/** Returns undefined if `compute` throws. */
+export function attempt<Result>(compute: () => Result): Result | undefined {
+  try {
+    return compute()
+  } catch {
+    return undefined
   }
 }

@@ -43,7 +43,7 @@ export class GuestValues {
   /** Returns an object without the objects in it, and the ids of those. An id of null stands for `undefined`. */
   fetch(id: number): Uint8Array {
     const value = this.#given[id]
-    if (typeof value === 'function') return encodeForQuickJs(value())
+    if (typeof value === 'function') return encodeForQuickJs([value(), []])
 
     // Encoding costs no fuel, so it must not be repeated.
     if (!isObject(value) || this.#fetched.has(id)) return encodeForQuickJs(null)
@@ -52,7 +52,7 @@ export class GuestValues {
     const shallow = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
     const children = []
     for (const [key, child] of Object.entries(shallow)) {
-      if (child !== undefined && !isObject(child)) continue
+      if (child !== undefined && typeof child !== 'function' && !isObject(child)) continue
       children.push([key, child ? this.#getId(child) : null])
       shallow[key] = null
     }
@@ -65,7 +65,7 @@ export class GuestValues {
     return id
   }
 
-  /** Reads what `encode` in `guest.js` wrote. Throws a `TypeError` unless it is plain data of a limited size. */
+  /** Reads what `encode` in `in-guest/channel.js` wrote. Throws a `TypeError` unless it is plain data of a limited size. */
   decode(encoded: unknown): unknown {
     const value = this.#decodeNested(encoded, 0)
 
@@ -82,6 +82,7 @@ export class GuestValues {
 
     const [tag, ...rest] = Array.isArray(encoded) ? (encoded as unknown[]) : []
     if (tag === 'undefined') return undefined
+    if (tag === 'Infinity' || tag === '-Infinity') return Number(tag)
     if (tag === 'known') return this.#getKnown(Number(rest[0]))
     if (tag !== 'array' && tag !== 'object')
       throw new TypeError(`${PLAIN_DATA}, but not ${typeof rest[0] === 'string' ? rest[0] : 'this'}.`)
@@ -103,7 +104,7 @@ export class GuestValues {
 }
 
 const TOO_DEEP = `Data must not be nested more than ${MAX_DEPTH} levels deep.`
-const PLAIN_DATA = 'Fields and messages can contain arrays, plain objects, strings, finite numbers, booleans and null'
+const PLAIN_DATA = 'State and messages can contain arrays, plain objects, strings, numbers, booleans and null'
 
 /** Returns true for a name such as `__proto__` or `toString`, which would change how an object behaves. */
 export const isReservedKey = (key: string): boolean => key in Object.prototype || key === 'toJSON'

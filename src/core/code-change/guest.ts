@@ -1,39 +1,55 @@
 import type { NodeEventBase } from '#core/engine/protocol.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import { sanitizeProgramOutput, vmHaltMessages } from '#core/interpreter/error-messages.ts'
 import { addLoopCounters, findInfiniteLoop, type LoopIterationsByLine } from '#core/interpreter/infinite-loops.ts'
 import { programResourceLimits } from '#core/interpreter/limits.ts'
+import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
 import { QuickJsVm, type VmSnapshot, type VmValueHandle } from '#core/interpreter/quickjs/vm.ts'
 import { FROZEN_OBJECT } from '#core/protocol-kit/strict/mistakes.ts'
-import { CodeChangeError } from './error.ts'
-import { listCodeParts } from './parts.ts'
+import { attempt, CodeChangeError } from './error.ts'
 import { GuestValues } from './guest-values.ts'
-import guestSource from './guest.js?raw'
+import { script as guestSource } from './in-guest/main.js?quickjs'
 
 const { eventFuel } = programResourceLimits
 const LOAD_FUEL = 4 * eventFuel
+/** Every call copies the snapshot. This is several times that of Raft. */
+const MAX_SNAPSHOT_BYTES = 2 * 1024 * 1024
 const DIAGNOSTIC_FUEL = 200_000
 /** Restoring the snapshot, and reading and keeping the output, cost the host about as much as this. */
 const FUEL_PER_CALL = 5000
 const FUEL_PER_CHARACTER = 20
 
+const UNREADABLE = 'Its result could not be read.'
 const MUTATION_REMEDY =
   'A constant, a message and the array or object in a field cannot be changed in place. ' +
   'Assign a new value instead, as in `this.votes = [...this.votes, from]`, or declare a variable with `let`.'
 
-/** The code of an algorithm. `library` has the helpers that the user can call, but does not see. */
-export interface EditableSource {
-  readonly text: string
-  readonly library: string
+/** A field or a method. `name` starts with its class, as in `Server.term`. */
+export interface ClassMember {
+  readonly name: string
+  readonly identifier: string
+  readonly line: number
 }
 
-/** A QuickJS VM with `guest.js`. All changed algorithms share it. */
-export interface GuestVm extends Readonly<Record<'run' | 'describeError' | 'getLoopCounts', VmValueHandle>> {
+interface GuestSource {
+  readonly text: string
+  /** The code that QuickJS runs, with the same lines as `text`. Default: `text`. */
+  readonly script?: string
+  /** The helpers that the user can call, but does not see. */
+  readonly library?: string
+  readonly fields?: readonly ClassMember[]
+}
+
+/** A QuickJS VM with the code of `in-guest`. All changed algorithms and modules share it. */
+interface GuestVm extends Readonly<Record<'run' | 'describeError' | 'getLoopCounts', VmValueHandle>> {
   readonly vm: QuickJsVm
   readonly emptySnapshot: VmSnapshot
 }
 
-export async function createGuestVm(wasm: Uint8Array): Promise<GuestVm> {
+export const loadGuestVm = loadQuickJs(createGuestVm)
+
+async function createGuestVm(wasm: Uint8Array): Promise<GuestVm> {
   const vm = await QuickJsVm.create(wasm)
   const { value } = vm.evaluate(guestSource, 'guest.js')
   vm.call(vm.getProperty(value, 'setFetch'), vm.createHostFunction('fetch'))
@@ -48,34 +64,45 @@ export async function createGuestVm(wasm: Uint8Array): Promise<GuestVm> {
 }
 
 export interface GuestCall {
-  /** A `query` is a method that returns data. */
-  readonly kind: 'describe' | 'boot' | 'action' | 'guard' | 'query'
-  /** The machine's position in the text. */
-  readonly machine?: number
+  /** A `query` is a method that returns data. `exports` and `function` are for modules. */
+  readonly kind: 'describe' | 'boot' | 'action' | 'guard' | 'query' | 'exports' | 'function'
+  /** The position of the machine or the function among those that the text declares. */
+  readonly index?: number
   readonly method?: string
   readonly state?: object
   readonly before?: object
-  /** The plain data of the event or the boot. */
+  /** The plain data of the event or the boot, or the arguments of a function. */
   readonly data?: object
   /** The clocks and the random number are read only on demand, because Explore reports such reads. */
   readonly event?: NodeEventBase
+  /** Default: the fuel of one event. */
+  readonly fuel?: number
   /** Starts an error's sentence, as in `In onAccept, on the event 'accept'`. */
   readonly describePlace: () => string
   /** The line for an error that has none of its own. */
   readonly line?: number | undefined
 }
 
-/** Runs changed code in QuickJS. Every call starts from the same snapshot, so only its outputs remain. */
+/** Runs a user's code in QuickJS. Every call starts from the same snapshot, so only its outputs remain. */
 export class Guest {
   readonly #guestVm: GuestVm
-  readonly #source: EditableSource
+  readonly #source: GuestSource
   readonly #snapshot: VmSnapshot
 
   /** Runs the top-level code. Throws a `CodeChangeError`. */
-  constructor(guestVm: GuestVm, source: EditableSource) {
+  constructor(guestVm: GuestVm, source: GuestSource) {
     this.#guestVm = guestVm
     this.#source = source
-    this.#snapshot = this.#load(source.text)
+    this.#snapshot = this.#load()
+  }
+
+  /** Like `call`, for code that returns a value. `parse` checks that value, and returns the result. */
+  evaluate<Result>(call: GuestCall, parse: (value: unknown) => Result): { result: Result; fuel: number } {
+    const results: Result[] = []
+    const fuel = this.call(call, ([, value]) => results.push(parse(value)))
+    if (results.length !== 1) throw new CodeChangeError(`${call.describePlace()}: ${UNREADABLE}`, call.line)
+
+    return { result: results[0] as Result, fuel }
   }
 
   /**
@@ -84,13 +111,14 @@ export class Guest {
    */
   call(call: GuestCall, accept: (output: readonly unknown[]) => void): number {
     const { vm } = this.#guestVm
-    const fail = (problem: string, line = call.line) => new CodeChangeError(`${call.describePlace()}: ${problem}`, line)
+    const fail = (problem: string, line = call.line, cause?: unknown) =>
+      new CodeChangeError(`${call.describePlace()}: ${problem}`, line, { cause })
 
     const values = toGuestValues(call)
     const returned = this.#run(this.#snapshot, call, values)
     if (returned === undefined) throw fail(describeHalt(vm), vm.fuel < 0 ? this.#findLoopLine(call) : undefined)
 
-    const fuel = eventFuel - vm.fuel + FUEL_PER_CALL + FUEL_PER_CHARACTER * returned.length
+    const fuel = (call.fuel ?? eventFuel) - vm.fuel + FUEL_PER_CALL + FUEL_PER_CHARACTER * returned.length
     // Reading the outputs is the host's work, so it must not begin if they are too many.
     if (FUEL_PER_CHARACTER * returned.length > eventFuel) throw fail('It assigns or sends too much data in one event.')
 
@@ -103,57 +131,83 @@ export class Guest {
       } catch (error) {
         if (!(error instanceof TypeError)) throw error
 
-        const [, line] = this.#readError(this.#run(this.#snapshot, { ...call, traced }, toGuestValues(call)) ?? '')
-        throw fail(sanitizeProgramOutput(error.message), line)
+        throw fail(sanitizeProgramOutput(error.message), this.#findOutputLine(call, traced, output), error)
       }
     }
     return fuel
   }
 
+  #findOutputLine(call: GuestCall, traced: number, output: unknown): number | undefined {
+    if (call.kind === 'boot' && Array.isArray(output)) {
+      const [field, other] = this.#source.fields?.filter(({ identifier }) => identifier === output[1]) ?? []
+      return other ? undefined : field?.line
+    }
+
+    return this.#readError(this.#run(this.#snapshot, { ...call, traced }, toGuestValues(call)) ?? '')[1]
+  }
+
   /** Returns undefined if the code has run out of fuel, memory or stack. */
-  #run(snapshot: VmSnapshot, call: GuestCall & { traced?: number }, values: GuestValues, fuel: number = eventFuel) {
+  #run(snapshot: VmSnapshot, call: GuestCall & { traced?: number }, values: GuestValues) {
     const { vm, run } = this.#guestVm
-    const { kind, machine, method, traced } = call
+    const { kind, index, method, traced, fuel = eventFuel } = call
     try {
       vm.resume(snapshot, fuel, toHost(values))
-      return vm.call(run, JSON.stringify({ kind, machine, method, traced }))
-    } catch {
+      return vm.call(run, JSON.stringify({ kind, index, method, traced }))
+    } catch (error) {
+      // An input has refused to be read.
+      if (error instanceof ProtocolError) throw error
       return undefined
     }
   }
 
-  #load(text: string): VmSnapshot {
-    const { vm, emptySnapshot, describeError } = this.#guestVm
-    let thrown: string
-    try {
-      vm.resume(emptySnapshot, LOAD_FUEL, toHost(new GuestValues([])))
-      vm.evaluate(`'use strict'; ${this.#source.library}`, 'library.js')
+  /** Returns undefined if the code has run out of fuel, memory or stack. */
+  #runTopLevel(fuel: number, instrument = (script: string) => script) {
+    const { vm, emptySnapshot } = this.#guestVm
+    const { text, script = text, library = '' } = this.#source
+
+    return attempt(() => {
+      vm.resume(emptySnapshot, fuel, toHost(new GuestValues([])))
+      vm.evaluate(`'use strict'; ${library}`, 'library.js')
 
       // The text starts on the first line, to keep its line numbers.
-      const { value, isThrown } = vm.evaluate(`'use strict'; (() => { ${text}\n})()`, 'changed.js')
-      const snapshot = isThrown ? undefined : vm.snapshot()
-      if (snapshot) return snapshot
-      thrown = isThrown ? vm.call(describeError, value) : JSON.stringify({ error: vmHaltMessages.memory })
-    } catch {
-      throw new CodeChangeError(`Outside the classes: ${describeHalt(vm)}`)
+      return vm.evaluate(`'use strict'; (() => { ${instrument(script)}\n})()`, 'changed.js')
+    })
+  }
+
+  #load(): VmSnapshot {
+    const { vm, describeError } = this.#guestVm
+
+    const result = this.#runTopLevel(LOAD_FUEL)
+    if (!result) {
+      const problem = `Outside the classes: ${describeHalt(vm)}`
+      throw new CodeChangeError(problem, vm.fuel < 0 ? this.#findLoopLine() : undefined)
     }
-    throw new CodeChangeError(...this.#readError(thrown))
+    if (result.isThrown)
+      throw new CodeChangeError(...this.#readError(attempt(() => vm.call(describeError, result.value)) ?? ''))
+
+    const snapshot = vm.snapshot()
+    if (!snapshot) throw new CodeChangeError(`Outside the classes: ${vmHaltMessages.memory}.`)
+    if (snapshot.length > MAX_SNAPSHOT_BYTES)
+      throw new CodeChangeError('Its constants need too much memory. Make them smaller.')
+    return snapshot
   }
 
   #readError(returned: string): [problem: string, line: number | undefined] {
     const parsed = parseJson(returned)
     const { error, stack, classes, fields } = isRecord(parsed) ? parsed : {}
-    if (typeof error !== 'string') return ['Its result could not be read.', undefined]
+    if (typeof error !== 'string') return [UNREADABLE, undefined]
 
     const line = Number(/changed\.js:(\d{1,6})/.exec(typeof stack === 'string' ? stack : '')?.[1])
     if (error.startsWith('RangeError: Maximum call stack')) return [`${vmHaltMessages.stack}.`, undefined]
 
     const isMutation =
       error.startsWith('TypeError') && (FROZEN_OBJECT.test(error) || /no setter|not delete/.test(error))
-    const message = `${sanitizeProgramOutput(error).replace(/^TypeError: /, '')}.`
+    const message = `${sanitizeProgramOutput(error)
+      .replace(/^TypeError: /, '')
+      .replace(/\.$/, '')}.`
     return [
       isMutation ? `${message} ${MUTATION_REMEDY}` : message,
-      this.#toLine(line) ?? this.#findFieldLine(classes, fields),
+      this.toLine(line) ?? this.#findFieldLine(classes, fields),
     ]
   }
 
@@ -163,33 +217,35 @@ export class Guest {
 
     const own = new Set(classes)
     const initialized = new Set(fields)
-    const declared = listCodeParts(this.#source.text).filter(({ kind }) => kind === 'field')
+    const declared = this.#source.fields ?? []
     return declared.find(({ name, identifier }) => own.has(name.split('.')[0]) && !initialized.has(identifier))?.line
   }
 
-  #toLine(line: unknown): number | undefined {
-    const isInText = typeof line === 'number' && line >= 1 && line <= this.#source.text.split('\n').length
+  /** Returns `line` if the text has such a line. */
+  toLine(line: unknown): number | undefined {
+    const isInText =
+      typeof line === 'number' && Number.isInteger(line) && line >= 1 && line <= this.#source.text.split('\n').length
     return isInText ? line : undefined
   }
 
-  #findLoopLine(call: GuestCall): number | undefined {
+  /** Finds an infinite loop in a call, or else in the top-level code. */
+  #findLoopLine(call?: GuestCall): number | undefined {
     const { vm, getLoopCounts } = this.#guestVm
-    const countLoops = (snapshot: VmSnapshot, fuel: number): LoopIterationsByLine => {
-      this.#run(snapshot, call, toGuestValues(call), fuel)
+
+    const countLoops = (fuel: number): LoopIterationsByLine => {
+      this.#runTopLevel(call ? LOAD_FUEL : fuel, addLoopCounters)
+      if (call) this.#run(vm.snapshot() as VmSnapshot, { ...call, fuel }, toGuestValues(call))
+
       vm.revive(DIAGNOSTIC_FUEL)
       return new Map(JSON.parse(vm.call(getLoopCounts, '')) as [unknown, unknown][])
     }
 
-    try {
-      const snapshot = this.#load(addLoopCounters(this.#source.text))
-      return this.#toLine(findInfiniteLoop(countLoops(snapshot, eventFuel / 2), countLoops(snapshot, eventFuel)))
-    } catch {
-      return undefined
-    }
+    const fuel = call ? (call.fuel ?? eventFuel) : LOAD_FUEL
+    return attempt(() => this.toLine(findInfiniteLoop(countLoops(fuel / 2), countLoops(fuel))))
   }
 }
 
-/** The order is that of the ids in `guest.js`. */
+/** The order is that of `INPUT` in `in-guest/channel.js`. */
 const toGuestValues = ({ event, state = {}, before = state, data = {} }: GuestCall) =>
   new GuestValues([() => event?.mono, () => event?.wall, () => event?.random(), state, before, data])
 
@@ -197,10 +253,4 @@ const toHost = (values: GuestValues) => ({ fetch: (id: number) => values.fetch(i
 
 const describeHalt = (vm: QuickJsVm): string => `${vmHaltMessages[vm.getHaltReason()]}.`
 
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
+const parseJson = (text: string): unknown => attempt((): unknown => JSON.parse(text))

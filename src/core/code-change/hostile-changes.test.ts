@@ -149,7 +149,7 @@ test('bounds the positions of the other algorithms', async () => {
 
 test('names the line of an unchanged method that fails on the changed state', async () => {
   const error = await runChanged('two-phase-commit', [append('startVoting', 'this.voting = null')]).catch(String)
-  expect(error).toMatch(/Line \d+ of the changed code: In abortOnVoteTimeout/)
+  expect(error).toMatch(/Line \d+ of the code: In abortOnVoteTimeout/)
 })
 
 test('keeps nothing but the fields between two calls', async () => {

@@ -8,19 +8,31 @@ import { CodeChangeError } from './error.ts'
 export const FUEL_PER_NATIVE_CALL = 200
 export const FUEL_PER_EFFECT = 500
 
-/** Limits the work of a changed algorithm, in one event and in one run. */
+/** Limits the work of a user's code, in one event and in one run. */
 export class Meter {
   readonly usage: ProgramFuelUsage = { total: 0, computed: 0 }
   #event: object | undefined
   #eventFuel = 0
+  readonly #causes = new WeakMap<object, object>()
+
+  /** Adds work to the budget of the run or the search that is in progress. */
+  count(fuel: number): void {
+    this.usage.total += fuel
+    this.usage.computed += fuel
+  }
+
+  /** A raised event belongs to the step of its cause. */
+  shareFuel(cause: object, raised: object): void {
+    this.#causes.set(raised, this.#causes.get(cause) ?? cause)
+  }
 
   /** All actions and guards of a step get the same `event`, and share its fuel. */
   charge(event: { readonly type: string }, fuel: number): void {
-    this.usage.total += fuel
-    this.usage.computed += fuel
+    this.count(fuel)
 
-    this.#eventFuel = event === this.#event ? this.#eventFuel + fuel : fuel
-    this.#event = event
+    const first = this.#causes.get(event) ?? event
+    this.#eventFuel = first === this.#event ? this.#eventFuel + fuel : fuel
+    this.#event = first
     if (this.#eventFuel <= programResourceLimits.eventFuel) return
 
     const remedy = 'Check for a loop that sends messages, or a loop of `always` transitions.'

@@ -83,7 +83,7 @@ function divideText(text: string): readonly CodePart[] {
   })
 }
 
-function parseScript(text: string, tokens: Token[]) {
+export function parseScript(text: string, tokens: Token[]) {
   try {
     // A module, for its strict mode.
     return parse(text, { ecmaVersion: 2023, sourceType: 'module', locations: true, onToken: tokens })
@@ -93,7 +93,7 @@ function parseScript(text: string, tokens: Token[]) {
   }
 }
 
-function refuse(node: AnyNode, problem: string): never {
+export function refuse(node: AnyNode, problem: string): never {
   throw new CodeChangeError(problem, node.loc?.start.line)
 }
 

@@ -1,23 +1,22 @@
 import type { Config, NodeBootInfo, NodeKind, Protocol } from '#core/engine/protocol.ts'
 import type { CodeChange } from '#core/engine/scenario/schema.ts'
-import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
 import { serverOnlyInvariant } from '#core/protocol-kit/definition.ts'
-import type { Machine } from '#core/protocol-kit/node.ts'
+import { bootNode, type Machine } from '#core/protocol-kit/node.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
-import { groupBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { omit } from '#lib/omit.ts'
 import { applyCodeChange, findAddedInput, findAffectedMethods } from './change.ts'
-import { CodeChangeError } from './error.ts'
+import { attempt, CodeChangeError } from './error.ts'
 import { describeStep, getFactTemplates } from './facts.ts'
-import { createGuestVm, Guest } from './guest.ts'
-import { bootInGuest, createChangedMachine, type ChangedCode } from './machine.ts'
+import { createLineFinder, type GuestCode } from './guest-node.ts'
+import { Guest, loadGuestVm } from './guest.ts'
+import { createGuestMachine, type Original } from './machine.ts'
 import { assertRunWithinLimits, Meter } from './meter.ts'
 import { listCodeParts } from './parts.ts'
 import type { Changeable } from './schemas.ts'
 import { readMachines, type DeclaredMachine } from './statechart.ts'
 
-const loadGuestVm = loadQuickJs(createGuestVm)
+type ChangedCode = GuestCode & Omit<Original, 'machine'>
 
 /** Returns a protocol whose servers run the changed code. Throws a `CodeChangeError`, and so can any of its steps. */
 export async function createChangedProtocol(
@@ -30,15 +29,8 @@ export async function createChangedProtocol(
   const parts = listCodeParts(text)
   const originalParts = listCodeParts(source.text)
 
-  // Classes can have methods with the same name. The line of such a method is not known.
-  const partsByIdentifier = groupBy(parts, ({ identifier }) => identifier)
-  const findLine = (identifier: string) => {
-    const [part, other] = partsByIdentifier.get(identifier) ?? []
-    return other ? undefined : part?.line
-  }
-
   const guestVm = await loadGuestVm()
-  const guest = new Guest(guestVm, { ...source, text })
+  const guest = new Guest(guestVm, { ...source, text, fields: parts.filter(({ kind }) => kind === 'field') })
   const ids = Object.keys(changeable.fields)
   const declared = readMachines(guest, ids)
 
@@ -47,12 +39,14 @@ export async function createChangedProtocol(
   const hasOwnStatechart = ids.some((id) => !isSameJsonValue(declared.get(id)?.config, unchanged.get(id)?.config))
 
   const code: ChangedCode = {
-    original,
-    changeable,
+    fields: changeable.fields,
+    messages: changeable.messages,
+    timers: original.timers,
+    notes: [],
     guest,
     meter: new Meter(),
     isAffected: hasOwnStatechart ? () => true : findAffectedMethods(originalParts, parts),
-    findLine,
+    findLine: createLineFinder(parts),
     checkSettings: memoizeWeak((config: Config) => checkSettings(config, changeable)),
   }
 
@@ -67,7 +61,7 @@ export async function createChangedProtocol(
       return replaced ? serverOnlyInvariant({ ...invariant, ...replaced }) : invariant
     }),
     noteTemplates: { ...original.noteTemplates, ...getFactTemplates(facts) },
-    describeStep: (before, after) => attempt(() => describeStep(facts, before, after)),
+    describeStep: ({ before, after }) => attempt(() => describeStep(facts, before, after)),
     roles: Object.fromEntries(roles),
     meter: { fuelUsage: code.meter.usage, assertRunWithinLimits },
   }
@@ -87,7 +81,7 @@ function toChangedKind(kind: NodeKind, declared: ReadonlyMap<string, DeclaredMac
   const changed = new Map(
     kind.machines.flatMap((native) => {
       const machine = declared.get(native.id)
-      return machine ? [[native.id, createChangedMachine(native as Machine, machine, code)]] : []
+      return machine ? [[native.id, createGuestMachine(machine, code, { ...code, machine: native as Machine })]] : []
     }),
   )
   if (changed.size === 0) return kind
@@ -100,8 +94,8 @@ function toChangedKind(kind: NodeKind, declared: ReadonlyMap<string, DeclaredMac
 
       // The original only selects the machine.
       const { id } = kind.start({ ...boot, disk: undefined } as NodeBootInfo<never>).machine
-      const context = bootInGuest(id, declared.get(id) as DeclaredMachine, boot, code)
-      return { machine: changed.get(id) as Machine, context }
+      const machine = changed.get(id) as Machine
+      return { machine, context: bootNode(machine.Node, boot) }
     },
   }
 }
@@ -114,13 +108,5 @@ function withoutClaims(original: Protocol): Protocol {
     idLabels: omit(original.idLabels ?? {}, 'guards'),
     view: (node) => attempt(() => original.view(node)) ?? { kind: 'other', label: node.leaf.path },
     visuals: (node) => attempt(() => original.visuals?.(node)) ?? [],
-  }
-}
-
-function attempt<Result>(compute: () => Result): Result | undefined {
-  try {
-    return compute()
-  } catch {
-    return undefined
   }
 }

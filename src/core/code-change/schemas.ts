@@ -5,15 +5,17 @@
 import * as v from 'valibot'
 import { hasWrongChunkedListLength, type ChunkedList } from '#core/engine/primitives/chunked-list.ts'
 import type { Invariant } from '#core/engine/protocol.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { boundedListSchema, integerRangeSchema, valueSchema } from '#core/engine/scenario/schema-primitives.ts'
+import { findClosestMatch } from '#lib/closest-match.ts'
 import type { Fact } from './facts.ts'
 import { isReservedKey } from './guest-values.ts'
-import type { EditableSource } from './guest.ts'
 
 /** The code and the data of a protocol that a user can change. `protocols/<name>/changeable.ts` exports it as `changeable`. */
 export interface Changeable {
-  readonly source: EditableSource
+  /** `library` has the helpers that the user can call, but does not see. */
+  readonly source: { readonly text: string; readonly library: string }
   /** The source describes the protocol only with these settings. */
   readonly settings?: Readonly<Record<string, string>>
   /** The fields of the servers, by the id of their machine. */
@@ -38,7 +40,7 @@ export type FieldSchemas<State> = { readonly [Name in keyof State]: v.GenericSch
 const MAX_ITEMS = 2000
 
 export const flag = v.boolean('true or false')
-export const number = v.number('a number')
+export const number = v.pipe(v.number('a number'), v.finite('a finite number'))
 export const clientValue = once(valueSchema)
 
 /** A term or a ballot, which is compared but never counted up to. */
@@ -54,7 +56,8 @@ export const name = v.pipe(
   v.check((text) => !isReservedKey(text), 'a name that JavaScript does not reserve'),
 )
 
-export const oneOf = (...choices: string[]) => v.picklist(choices, choices.map((choice) => `"${choice}"`).join(' or '))
+export const oneOf = <Choice extends string>(...choices: Choice[]) =>
+  v.picklist(choices, choices.map((choice) => `"${choice}"`).join(' or '))
 
 /** Checks each object only once. States share most of their objects, so a step costs little even with a long log. */
 function once(schema: v.GenericSchema): v.GenericSchema {
@@ -77,6 +80,30 @@ export const object = (fields: Schemas) =>
       v.object(fields, ({ path }) => (path ? 'a value' : 'an object')),
     ),
   )
+
+/** An object without further keys. An `optional` key may also be `null` or `false` for “none”, and is then left out. */
+export function shape(required: v.ObjectEntries, optional: v.ObjectEntries = {}): v.GenericSchema {
+  const entries = { ...required, ...v.partial(v.object(optional)).entries }
+
+  function isGiven([key, value]: [string, unknown]): boolean {
+    const schema = optional[key]
+    if (!schema) return true
+    return value === null || value === false ? v.is(schema, value) : value !== undefined
+  }
+
+  function describeIssue({ expected, input }: v.StrictObjectIssue): string {
+    if (expected !== 'never') return 'given'
+
+    const closest = findClosestMatch(String(input), Object.keys(entries))
+    return closest ? `Did you mean \`${closest}\`?` : 'Remove it, or run the file with `--protocol`.'
+  }
+
+  return v.pipe(
+    v.custom<object>(isRecord, `an object { ${Object.keys(required).join(', ') || '…'} }`),
+    v.transform((input) => Object.fromEntries(Object.entries(input).filter(isGiven))),
+    v.strictObject(entries, describeIssue),
+  )
+}
 
 export const record = (item: v.GenericSchema, key: v.GenericSchema<string> = name) =>
   once(v.pipe(anyObject, v.record(key, item, 'an object')))

@@ -101,6 +101,9 @@ export function createRunPlan(
   if (Boolean(scenario.codeChange) !== Boolean(protocol.isChanged)) {
     throw invalidValueError('codeChange', scenario.codeChange, `the code of ${protocol.title}`)
   }
+  if (scenario.module !== protocol.module?.text) {
+    throw invalidValueError('module', scenario.module, `the code of ${protocol.title}`)
+  }
 
   const nodes = planNodes(scenario, protocol)
   const scope = createReferenceScope(nodes, scenario.script, protocol)

@@ -1,5 +1,5 @@
 import type { FigureKind } from './protocol/figures/kinds.ts'
-import type { CodeMeter, ProgramSource } from './program/source.ts'
+import type { CodeMeter, ProgramSource, UserModule } from './program/source.ts'
 import type { ClockAdjustment, NodeClock } from './nodes/clock.ts'
 import type { OptionalCheckSpec } from './protocol/optional-checks.ts'
 import type { AnyStateMachine } from 'xstate'
@@ -38,13 +38,15 @@ export interface ProtocolBehavior {
   readonly version: number
   /** The user program that defines the protocol. Undefined for built-in protocols. */
   readonly source?: ProgramSource
+  /** The user's module that defines the protocol, if it runs in QuickJS. The protocol's id is then `MODULE_ID`. */
+  readonly module?: UserModule
   /** Set if a user has changed the servers' code. Nothing that is known about the original may then be assumed or shown. */
   readonly isChanged?: true
-  /** Returns a note on what a step of changed code has done to a server. The code has no notes of its own. */
-  readonly describeStep?: (before: NodeState, after: NodeState) => NoteParams | undefined
+  /** Returns a note on what a step of a user's code has done to a server. Notes are not part of the checksum. */
+  readonly describeStep?: (step: NodeStep) => NoteParams | undefined
   /** An input that the changed lines of the code read. */
   readonly addedInput?: 'clock' | 'random'
-  /** Counts and limits the work of changed code. */
+  /** Counts and limits the work of changed code or a module. */
   readonly meter?: CodeMeter
   /** The recorded output of real processes, which replaces the servers' decisions. Undefined for simulated protocols. */
   readonly tape?: Tape
@@ -263,6 +265,12 @@ export interface NoteParams {
   readonly note: string
   readonly values?: Readonly<Record<string, string | number>>
   readonly significance?: NoteSignificance
+}
+export interface NodeStep {
+  readonly before: NodeState
+  readonly after: NodeState
+  readonly event: Pick<HandledNodeEvent, 'type' | 'from' | 'message' | 'op'>
+  readonly effects: readonly EngineEffect[]
 }
 export type EngineEffect =
   | { readonly type: 'send'; readonly params: SendMessageParams }
@@ -484,7 +492,7 @@ export interface NodeRoleDisplay {
   /** The name of the timer, such as `election`, that is drawn as a ring around the node. */
   readonly timer?: string
   /** Fills the node with a color, for a state that must be visible even if the node is too small for text. */
-  readonly tint?: 'active' | 'done' | 'service'
+  readonly tint?: 'active' | 'done' | 'service' | 'filled' | 'dashed' | 'thick' | 'dotted' | 'split' | 'ticked'
   /** A short status, such as `2/3` votes or the value that a client read. */
   readonly badge?: string
   /** True if the badge shows a wrong result, such as another client's row. */

@@ -20,6 +20,8 @@ type Reducers = readonly RunStepReducer<any>[]
 
 /** Steps between checkpoints. Replaying this many takes well under a frame. */
 const CHECKPOINT_STEPS = 512
+/** Each step of a module makes several calls into QuickJS. */
+const MODULE_CHECKPOINT_STEPS = 48
 /** A checkpoint copies every node, so a large cluster skips checkpoints until it has taken this many steps per node. */
 const CHECKPOINT_STEPS_PER_NODE = 16
 /** The most computation (fuel) that a student program does between checkpoints. About 512 ordinary steps. */
@@ -159,7 +161,7 @@ export class Timeline {
 
     // A search for the consequences of a fault may have simulated a sandbox beyond its end.
     const isBeforeEnd = this.head.at <= this.plan.endsAt
-    const mayStopEarly = isEndlessRun(this.plan) || this.plan.protocol.isChanged
+    const mayStopEarly = isEndlessRun(this.plan) || this.plan.protocol.meter
     return mayStopEarly && isBeforeEnd ? this.advanceChecksumByRecording(steps) : this.advanceChecksumByLookahead(steps)
   }
 
@@ -243,7 +245,8 @@ export class Timeline {
 
   private recordStep(until: Micros): boolean {
     const { head } = this
-    const isDue = head.steps >= this.lastDueStep + CHECKPOINT_STEPS || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL
+    const interval = this.plan.protocol.module ? MODULE_CHECKPOINT_STEPS : CHECKPOINT_STEPS
+    const isDue = head.steps >= this.lastDueStep + interval || this.fuelSinceCheckpoint >= CHECKPOINT_FUEL
     if (isDue && head.isInstantDone && !this.codeError) this.takeDueCheckpoint()
     if (this.isFull) return false
 

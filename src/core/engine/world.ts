@@ -140,7 +140,7 @@ export interface FigureInput {
   /** False in a guided scenario, where stating the algorithm's idea could give away the answer to a question. */
   readonly isSandbox: boolean
   /** True if a user has changed the algorithm's code, so that the figure must not say what it does. */
-  readonly isChanged?: boolean | undefined
+  readonly hidesExplanations?: boolean | undefined
   /** The scenario's `stage.chart`. */
   readonly hasChart?: boolean | undefined
   /** The node that the user has selected. */

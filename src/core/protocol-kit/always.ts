@@ -1,7 +1,8 @@
-import type { Invariant, NodeId, NodeState } from '#core/engine/protocol.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Invariant, InvariantViolation, NodeId, NodeState } from '#core/engine/protocol.ts'
+import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
 import { truncate } from '#lib/truncate.ts'
+import { listWaitingServers, testServers } from './server-conditions.ts'
+import type { ConditionResult, FieldRead, Servers } from './server-conditions.ts'
 
 /**
  * Declares an invariant about the current state of all servers. It is checked after every step, beginning with
@@ -24,71 +25,94 @@ import { truncate } from '#lib/truncate.ts'
 export const always = <State>(
   id: string,
   title: string,
-  holds: (servers: readonly NodeState<State>[]) => boolean,
-): Invariant<readonly NodeState<State>[], State> => ({
+  holds: (servers: Servers<State>) => boolean,
+): Invariant<Servers<State>, State> => createAlways(id, title, (servers) => testServers(holds, servers))
+
+/** The bookkeeping of `always`. `test` calls the condition, wherever that runs. */
+export const createAlways = <State>(
+  id: string,
+  title: string,
+  test: (servers: Servers<State>) => ConditionResult,
+): Invariant<Servers<State>, State> => ({
   id,
   title,
   readsOnlyStates: true,
   isStatePredicate: true,
-  start: (nodes) => nodes.filter(({ role }) => role !== 'client'),
+  start: (nodes) => nodes.filter(isServer),
   step(before, { node }, _nodeBefore, after) {
-    if (after.role === 'client') return { state: before }
+    if (!isServer(after)) return { state: before }
 
-    // The array may be frozen, which makes its methods slow.
-    const servers = [...before]
-    const index = servers.findIndex((server) => server.id === node)
-    servers[index < 0 ? servers.length : index] = after
-
-    const reads: FieldRead[] = []
-    const result: unknown = holds(servers.map((server) => watchServer(server, servers, reads)))
-    if (typeof result !== 'boolean')
-      throw new TypeError(`Its condition returns ${String(result)}. Return true or false.`)
-    if (result) return { state: servers }
+    const servers = withServer(before, after)
+    const { holds, reads } = test(servers)
+    if (holds) return { state: servers }
 
     const why = `“${title}” does not hold after a step of ${node}: ${describeServers(servers, node, reads)}.`
     return { state: servers, violation: { why, nodes: [node] } }
   },
 })
 
-interface FieldRead {
-  readonly server: NodeId
-  readonly name: string
+interface Waits<State> {
+  readonly servers: Servers<State>
+  readonly waiting: readonly NodeId[]
 }
 
 /**
- * Returns a copy of a server that adds each read of a field to `reads`, and throws if code reads an unknown name. Without
- * types, a misspelled name would read as `undefined`, and the condition would hold for no reason.
+ * Declares a liveness guarantee: whenever the condition is false for a server, it must become true later, unless that
+ * server crashes.
+ *
+ * ```ts
+ * eventually('granted', 'Every request is granted', (server) => server.leaf.path !== 'wanted')
+ * ```
+ *
+ * It is violated if a server waits when nothing more can happen, or if `explore` finds a fair cycle in which one server
+ * waits throughout. It is undecided in a run that ends during a wait.
+ *
+ * @param id names the guarantee in verdicts and in a scenario's `expect`
+ * @param title states the guarantee
+ * @param holds gets one server and all servers, as in `always`, and returns false while that server waits
  */
-function watchServer<State>(
-  server: NodeState<State>,
-  servers: readonly NodeState<State>[],
-  reads: FieldRead[],
-): NodeState<State> {
-  const context = watchReads({ ...toUnfrozen(server.context as object) }, (name, isKnown) => {
-    // Servers with different roles have different fields.
-    const isField = isKnown || servers.some((other) => Object.keys(other.context as object).includes(name))
-    if (!isField) throw new TypeError(`A server has no \`${name}\`. Declare it as a field of the class.`)
-    reads.push({ server: server.id, name })
-  })
+export const eventually = <State>(
+  id: string,
+  title: string,
+  holds: (server: NodeState<State>, servers: Servers<State>) => boolean,
+): Invariant<Waits<State>, State> => createEventually(id, title, (servers) => listWaitingServers(holds, servers))
 
-  return watchReads({ ...toUnfrozen(server), context: context as State }, rejectUnknownProperty) as NodeState<State>
+/** The bookkeeping of `eventually`. `listWaiting` calls the condition, wherever that runs. */
+export const createEventually = <State>(
+  id: string,
+  title: string,
+  listWaiting: (servers: Servers<State>) => readonly NodeId[],
+): Invariant<Waits<State>, State> => ({
+  id,
+  title,
+  readsOnlyStates: true,
+  isStatePredicate: true,
+  start: (nodes) => ({ servers: nodes.filter(isServer), waiting: [] }),
+  step(before, _event, _nodeBefore, after) {
+    if (!isServer(after)) return { state: before }
+
+    const servers = withServer(before.servers, after)
+    return { state: { servers, waiting: listWaiting(servers) } }
+  },
+  findWaiting: ({ waiting }) => (waiting.length > 0 ? describeWait(waiting) : undefined),
+})
+
+/** Names no states or fields, because the search takes a different sentence for a different wait. */
+const describeWait = (nodes: readonly NodeId[]): InvariantViolation => ({
+  why: `${joinWithAnd(nodes)} ${plural(nodes.length, 'is', 'are')} still waiting.`,
+  nodes,
+  halves: nodes.map((node) => ({ node, text: 'waits', isWaiting: true })),
+})
+
+const isServer = ({ role }: NodeState): boolean => role !== 'client'
+
+function withServer<State>(before: Servers<State>, server: NodeState<State>): Servers<State> {
+  // The array may be frozen, which makes its methods slow.
+  const servers = [...before]
+  const index = servers.findIndex(({ id }) => id === server.id)
+  servers[index < 0 ? servers.length : index] = server
+  return servers
 }
-
-/** Copying a frozen object is several times slower than copying an unfrozen one. */
-const toUnfrozen = memoizeWeak((object: object) => ({ ...object }))
-
-function rejectUnknownProperty(name: string, isKnown: boolean): void {
-  if (isKnown || name === 'byzantine') return
-  throw new TypeError(`A server has no \`${name}\`. Its state is \`leaf.path\`, and its fields are in \`context\`.`)
-}
-
-const watchReads = <T extends object>(target: T, onRead: (name: string, isKnown: boolean) => void): T =>
-  new Proxy(target, {
-    get(object, name) {
-      if (typeof name === 'string') onRead(name, name in object || name === 'toJSON')
-      return object[name as keyof T]
-    },
-  })
 
 const MAX_LISTED_SERVERS = 7
 const MAX_VALUE_LENGTH = 80

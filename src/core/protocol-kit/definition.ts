@@ -45,6 +45,7 @@ type DerivedKey =
   | 'noteTemplates'
   | 'hidesData'
   | 'source'
+  | 'module'
   | 'isChanged'
   | 'describeStep'
   | 'addedInput'
@@ -72,7 +73,7 @@ interface BehaviorDefinition<S extends Spec, State> extends DiskOptions {
 }
 
 interface ChecksDefinition<S extends Spec, State> {
-  /** The guarantees. `always` declares one about the current state of all servers. */
+  /** The guarantees. `always` declares a safety guarantee, and `eventually` a liveness guarantee. */
   readonly invariants?: readonly Invariant<any, State>[]
   /** The faults that the protocol is designed to tolerate. Default: all but storage loss and forged messages. */
   readonly tolerates?: Protocol['tolerates']

@@ -318,6 +318,23 @@ export function callGuard(method: Method, node: object, context: object, event: 
   return method.call(node, event)
 }
 
+/** Like `callGuard`, for an action. The last argument collects what the action does. */
+export function callAction(
+  method: Method,
+  node: object,
+  context: object,
+  event: object,
+  { effects, api, report }: Pick<typeof current, 'effects' | 'api' | 'report'>,
+): void {
+  current.before = context
+  current.event = event as Event
+  current.report = report
+  current.effects = effects
+  current.api = api
+
+  method.call(node, event)
+}
+
 function toAction(method: Method, getDraft: (context: object) => Draft): StatechartAction {
   // An action tends to change the same field each time, so that field is compared first.
   let likelyField = ''
@@ -342,15 +359,9 @@ function toAction(method: Method, getDraft: (context: object) => Draft): Statech
     const { report } = event as Event
     const lines = report && ([] as Parameters<PseudocodeReporter>[])
 
-    current.before = context
-    current.event = event as Event
-    current.report = lines && ((...line) => lines.push(line))
-    current.effects = effects
-    current.api = api
-
     // If the action throws or is discarded, its draft must not be used again.
     draft.context = undefined
-    method.call(node, event)
+    callAction(method, node, context, event, { effects, api, report: lines && ((...line) => lines.push(line)) })
 
     const hasChanged = differs(node, context as Fields)
     const recorded = deduplicateRequests(context, event, effects, hasChanged)

@@ -30,6 +30,7 @@ const lockedFieldNames: Record<LockedScenarioField, string> = {
   workload: 'requests',
   program: 'program code',
   codeChange: 'algorithm’s code',
+  module: 'algorithm’s code',
 }
 
 export interface GoalAssignment {

@@ -52,9 +52,11 @@ async function readLink(link: string, exercise: GoalExercise): Promise<Submitted
     const { base, handedIn } = decodeRunLink(link)
     const other = 'scenario' in base && findOtherScenario(base.scenario, exercise)
     if (other) return { link, handedIn, ...other }
-    // A program in the link is untrusted, so it is never loaded.
+    // Code in the link is untrusted, so it is never loaded.
     const loadProtocolFor = async (scenario: Scenario) =>
-      scenario.program ? exercise.protocol : scenarioLoader.loadProtocolFor(scenario)
+      scenario.program || scenario.module || scenario.codeChange
+        ? exercise.protocol
+        : scenarioLoader.loadProtocolFor(scenario)
     const { scenario, shared } = await openShareLink(link, { ...scenarioLoader, loadProtocolFor })
     return { link, handedIn, ...(findOtherScenario(scenario, exercise) ?? { scenario, checksum: shared?.checksum }) }
   } catch (error) {

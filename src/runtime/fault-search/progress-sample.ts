@@ -4,9 +4,10 @@ import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { buildBaseline, type Baseline } from './baseline.ts'
 import { pickRandomFaultAnchor } from './fault-generator.ts'
-import { getCalmFromMs, isStall, type ProgressTrial, type Stall } from './progress-trial.ts'
+import { getCalmFromMs, isStall, type ProgressTrial, type SafetyTest, type Stall } from './progress-trial.ts'
 import { generateRounds } from './round-generator.ts'
 import { createStepDeadline } from './search.ts'
+import { FUEL_PER_CPU_SECOND } from './trial-runner.ts'
 
 /** Looks for a stall in the runs of the fault search. */
 
@@ -23,16 +24,18 @@ export interface ProgressSample {
 export const STEPS_PER_RUN = 1200
 /** Even a small sample may use the steps of this many runs. */
 export const MIN_BUDGET_RUNS = 50
+const MAX_FUEL = 120 * FUEL_PER_CPU_SECOND
 
-export function sampleProgress(trial: ProgressTrial, maxRuns: number): ProgressSample {
-  const isOver = createStepDeadline(trial.runner, STEPS_PER_RUN * Math.max(maxRuns, MIN_BUDGET_RUNS))
+export function sampleProgress(trial: ProgressTrial, maxRuns: number, isUnsafe?: SafetyTest): ProgressSample {
+  const isOver = createStepDeadline(trial.runner, STEPS_PER_RUN * Math.max(maxRuns, MIN_BUDGET_RUNS), MAX_FUEL)
   let runs = 0
   let unfinishedRuns = 0
 
   for (const run of generateRuns(trial)) {
     if (runs >= maxRuns || isOver()) break
 
-    const result = trial.judge(run)
+    const result = trial.judge(run, true, isUnsafe)
+    if (result === 'unsafe') break
     if (isStall(result)) return { runs: runs + 1, unfinishedRuns, found: { run, stall: result } }
     if (result === 'completes') runs++
     if (result === 'too-long') unfinishedRuns++

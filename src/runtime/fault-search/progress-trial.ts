@@ -1,4 +1,5 @@
 import { getActiveFaultsAfter, NO_FAULTS } from '#core/checkers/applicability/active-faults.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
 import { isFault, isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import { createRunPlan, getPlanLinkParams, sortInterventionsByTime, type RunPlan } from '#core/engine/plan.ts'
 import { microsToMs, msToMicros, type NodeId } from '#core/engine/protocol.ts'
@@ -36,7 +37,10 @@ export interface Stall {
 }
 
 /** `excused`: the faults that remain, or the client's other requests, leave the question open. */
-export type TrialResult = 'completes' | 'excused' | 'too-long' | Stall
+export type TrialResult = 'completes' | 'excused' | 'too-long' | 'unsafe' | Stall
+
+/** Gets a run with its probes, and the checks that it violates. Returns true if one of them makes progress irrelevant. */
+export type SafetyTest = (run: Scenario, violations: readonly Verdict[]) => boolean
 
 export const isStall = (result: TrialResult): result is Stall => typeof result === 'object'
 
@@ -91,13 +95,13 @@ export class ProgressTrial {
   }
 
   /** Returns a stall if the shown probes fail. With `confirms`, the late probes must fail too. */
-  judge(run: Scenario, confirms = true): TrialResult {
+  judge(run: Scenario, confirms = true, isUnsafe?: SafetyTest): TrialResult {
     const calm = this.withSteadyClocks(run)
     const down = this.findCrashedServers(calm)
     if (!down) return 'excused'
 
     const startMs = getCalmFromMs(calm) + this.recoveryMs
-    const first = this.sendProbes(calm, down, startMs, 0)
+    const first = this.sendProbes(calm, down, startMs, 0, isUnsafe)
     if (!confirms || !isStall(first)) return first
 
     const confirmed = this.sendProbes(calm, down, startMs, LATE_PROBES.ifQuiet)
@@ -150,7 +154,13 @@ export class ProgressTrial {
   }
 
   /** Simulates the run with the shown probes and `lateCount` more, until one of them succeeds. */
-  private sendProbes(run: Scenario, down: readonly NodeId[], startMs: number, lateCount: number): TrialResult {
+  private sendProbes(
+    run: Scenario,
+    down: readonly NodeId[],
+    startMs: number,
+    lateCount: number,
+    isUnsafe?: SafetyTest,
+  ): TrialResult {
     const spanMs = this.recoveryMs + SHOWN_PROBES * this.requestMs
     const getLateMs = (count: number) => startMs + spanMs * (2 ** count - 1)
     const times = [
@@ -161,7 +171,9 @@ export class ProgressTrial {
     const endMs = getLateMs(lateCount) + spanMs
     const scenario = { ...run, workload: [...(run.workload ?? []), ...probes], endMs }
 
-    const simulation = ignoreScenarioError(() => new Simulation(createRunPlan(scenario, this.runner.protocol)))
+    const { protocol, suite } = this.runner
+    const reducers = isUnsafe ? suite.reducers : []
+    const simulation = ignoreScenarioError(() => new Simulation(createRunPlan(scenario, protocol), { reducers }))
     if (!simulation) {
       this.runner.addSteps(0)
       return 'excused'
@@ -176,6 +188,7 @@ export class ProgressTrial {
 
     const isFinished = runUntil(simulation, () => hasSucceeded() || hasWaited())
     this.runner.addSteps(simulation.steps)
+    if (isFinished && isUnsafe?.(scenario, this.runner.listViolations(simulation))) return 'unsafe'
     if (hasSucceeded()) return 'completes'
     if (!isFinished) return 'too-long'
 

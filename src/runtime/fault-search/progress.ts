@@ -8,12 +8,12 @@ import type { NetworkSpec, Scenario, WorkloadOpSpec } from '#core/engine/scenari
 import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
 import { omit } from '#lib/omit.ts'
 import { MIN_BUDGET_RUNS, sampleProgress, STEPS_PER_RUN, type ProgressSample } from './progress-sample.ts'
-import { isStall, ProgressTrial, type Stall } from './progress-trial.ts'
+import { isStall, ProgressTrial, type SafetyTest, type Stall } from './progress-trial.ts'
 import { getLosslessNetwork } from './scripted-faults.ts'
 import { createStepDeadline } from './search.ts'
 import { isRecurringOp, shrinkScenario } from './shrink.ts'
 import { findStallCause, type StallCause } from './stall-cause.ts'
-import { stripNarration, TrialRunner } from './trial-runner.ts'
+import { FUEL_PER_CPU_SECOND, stripNarration, TrialRunner } from './trial-runner.ts'
 
 /**
  * Checks on a sample of random runs that requests succeed once the faults have stopped and the network is timely
@@ -41,6 +41,14 @@ export type StallReport = Extract<ProgressReport, { readonly outcome: 'stalls' }
 
 const DEFAULT_MAX_RUNS = 500
 
+interface ProgressOptions {
+  readonly maxRuns?: number
+  /** Makes the sample smaller, but not the work on a stall that it finds. */
+  readonly sampleRuns?: number | undefined
+  /** The sample ends before the first run for which this returns true. */
+  readonly isUnsafe?: SafetyTest | undefined
+}
+
 /**
  * Takes the scenario's cluster, settings and client requests, but not its faults. Returns undefined if the protocol
  * declares no `progress` for these settings. The result depends only on the arguments, and the work is proportional to
@@ -49,7 +57,7 @@ const DEFAULT_MAX_RUNS = 500
 export function checkProgress(
   scenario: Scenario,
   protocol: Protocol,
-  { maxRuns = DEFAULT_MAX_RUNS }: { readonly maxRuns?: number } = {},
+  { maxRuns = DEFAULT_MAX_RUNS, sampleRuns = maxRuns, isUnsafe }: ProgressOptions = {},
 ): ProgressReport | undefined {
   const spec = getProgressSpec(protocol, resolveInitialConfig(scenario, protocol))
   if (!spec) return undefined
@@ -61,7 +69,7 @@ export function checkProgress(
   const trial = createTrial(scenario, protocol, spec)
   if (!trial) return undecided('The cluster is too large.')
 
-  const { runs, unfinishedRuns, found } = sampleProgress(trial, maxRuns)
+  const { runs, unfinishedRuns, found } = sampleProgress(trial, sampleRuns, isUnsafe)
   if (found) return reportStall(trial, found, runs, maxRuns)
   if (unfinishedRuns > 0) {
     return undecided(
@@ -142,11 +150,17 @@ function reportStall(trial: ProgressTrial, found: Found, runs: number, maxRuns: 
   }
 }
 
+const SHRINK_FUEL = 10 * FUEL_PER_CPU_SECOND
+
 /** A candidate that has lost a repair is excused, so the shrinker rejects it. */
 function shrinkStall(trial: ProgressTrial, found: Found, maxRuns: number): Found {
   const { protocol, scenario: original } = trial.plan
   const shrink = (confirms: boolean): Found | undefined => {
-    const isOver = createStepDeadline(trial.runner, (STEPS_PER_RUN * Math.max(maxRuns, MIN_BUDGET_RUNS)) / 2)
+    const isOver = createStepDeadline(
+      trial.runner,
+      (STEPS_PER_RUN * Math.max(maxRuns, MIN_BUDGET_RUNS)) / 2,
+      SHRINK_FUEL,
+    )
     const reproduces = (candidate: Scenario) => !isOver() && isStall(trial.judge(candidate, confirms))
     const run = ignoreScenarioError(() => shrinkScenario(found.run, { protocol, original, reproduces }))
 

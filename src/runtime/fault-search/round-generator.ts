@@ -121,7 +121,7 @@ function truncate(scenario: Scenario, { timeUnit }: Protocol): Scenario {
 }
 
 /** Usually removes the scenario's own faults, sometimes changes the seed, and adds random requests. */
-function varyWorkload(protocol: Protocol, scenario: Scenario, rng: KeyedRng): Scenario {
+export function varyWorkload(protocol: Protocol, scenario: Scenario, rng: KeyedRng): Scenario {
   const { script, workload = [] } = scenario
   const hasRequests = workload.length > 0 || script.some((entry) => entry.do === 'op' && entry.client !== undefined)
   const count = hasRequests ? rng.pick('more', [0, 0, 1, 2, 4]) : rng.integer('requests', 1, 7)
@@ -137,14 +137,20 @@ function varyWorkload(protocol: Protocol, scenario: Scenario, rng: KeyedRng): Sc
   }
 }
 
-function* generateRoundRuns(runner: TrialRunner, scenario: Scenario, rng: KeyedRng): Generator<Scenario> {
+/** Yields the scenario, and then copies with random faults near the events of its run. */
+export function* generateRoundRuns(
+  runner: TrialRunner,
+  scenario: Scenario,
+  rng: KeyedRng,
+  maxRuns = MAX_RUNS_PER_ROUND,
+): Generator<Scenario> {
   const { protocol, stepsUsed: startSteps } = runner
   const trace = runner.recordTrace(scenario)
   yield scenario
   if (!trace) return
   const baseline = buildBaseline(protocol, scenario, trace)
   const kinds = randomSubset(baseline.model.tolerates, rng.scope('kinds'))
-  for (let i = 1; i < MAX_RUNS_PER_ROUND && runner.stepsUsed - startSteps < MAX_ROUND_STEPS; i++)
+  for (let i = 1; i < maxRuns && runner.stepsUsed - startSteps < MAX_ROUND_STEPS; i++)
     yield addRandomFaults(baseline, kinds, rng.scope(`storm${i}`))
 }
 
@@ -163,7 +169,9 @@ function addRandomFaults(fullBaseline: Baseline, kinds: ToleratedFaultKinds, rng
   const count = rng.pick('more', [0, 0, 0, 0, 1, 2])
   const requests = randomRequests(baseline, getOpSpecsToGenerate(baseline, 'client'), count, rng.scope('requests'))
   const reads = randomFollowUpReads(baseline, faults.flat(), rng.scope('looks'))
-  const model = protocol.assumes?.(resolveInitialConfig(scenario, protocol), baseline.servers.length) ?? {}
+  const assumed = protocol.assumes?.(resolveInitialConfig(scenario, protocol), baseline.servers.length) ?? {}
+  const isCrashStop = !protocol.tolerates.includes('restart')
+  const model = isCrashStop ? baseline.model : assumed
   const added = restrictFaultsToSystemModel(faults.flat(), model, baseline, rng.scope('model'), scenario.script)
   return {
     ...scenario,

@@ -53,6 +53,7 @@ export function randomFaultFreeScenario(protocol: Protocol, template: Scenario, 
     question,
     sources: [],
     protocol: protocol.id,
+    ...(protocol.module && { module: protocol.module.text }),
     knobs,
     nodes,
     clients: typical?.clients ?? rng.pick('clients', [1, 2, 2, 3]),
@@ -65,7 +66,7 @@ export function randomFaultFreeScenario(protocol: Protocol, template: Scenario, 
 }
 
 /** Returns the default network, a jittery one, or one with the random loss and duplication the protocol tolerates. */
-function randomNetwork(model: SystemAssumptions, rng: KeyedRng): Pick<Scenario, 'network'> {
+export function randomNetwork(model: SystemAssumptions, rng: KeyedRng): Pick<Scenario, 'network'> {
   const profile = rng.pick('weather', ['default', 'default', 'default', 'jitter', 'lossy', 'lossy'])
   if (profile === 'default') return {}
   const faults = profile === 'lossy' && { ...(rng.chance('loses', 0.7) && { lossPct: 10 }), duplicatePct: 15 }

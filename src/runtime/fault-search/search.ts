@@ -164,10 +164,11 @@ function findCausedViolation(
   return undefined
 }
 
-/** Returns a function that becomes true once `steps` more steps have been used. */
-export function createStepDeadline(runner: TrialRunner, steps: number): () => boolean {
+/** Returns a function that becomes true once `steps` more steps have been used, or a user's code has used this much `fuel`. */
+export function createStepDeadline(runner: TrialRunner, steps: number, fuel = Infinity): () => boolean {
   const stepLimit = runner.stepsUsed + steps
-  return () => runner.stepsUsed >= stepLimit
+  const fuelLimit = runner.fuelUsed + fuel
+  return () => runner.stepsUsed >= stepLimit || runner.fuelUsed >= fuelLimit
 }
 
 function shrinkViolation(

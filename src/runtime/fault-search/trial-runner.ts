@@ -27,6 +27,8 @@ const RUN_OVERHEAD_STEPS = 150
 
 /** The approximate number of steps that one laptop core simulates and checks per second. */
 export const SIM_STEPS_PER_CPU_SECOND = 150_000
+/** The most fuel that a user's code uses per second on that core. Its steps can be far more expensive. */
+export const FUEL_PER_CPU_SECOND = 150_000_000
 
 export const isLexicographicallyLess = (a: readonly number[], b: readonly number[]): boolean =>
   (a.map((cost, i) => cost - (b[i] ?? 0)).find((diff) => diff !== 0) ?? 0) < 0
@@ -34,7 +36,7 @@ export const isLexicographicallyLess = (a: readonly number[], b: readonly number
 /** Simulates the runs of a search. Counts simulation steps instead of time, so results match on every machine. */
 export class TrialRunner {
   readonly protocol: Protocol
-  private readonly suite: CheckerReducers
+  readonly suite: CheckerReducers
   stepsUsed = 0
   /** The first verdict of a check that could not read the program's data, and so cannot find violations. */
   undecided: Verdict | undefined
@@ -42,6 +44,10 @@ export class TrialRunner {
   constructor(protocol: Protocol) {
     this.protocol = protocol
     this.suite = createCheckerReducers(protocol)
+  }
+
+  get fuelUsed(): number {
+    return this.protocol.meter?.fuelUsage.total ?? 0
   }
 
   isInvariant(check: string): boolean {
@@ -61,6 +67,15 @@ export class TrialRunner {
     const simulation = this.simulate(scenario, { reducers: isCheap ? suite.invariantReducers : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.stepsUsed += simulation.steps
+    return this.listViolations(simulation, suite, isSelected)
+  }
+
+  /** Returns the violations so far in a simulation that has the reducers of `suite`. */
+  listViolations(
+    simulation: Simulation,
+    suite = this.suite,
+    isSelected = (_check: string) => true,
+  ): readonly Verdict[] {
     const verdicts = runSelectedCheckers(buildFinalCheckerInput(simulation.plan, suite, simulation), suite, isSelected)
     this.undecided ??= verdicts.find(({ lacksData }) => lacksData)
     return verdicts.filter(({ holds }) => holds === false)

@@ -4,15 +4,16 @@ import { budgetNames, MAX_BOUND, MAX_STATES, NO_BUDGETS, type Bounds } from '#co
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
-import { checkRuns, conclude, toStallViolation } from '#runtime/explore/report/answer.ts'
+import { completePlan } from '#runtime/explore/plan.ts'
+import { findOwnViolations } from '#runtime/explore/report/run-end.ts'
+import { getAnswer, listRunAssumptions } from '#runtime/explore/report/answer.ts'
 import { createDefaultExploration, DEFAULT_TIMEOUTS } from '#runtime/explore/cases/default-spec.ts'
-import { combineReports } from '#runtime/explore/report/findings.ts'
+import type { CaseReport } from '#runtime/explore/report/evidence.ts'
 import type { Counterexample as FoundCounterexample } from '#runtime/explore/report/guarantee-report.ts'
-import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
 import type { WitnessStep } from '#runtime/explore/report/witness.ts'
 import { checkProgress, type ProgressReport } from '#runtime/fault-search/progress.ts'
 import { assertKnownCheckIds } from '#runtime/verdicts.ts'
-import { createScenario } from './scenario.ts'
+import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 
 /** The most steps of each kind in one execution, and the limit of the search. */
 export interface ExploreOptions {
@@ -92,30 +93,28 @@ export function explore(protocol: Protocol, scenario?: Partial<Scenario>, option
   const { maxStates, ...chosen } = parseOptions(options)
   const spec = createDefaultExploration(protocol)
   const bounds = { ...NO_BUDGETS, timeouts: DEFAULT_TIMEOUTS, ...chosen }
-  const problem = { protocol, scenario: parsed, spec, bounds }
+  const first = { protocol, scenario: parsed, spec, bounds }
 
-  const report = checkGuarantees(problem, { maxStates })
-  const runs = checkRuns(problem, report)
-  const progress = checkProgress(parsed, protocol)
+  const ownViolations = findOwnViolations(first)
+  const evidence = completePlan({ scenario: parsed, protocol, first, ownViolations, maxStates, isBounded: true })
+  const { outcome, whyIncomplete, counterexample, findings } = getAnswer(evidence, { first })
+  const { report } = evidence.cases[0] as CaseReport
+  const notGuaranteed = findings.violations.filter(({ isGuaranteed }) => !isGuaranteed)
 
-  const findings = combineReports([report], runs.violations)
-  const listViolations = (isGuaranteed: boolean) =>
-    findings.violations.flatMap((other) =>
-      other.isGuaranteed === isGuaranteed ? toCounterexample(other.counterexample) : [],
-    )
-  const stall = toStallViolation(progress)
-  const [counterexample = stall && toCounterexample(stall)] = listViolations(true)
+  // The plan ends at a violation, but this result has the sample even then.
+  const progress = evidence.progress ?? checkProgress(parsed, protocol)
 
   return {
-    ...conclude(problem, report, findings, progress),
-    ...(counterexample && { counterexample }),
+    outcome,
+    ...(whyIncomplete && { whyIncomplete }),
+    ...(counterexample && { counterexample: toCounterexample(counterexample) }),
     ...(progress && { progress: { outcome: progress.outcome, runs: progress.runs } }),
     states: report.states,
     bounds,
     checked: report.checked.map(({ id }) => id),
     unchecked: report.unchecked.map(({ id }) => id),
-    notGuaranteed: listViolations(false),
-    assumptions: [...report.assumptions, ...runs.assumptions],
+    notGuaranteed: notGuaranteed.map((violation) => toCounterexample(violation.counterexample)),
+    assumptions: [...report.assumptions, ...listRunAssumptions(evidence)],
     warnings: report.warnings,
   }
 }

@@ -2,13 +2,12 @@ import { checkRunExpectations, type ExpectationResult } from '#core/checkers/exp
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { NodeState, Protocol } from '#core/engine/protocol.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { headlessRunBudget } from '#core/engine/run/budget.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { Run } from '#runtime/run.ts'
-import { assertKnownCheckIds, isVerdictListed, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
-import { createScenario } from './scenario.ts'
+import { assertChecksRan, assertKnownCheckIds, isVerdictListed, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
+import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 
 export interface SimulateResult {
   /** One for each property that applies to the run. `holds` is `null` if the run does not decide it. */
@@ -43,7 +42,9 @@ export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): Simu
 
   const run = Run.create(parsed, protocol, undefined, headlessRunBudget)
   run.timeline.advanceTo(run.plan.endsAt)
-  const { frontier: end, trace } = run.timeline
+
+  const { frontier: end, trace, codeError } = run.timeline
+  if (codeError) throw codeError
 
   const verdicts = verdictsAt(run, end)
   assertChecksRan(verdicts)
@@ -60,12 +61,5 @@ export function simulate(protocol: Protocol, scenario?: Partial<Scenario>): Simu
         ? { intervention: run.plan.script[event.line] as Intervention, reason: event.reason ?? '' }
         : [],
     ),
-  }
-}
-
-/** The simulator turns a check that throws into an undecided verdict, which a caller could take for a pass. */
-function assertChecksRan(verdicts: readonly Verdict[]): void {
-  for (const { error } of verdicts) {
-    if (error !== undefined) throw new ProtocolError(error)
   }
 }

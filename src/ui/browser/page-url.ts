@@ -35,7 +35,7 @@ export function toHrefWithSiteParams(page: string, alsoKeep: readonly string[] =
 }
 
 export const isSimulatorPath = (path: string): boolean =>
-  /^\/(?:simulator\/|editor\/|(?:scenarios|challenges|algorithms)\/.+)?$/.test(path)
+  /^\/(?:simulator\/|editor\/|write\/|(?:scenarios|challenges|algorithms)\/.+)?$/.test(path)
 
 /** Whether `path` belongs to the Practice section. Its fragments hold a question or a case, not a run. */
 export const isPracticePath = (path: string): boolean => path.startsWith('/practice/')

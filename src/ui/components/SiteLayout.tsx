@@ -25,7 +25,7 @@ const sections = [
     href: '/algorithms/',
     title: 'Algorithms',
     icon: 'graph',
-    paths: /^\/(algorithms|check|recordings|validation|editor)\//,
+    paths: /^\/(algorithms|check|recordings|validation|editor|write)\//,
   },
   { href: '/challenges/', title: 'Challenges', icon: 'code', paths: /^\/challenges\// },
   { href: '/practice/', title: 'Practice', icon: 'write', paths: /^\/practice\// },

@@ -2,7 +2,8 @@ import { create } from 'zustand'
 import type { Player } from '#runtime/player/player.ts'
 import { revealInspectorTab } from './actions/inspector.ts'
 import { useUiStore } from './ui-store.ts'
-import { useIsCodeChanged, usePlayer } from './usePlayer.ts'
+import { useOffers, usePlayer } from './usePlayer.ts'
+import { workStorageItem } from './work-storage.ts'
 
 interface CodeEditorState {
   /** The player whose Algorithm tab shows the code instead of the pseudocode. */
@@ -23,8 +24,12 @@ export const closeCodeEditor = (): void => useCodeEditor.setState(useCodeEditor.
 /** Returns true if the Algorithm tab has the code. The pseudocode is not true of a changed algorithm. */
 export function useHasCodeEditor(): boolean {
   const isOpened = useCodeEditor().player === usePlayer()
-  return useIsCodeChanged() || isOpened
+  return useOffers('ownCode') || isOpened
 }
+
+/** Returns the storage of the user's changes of a protocol, or of the user's modules. */
+export const getAppliedCodeItem = (protocolId: string) =>
+  workStorageItem('localStorage', `faultline.applied-code.${protocolId}`, 'text')
 
 export function useIsCodeEditorShown(): boolean {
   const isTabOpen = useUiStore((ui) => ui.tab === 'algorithm')

@@ -1,4 +1,5 @@
 /** Converts between the UI store and the view in a link. */
+import { offers } from '#core/engine/capabilities.ts'
 import type { LinkView } from '#runtime/link/codec/view.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getDefaultTab, WIDE_SCREEN_QUERY } from './actions/inspector.ts'
@@ -72,7 +73,7 @@ export function showLinkedView({ player, view }: Workspace): void {
   const fitsTimeline = !useUiStore.getState().isEmbedded || view.timeline?.isExpanded
   const timeline = fitsTimeline ? view.timeline : undefined
   // A recording has no simulated logs.
-  const hasLogs = logs !== undefined && !player.run().plan.protocol.tape
+  const hasLogs = logs !== undefined && offers(player.run().plan.protocol, 'serverState')
 
   useUiStore.setState({
     graphMainFor: figure === 'graph' ? player : null,

@@ -33,6 +33,11 @@ export const loadSandboxRequests = async (plan: RunPlan): Promise<readonly Sandb
 /** Loads the requests of an endless run. A custom sandbox gets those of the most similar built-in one. */
 export async function loadSandboxTraffic(plan: RunPlan): Promise<TrafficSource> {
   const { protocol, scenario } = plan
+  if (protocol.module) {
+    const { toOperationRequests } = await import('#runtime/traffic/operation-requests.ts')
+    return { requests: toOperationRequests(protocol.operations) }
+  }
+
   const slug = scenario.sandbox ?? ''
   if (sandboxSlugs.includes(slug)) return loadAlgorithmSandbox(getSandboxKey(scenario))
   const countEqual = (names: readonly string[], config: RunPlan['config']) =>

@@ -1,10 +1,11 @@
 import { use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
+import type { Capability } from '#core/engine/capabilities.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 import type { Player, PlayerState } from '#runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
-import { isRecordingShown } from './selectors/read-only-recording.ts'
+import { runOffers } from './selectors/capabilities.ts'
 import { WorkspaceContext } from './workspace-context.ts'
 
 export function useWorkspace(): Workspace {
@@ -23,9 +24,7 @@ export function usePlayer(): Player {
 /** Returns the slug of the algorithm whose sandbox is shown, or `undefined` in a scenario. */
 export const useSandboxSlug = (): string | undefined => usePlayer().run().plan.scenario.sandbox
 
-export const useIsCodeChanged = (): boolean => usePlayer().run().plan.protocol.isChanged === true
-
-export const useIsRecordingShown = (): boolean => isRecordingShown(usePlayer())
+export const useOffers = (capability: Capability): boolean => runOffers(usePlayer(), capability)
 
 /** Returns the player's state. Re-renders after a pause, seek or edit, but not as playback time advances. */
 export function usePlayerState(): PlayerState {

@@ -17,7 +17,18 @@ export interface Why {
   readonly chosen?: number
 }
 
-export const useWhyStore = create<{ readonly why: Why | undefined }>()(() => ({ why: undefined }))
+export interface ListedStep {
+  readonly steps: readonly Step[]
+  readonly step: Step
+}
+
+interface WhyState {
+  readonly why: Why | undefined
+  /** The step of Explore's list that the caption tells. */
+  readonly counterexampleStep?: ListedStep | undefined
+}
+
+export const useWhyStore = create<WhyState>()(() => ({ why: undefined }))
 
 export const useIsWhyOpen = (): boolean => useWhyStore(({ why }) => why !== undefined)
 
@@ -31,6 +42,17 @@ export function getShownStep({ player, steps, chosen = -1 }: Why): Step | undefi
 export function showWhy(why: Why): void {
   useWhyStore.setState({ why })
   setHighlightSources(why.player, { step: () => getShownStep(why)?.marks })
+}
+
+/** Shows a step in the caption and in the figure, as Why? does. Returns a function that ends this. */
+export function showCounterexampleStep(player: Player, counterexampleStep: ListedStep): () => void {
+  useWhyStore.setState({ counterexampleStep })
+  setHighlightSources(player, { step: () => counterexampleStep.step.marks })
+
+  return () => {
+    useWhyStore.setState({ counterexampleStep: undefined })
+    if (!useWhyStore.getState().why) setHighlightSources(player, { step: undefined })
+  }
 }
 
 export function chooseStep(why: Why, chosen: number): void {

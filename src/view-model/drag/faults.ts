@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { getInterventionTraits, isMovable, type Intervention } from '#core/engine/faults/interventions.ts'
 import { toMessageRef } from '#core/engine/network/message-id.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -35,7 +36,7 @@ export interface MovableFault {
  */
 export function getMovableFaults(timeline: Timeline, until: Micros, byLane: boolean): readonly MovableFault[] {
   const { plan } = timeline
-  if (plan.protocol.tape) return []
+  if (!offers(plan.protocol, 'editing')) return []
 
   const entries = plan.script.filter((entry) => isMovable(entry) && msToMicros(entry.atMs) <= until)
   const getNode = (entry: Intervention) => findLane(entry, timeline)

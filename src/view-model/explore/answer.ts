@@ -5,12 +5,7 @@ import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
 import { omit } from '#lib/omit.ts'
 import type { Findings, Violation } from '#runtime/explore/report/findings.ts'
-import type {
-  CheckName,
-  Counterexample,
-  GuaranteeReport,
-  Unviolated,
-} from '#runtime/explore/report/guarantee-report.ts'
+import type { CheckName, GuaranteeReport, Unviolated } from '#runtime/explore/report/guarantee-report.ts'
 import type { OutcomeReport, RunPath } from '#runtime/explore/search/outcomes.ts'
 import type { Problem, Request } from '#runtime/explore/cases/problem.ts'
 import type { RunEnd } from '#runtime/explore/report/run-end.ts'
@@ -87,6 +82,7 @@ export function describeRequests(requests: readonly Request[], plan: RunPlan): s
 const violationVerdicts = {
   run: 'Your run violates a guarantee',
   test: 'A test of the challenge violates a guarantee',
+  known: 'A known run violates a guarantee',
   random: 'A random run violates a guarantee',
   search: 'An execution violates a guarantee',
 }
@@ -133,11 +129,13 @@ export function describeBlocking(
 }
 
 export function describeViolation({ isGuaranteed, counterexample }: Violation): string | undefined {
+  if (counterexample.blame === 'original') return 'The original fails in this run too'
+  if (counterexample.blame === 'model') return 'Outside the system model'
   if (counterexample.isHeldBack) return 'Blocked while the faults last'
   return isGuaranteed ? undefined : 'Not guaranteed, and can be violated'
 }
 
-export const listCheckNames = (checks: readonly CheckName[]): string =>
+const listCheckNames = (checks: readonly CheckName[]): string =>
   joinWithAnd(checks.map((check) => `“${checks.length === 1 ? check.title : getPropertyName(check)}”`))
 
 /** Returns sentences on the properties that have neither a tick nor a violation. `hasTests` is true in a challenge. */
@@ -157,17 +155,6 @@ export function describeOtherProperties({ unchecked, unviolated }: Findings, has
   ].flat()
 }
 
-/** Says how many further cases were tried, and how far. */
-export function describeFurtherCases(reports: readonly GuaranteeReport[]): string {
-  if (reports.length === 0) return 'Larger cases were not checked.'
-
-  const tried = `${countWithNoun(reports.length, 'further case was', 'further cases were')} tried`
-  const partial = reports.filter(({ isFinished, counterexample }) => !isFinished && !counterexample).length
-  if (partial === 0) return `${tried}.`
-  if (partial === reports.length) return `${tried}, but only in part.`
-  return `${tried}, ${partial} of them only in part.`
-}
-
 /** Returns a sentence on what the list of outcomes leaves open, or on why it has no graph. */
 export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: OutcomeReport): string | undefined {
   if (!isComplete) {
@@ -176,20 +163,6 @@ export function describeOutcomes({ isComplete, mayNotEnd, states, outcomes }: Ou
   if (mayNotEnd) return 'Some executions go on forever, and have no outcome.'
   if (outcomes.length === 1) return 'Every execution within the bounds has this outcome, so there is no graph.'
   return undefined
-}
-
-/** Stands before the steps of a livelock's cycle. */
-export const CYCLE_HEADING = 'These steps repeat forever:'
-
-export function describeLength({ steps, cycleStart, isShortest, source }: Counterexample): string {
-  if (source === 'test') return 'This happens in a test of the challenge.'
-  if (source) return 'This happens in your own run.'
-
-  const length = countWithNoun(steps.length - (cycleStart ?? 0), 'step')
-  if (cycleStart !== undefined) return `The cycle has ${length}. Playback repeats it.`
-  return isShortest
-    ? `The shortest counterexample has ${length}.`
-    : `This counterexample has ${length}. A shorter one may exist.`
 }
 
 /** Returns the step after which only one outcome is left. Undefined if there is none, or the run leaves the bounds. */

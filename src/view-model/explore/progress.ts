@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Protocol } from '#core/engine/protocol.ts'
 import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
@@ -53,7 +54,7 @@ export function describeStall(report: StallReport, protocol: Protocol) {
 function describeCause(cause: StallCause, plan: RunPlan): string {
   if (cause.kind === 'unknown') return 'The search could not tell whether your settings cause the stall.'
   if (cause.kind === 'algorithm') {
-    if (plan.protocol.isChanged) return 'Requests also stall with the default settings and link delays.'
+    if (offers(plan.protocol, 'original')) return 'Requests also stall with the default settings and link delays.'
     return 'Requests also stall with all rules on, and with the algorithm’s default settings and link delays.'
   }
   if (cause.kind === 'cluster') {

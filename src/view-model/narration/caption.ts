@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
@@ -103,7 +104,7 @@ export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStat
     return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
   }
   // A sandbox's summary describes the original.
-  if (plan.protocol.isChanged) return getPlainCaption('This run uses changed code.')
+  if (offers(plan.protocol, 'original')) return getPlainCaption('This run uses changed code.')
   if (isRunUneditedUpTo(plan, moment.at)) return getPlainCaption(plan.authored.question)
   // If the user renamed the run, show its title.
   const { title } = plan.scenario

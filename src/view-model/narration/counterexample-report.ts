@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { countLearnerEdits } from '#core/checkers/learner-edits.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { msToMicros, microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
@@ -168,7 +169,7 @@ function describeCause({ scenario, protocol }: RunPlan, { underTest }: FaultSear
     return [`With ${fix}, the same scenario does not violate the guarantee.`, ...others]
   }
   const togglesRules = scenario.script.some((entry) => entry.do === 'set' && entry.rule !== undefined)
-  const hasSwitches = protocol.rules.length > 0 && !protocol.isChanged
+  const hasSwitches = protocol.rules.length > 0 && !offers(protocol, 'original')
   return off.length > 0 || togglesRules || !hasSwitches ? others : ['All safety rules are on.']
 }
 

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
 import { findRowIdAnomalies } from '#core/checkers/durability/row-ids.ts'
 import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
@@ -65,7 +66,7 @@ function buildRow(
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): OperationTableRow {
   // A real server may report a failure and apply the request anyway.
-  const noEffect = plan.protocol.tape ? '' : 'no effect'
+  const noEffect = offers(plan.protocol, 'serverState') ? 'no effect' : ''
   const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
   // Whether an operation took effect is irrelevant if it is read-only.
   const isRead = isReadOnlyOp(record.op, plan.protocol)
@@ -84,7 +85,7 @@ function buildRow(
       return {
         ...row,
         outcome: 'failed',
-        outcomeText: semantics === 'txn' && !plan.protocol.tape ? 'rolled back' : 'rejected',
+        outcomeText: semantics === 'txn' && offers(plan.protocol, 'serverState') ? 'rolled back' : 'rejected',
         detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
       }
     case 'unknown': {

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
@@ -196,7 +197,7 @@ function describeSelection({ event, check, line }: Selection, { run, moment }: F
   if (violation) return getViolationCaption(violation, run, moment)
 
   if (line === 'paused') return getStageCaption(run, moment)
-  const showsSummary = line === 'summary' && !run.plan.protocol.isChanged
+  const showsSummary = line === 'summary' && offers(run.plan.protocol, 'explanations')
   return getPlainCaption(showsSummary ? run.plan.authored.question : BUSY_HINT)
 }
 

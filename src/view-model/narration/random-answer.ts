@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
@@ -138,7 +139,7 @@ function describeAdditions({ protocol, scenario }: RunPlan): readonly string[] {
     addsRequests && 'more requests',
     getOpSpecsToGenerate(baseline, 'operator').length > 0 && 'operator commands',
     model.tolerates.length > 0 &&
-      `the kinds of fault that the ${protocol.isChanged ? 'original' : 'algorithm'} tolerates`,
+      `the kinds of fault that the ${offers(protocol, 'original') ? 'original' : 'algorithm'} tolerates`,
   ].filter((text) => text !== false)
   if (additions.length === 0) return ['They vary only the random seed.']
 

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -5,7 +6,7 @@ import { getUnnamedRules } from '#runtime/player/spoilers.ts'
 
 /** Returns a figure's label for the safety rules that are off, or '' if all are on. It only counts the `unnamed` rules. */
 export function getRulesLabel(plan: RunPlan, config: RunPlan['config'], unnamed: readonly string[] = []): string {
-  if (plan.protocol.isChanged) return 'The algorithm’s code is changed.'
+  if (offers(plan.protocol, 'original')) return 'The algorithm’s code is changed.'
 
   const off = getApplicableRules(plan, config).filter(({ id }) => !config.rules[id])
   if (off.length === 0) return ''

@@ -1,5 +1,6 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 
 /** Returns a run's title, such as `Raft, changed` if the algorithm's code is not the original. */
 export const getRunTitle = ({ scenario, protocol }: RunPlan): string =>
-  protocol.isChanged ? `${scenario.title}, changed` : scenario.title
+  offers(protocol, 'original') ? `${scenario.title}, changed` : scenario.title

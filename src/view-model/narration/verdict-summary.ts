@@ -49,8 +49,15 @@ export function omitDisclaimer({ why, whyParts }: Verdict): string {
 }
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
-  return computeRunStatus(run.checkInputAt(moment), run, moment)
+  const summary = computeRunStatus(run.checkInputAt(moment), run, moment)
+  return run.timeline.codeError ? withNothingHolding(summary) : summary
 }
+
+const withNothingHolding = memoizeWeak((summary: RunVerdictSummary): RunVerdictSummary => {
+  const why = 'The run stops at an error in the code.'
+  const unchecked = summary.holding.map((verdict) => ({ ...verdict, holds: null, why }))
+  return { ...summary, holding: [], undecided: [...unchecked, ...summary.undecided] }
+})
 
 /** Groups a run's verdicts by result. Memoized, because several views ask about the same moment. */
 const computeRunStatus = memoizeWeak((_input: object, run: Run, moment: RunMoment): RunVerdictSummary => {

@@ -1,3 +1,4 @@
+import { offers, type ProtocolOrigin } from '#core/engine/capabilities.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
@@ -10,23 +11,26 @@ import { formatList } from '#view-model/scene/text/format.ts'
 const LOST_WRITE_CHECKS: readonly string[] = [DURABILITY_CHECK, 'acked-transfers-survive', 'commits-stay']
 
 /** Only these checks may call a run a split brain. Two Raft leaders of different terms are none. */
-export const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
+const SPLIT_BRAIN_CHECKS: readonly string[] = ['one-writer-at-once', 'one-coordinator']
 
 /** These are liveness properties, but nobody waits if they fail: the nodes end with different messages. */
 const AGREEMENT_CHECKS: readonly string[] = ['agreement', 'uniform-agreement']
 
 type Violation = Pick<Verdict, 'check' | 'title' | 'isOverdue'>
-type Invariants = Pick<Protocol, 'invariants'>
+type Invariants = Pick<Protocol, 'invariants'> & ProtocolOrigin
 
 /** Stands for a wait that no check reports, such as a stall. */
 export const BLOCKED: Violation = { check: '', title: '', isOverdue: true }
 
 /** Returns the result that a violation of a check amounts to. */
-export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, { invariants }: Invariants): ResultKind {
+export function getResultKind({ check, isOverdue }: Omit<Violation, 'title'>, protocol: Invariants): ResultKind {
+  const invariant = protocol.invariants.find(({ id }) => id === check)
+  const isLiveness = invariant?.findWaiting !== undefined
+  // The id that a user has chosen says nothing about the guarantee.
+  if (invariant && offers(protocol, 'derivedDisplay')) return isOverdue || isLiveness ? 'blocked' : 'violation'
+
   if (LOST_WRITE_CHECKS.includes(check)) return 'lost-write'
   if (SPLIT_BRAIN_CHECKS.includes(check)) return 'split-brain'
-
-  const isLiveness = invariants.some(({ id, findWaiting }) => id === check && findWaiting)
   return isOverdue || (isLiveness && !AGREEMENT_CHECKS.includes(check)) ? 'blocked' : 'violation'
 }
 
@@ -45,7 +49,7 @@ export function formatWhatCanGoWrong(violations: readonly Violation[], protocol:
 
 /** Returns the headline for the guarantees that a changed algorithm violates. Undefined for none, and for an original. */
 export function describeChangeViolations(violations: readonly Violation[], protocol: Protocol): string | undefined {
-  if (!protocol.isChanged || violations.length === 0) return undefined
+  if (!offers(protocol, 'original') || violations.length === 0) return undefined
 
   const isUnsafe = violations.some((violation) => getResultKind(violation, protocol) !== 'blocked')
   return isUnsafe ? 'The changed algorithm is unsafe' : 'The changed algorithm can stop making progress'

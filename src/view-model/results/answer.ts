@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
@@ -31,8 +32,7 @@ export function findAnswer(
     const edit = edits[index]
     if (!edit) return undefined
 
-    // The rules give the original algorithm's reasons.
-    const ownRules = plan.protocol.isChanged ? undefined : rules
+    const ownRules = offers(plan.protocol, 'explanations') ? rules : undefined
     const lastMs = Math.max(...edits.slice(0, lastIndex + 1).map(({ intervention }) => intervention.atMs))
     const comparison = createComparison(stopAfter(endless, lastMs), edit, ownRules, isScenario ? plan.endsAt : 0)
     const context = createContext(comparison)

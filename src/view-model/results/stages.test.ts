@@ -4,7 +4,7 @@ import type { Finding, ResultKind, ResultRules } from '#core/engine/protocol/res
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import { describeObstacle } from '#core/protocol-kit/results/causes.ts'
 import { describeTiming } from '#core/protocol-kit/results/timing.ts'
-import { createScenario } from '#runtime/library/scenario.ts'
+import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 import { Run } from '#runtime/run.ts'
 import { protocol as tokenRing } from '#testing/fixtures/token-ring.ts'
 import { findAnswer } from './answer.ts'

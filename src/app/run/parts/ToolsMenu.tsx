@@ -10,12 +10,12 @@ import { openSiteSearchPage } from '#ui/state/search.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
 import { useIsDeliveryManual } from '#ui/state/selectors/delivery-mode.ts'
-import { useIsCodeChanged, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
 import { toggleDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
 import { LIMITS_TITLE, openLimits } from '#features/algorithms/sandbox/limits.ts'
-import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
+import { useAlgorithmSandbox, useClusterChoices } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
 import { useSandboxOpener } from '#features/algorithms/sandbox/useSandboxOpener.ts'
 import { startPresentation } from './PresentButton.tsx'
 
@@ -33,7 +33,7 @@ const { openDrawer } = useUiStore.getState()
 /** Lists what applies to the page, in named groups. */
 export function ToolsMenu(props: MenuProps) {
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const sandbox = useAlgorithmSandbox()
+  const sandbox = useClusterChoices()
   const [submenu, setSubmenu] = useState<Submenu>()
 
   if (submenu && sandbox) {
@@ -64,7 +64,7 @@ export function ToolsMenu(props: MenuProps) {
 function TitleBarItems({ onOpen }: SubmenuOpener) {
   const player = usePlayer()
   const { plan } = player.run()
-  const sandbox = useAlgorithmSandbox()
+  const sandbox = useClusterChoices()
   const isPresenting = useUiStore((ui) => ui.isPresenting)
   const canChangeCluster =
     sandbox && (sandbox.sizes.length > 1 || sandbox.topologies || supportsMembershipChanges(plan))
@@ -96,8 +96,8 @@ function ExperimentGroup() {
 /** The tools that need the figure or the side panel, which a comparison replaces. */
 function SingleRunItems() {
   const player = usePlayer()
-  const isChanged = useIsCodeChanged()
-  const hasLimits = useAlgorithmSandbox() && !isChanged
+  const isExplained = useOffers('explanations')
+  const hasLimits = useAlgorithmSandbox() && isExplained
   const hasLogs = useLogOrder() !== null
 
   const isManual = useIsDeliveryManual()

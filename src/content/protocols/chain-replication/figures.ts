@@ -2,7 +2,7 @@ import type { FigureInput, FlowArrow, NodeFlow, NodeId } from '#kit'
 import type { State } from './nodes.ts'
 
 /** The chain as the master has configured it, after Figure 2 of the paper. */
-function flow({ servers, world, nameOf, isChanged }: FigureInput): NodeFlow {
+function flow({ servers, world, nameOf, hidesExplanations }: FigureInput): NodeFlow {
   const [master, ...others] = servers
   const { chain = [], full = 0 } = (master?.context as State | undefined)?.disk.membership ?? {}
   const head = chain[0]
@@ -21,7 +21,7 @@ function flow({ servers, world, nameOf, isChanged }: FigureInput): NodeFlow {
   }
   const clients = world.nodes.flatMap(({ state, client }) => (client ? state.id : []))
   const connectClient = (client: NodeId): readonly FlowArrow[] => {
-    if (head === undefined || tail === undefined || isChanged) return []
+    if (head === undefined || tail === undefined || hidesExplanations) return []
     const response: FlowArrow = { from: tail, to: client, label: 'responses', status: 'done' }
     if (head === tail) return [{ from: client, to: head, label: 'requests', status: 'granted' }, response]
     const write: FlowArrow = { from: client, to: head, label: 'writes', status: 'granted' }
@@ -34,7 +34,7 @@ function flow({ servers, world, nameOf, isChanged }: FigureInput): NodeFlow {
       { from: to, to: from, label: 'acks', status: 'empty' },
     ]
   }
-  const roles = isChanged ? '' : ' Writes enter at the head, and the tail responds.'
+  const roles = hidesExplanations ? '' : ' Writes enter at the head, and the tail responds.'
   return {
     description: `The chain from head to tail is ${chain.map(nameOf).join(', ')}.${roles}`,
     columns: order.map((id) => ({ heading: getHeading(id), nodes: [{ id }] })),

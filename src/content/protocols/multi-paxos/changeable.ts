@@ -71,6 +71,10 @@ const listChangedSlots = (before: Log, after: Log) =>
   listSlots(chunkedListSharedLength(before, after) + 1, after.length)
 
 const facts: readonly Fact<ReplicaState>[] = [
+  (before, { self, promises }) => {
+    const { from = self } = promises[before.promises.length] ?? {}
+    return from !== self && `counts ${from}’s promise`
+  },
   (_before, _after, entered) => entered === 'leader' && 'becomes leader',
   (_before, _after, entered) => (entered === 'follower' || entered === 'candidate') && `becomes a ${entered}`,
   (before, { promised }) => promised !== before.promised && `sets its promise to ${promised}`,
@@ -106,7 +110,7 @@ const agreement: Omit<Invariant<ChunkedList<SlotValue | null>, ReplicaState>, 'i
       const first = chunkedListAt(state, at - 1)
       if (!first) {
         state = setSparseListItem(state, at, entry.value)
-      } else if (first.id !== entry.value.id) {
+      } else if (first.id !== entry.value.id || formatValue(first) !== formatValue(entry.value)) {
         const why = `${formatValue(first)} was learned for slot ${at}, but ${id} later learned ${formatValue(entry.value)}.`
         const halves = [
           { node: id, text: `learned ${formatValue(entry.value)}`, detail: `slot ${at} was ${formatValue(first)}` },

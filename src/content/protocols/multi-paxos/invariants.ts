@@ -6,6 +6,7 @@ import {
   counterMetric,
   electionSafetyInvariant,
   emptyChunkedList,
+  getMessagesSentInStep,
   getNotesEmittedInStep,
   majorityOf,
   microsToMs,
@@ -32,7 +33,7 @@ import {
 } from './log.ts'
 import type { Entry, TxnKey, TxnMap } from './log.ts'
 import { isLeader, type Server } from './server.ts'
-import { ONLY_2PC, ONLY_SINGLE_LOG, type Message } from './spec.ts'
+import { ONLY_2PC, ONLY_SINGLE_LOG, type Message, type On } from './spec.ts'
 import type { GroupMemberState } from './two-phase-commit.ts'
 
 type State = StateOf<Server>
@@ -583,6 +584,45 @@ const txnInvariant = (id: TxnCheckId | 'locks-released', title: string): Invaria
   },
 })
 
+interface Votes {
+  /** The groups that have voted yes. */
+  readonly yes: TxnMap<readonly number[]>
+  /** The groups with a Byzantine server, which may have sent any vote. */
+  readonly byzantine: readonly number[]
+}
+
+function addYesVote(votes: Votes, txn: TxnKey, group: number): Votes {
+  const groups = getFromTxnMap(votes.yes, txn) ?? []
+  return groups.includes(group) ? votes : { ...votes, yes: setInTxnMap(votes.yes, txn, [...groups, group]) }
+}
+
+/** The coordinating group sends no vote. */
+const commitValidity: Invariant<Votes, GroupMemberState> = {
+  ...ONLY_2PC,
+  id: 'validity',
+  title: 'Validity: a commit is announced only if all participants voted yes',
+  start: () => ({ yes: {}, byzantine: [] }),
+  step(previous, { type }, _before, { id, context: { group } }, _config, effects = []) {
+    if (type === 'byzantine') return { state: { ...previous, byzantine: [...previous.byzantine, group] } }
+
+    const state = getMessagesSentInStep<On<'vote'>['message']>({ effects }, 'vote')
+      .filter(({ message }) => message.yes)
+      .reduce((votes, { message }) => addYesVote(votes, message.txn, group), previous)
+
+    for (const { message } of getMessagesSentInStep<On<'decision'>['message']>({ effects }, 'decision')) {
+      const { txn, outcome } = message
+      const voters = [...(getFromTxnMap(state.yes, txn) ?? []), ...state.byzantine]
+      const missing = txn.groups.slice(1).find((other) => !voters.includes(other))
+      if (outcome !== 'commit' || missing === undefined) continue
+
+      const why = `${id} announced the commit of ${txn.name}, but G${missing} had not voted yes.`
+      const halves = [{ node: id, text: `committed ${txn.name}`, detail: `no yes from G${missing}` }]
+      return { state, violation: { why, nodes: [id], entries: [txn.name], halves } }
+    }
+    return { state }
+  },
+}
+
 const txnInvariants: readonly Invariant<TxnTracker, GroupMemberState>[] = [
   {
     ...txnInvariant('all-or-nothing', 'Atomicity: a transfer commits in all of its groups or in none'),
@@ -625,5 +665,5 @@ const txnMetrics = [
   txnMetric('aborted', 'Transfers aborted', 'transactions', ({ aborted }) => aborted),
 ]
 
-export const invariants = [...txnInvariants, ...logInvariants]
+export const invariants = [...txnInvariants, commitValidity, ...logInvariants]
 export const metrics = [...txnMetrics, ...logMetrics]

@@ -2,8 +2,8 @@ import * as v from 'valibot'
 import type { Fact } from '#core/code-change/facts.ts'
 import { clientValue, list, name, number, object, perServer, servers } from '#core/code-change/schemas.ts'
 import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
-import { formatFlatValue, getMessagesSentInStep, type ClientResponseMessage, type Invariant, type Value } from '#kit'
-import { formatProposal, type State } from './protocol.ts'
+import { formatFlatValue, type Invariant } from '#kit'
+import { formatProposal, listClaims, type Claim, type State } from './protocol.ts'
 import * as source from './protocol.ts?editable'
 
 const proposal = object({ n: number, value: clientValue })
@@ -25,6 +25,14 @@ const paxos: FieldSchemas<State> = {
 const facts: readonly Fact<State>[] = [
   (before, after) =>
     after.proposal !== null && after.proposal.n !== before.proposal?.n && `starts proposal ${after.proposal.n}`,
+  (before, { self, promises, proposal: own }) => {
+    const { from = self } = promises[before.promises.length] ?? {}
+    return own !== null && from !== self && `counts ${from}’s promise toward proposal ${own.n}`
+  },
+  (before, { self, acceptedBy, proposal: own }) => {
+    const from = acceptedBy[before.acceptedBy.length] ?? self
+    return own !== null && from !== self && `counts ${from} as having accepted ${formatProposal(own)}`
+  },
   (_before, after, entered) => entered === 'proposing' && `proposes ${formatProposal(after.proposal)}`,
   (before, { disk }) => disk.promised !== before.disk.promised && `sets its promise to ${disk.promised}`,
   (before, { disk }) => {
@@ -35,40 +43,20 @@ const facts: readonly Fact<State>[] = [
     chosen !== null && chosen !== before.chosen && `treats ${formatFlatValue(chosen.value)} as chosen`,
 ]
 
-interface Claim {
-  readonly value: Value
-  readonly why: string
-  readonly node: string
-}
-
 const toHalf = ({ node, value }: Claim) => ({ node, text: `decided ${formatFlatValue(value)}` })
 
 /** A change may have other quorums, so a value counts only once a server learns it or responds with it. */
 const agreement: Omit<Invariant<Claim | null, State>, 'id'> = {
   title: 'Agreement: all servers and clients learn the same value',
   start: () => null,
-  step(first, _event, before, { id, context: { chosen }, byzantine }, _config, effects = []) {
-    if (byzantine) return { state: first }
-
-    const claims: Claim[] = []
-    if (chosen && chosen !== before.context.chosen)
-      claims.push({
-        node: id,
-        value: chosen.value,
-        why: `${id} concluded that ${formatFlatValue(chosen.value)} was chosen`,
-      })
-    for (const { to, message } of getMessagesSentInStep<ClientResponseMessage>({ effects }, 'response')) {
-      const { outcome, value = null } = message
-      if (outcome === 'ok')
-        claims.push({ node: id, value, why: `${id} responded to ${to} with ${formatFlatValue(value)}` })
-    }
-
+  step(first, _event, before, after, _config, effects) {
+    const claims = listClaims(before, after, effects)
     const state = first ?? claims[0] ?? null
     const other = claims.find(({ value }) => JSON.stringify(value) !== JSON.stringify(state?.value))
     if (!state || !other) return { state }
 
     const halves = [state, other].map(toHalf)
-    return { state, violation: { why: `${state.why}, but ${other.why}.`, nodes: [id], halves } }
+    return { state, violation: { why: `${state.why}, but ${other.why}.`, nodes: [after.id], halves } }
   },
 }
 

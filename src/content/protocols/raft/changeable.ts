@@ -7,6 +7,7 @@ import { chunkedListSharedLength } from '#kit'
 import { getEntriesAfterSnapshot, getEntry, type Log } from './log.ts'
 import * as source from './protocol.ts?editable'
 import type { State } from './server.ts'
+import { describeContent } from './view.ts'
 
 const server = v.nullable(name)
 
@@ -52,18 +53,41 @@ const raft: FieldSchemas<State> = {
 
 const roles: Readonly<Record<string, string>> = { follower: 'a follower', candidate: 'a candidate', leader: 'leader' }
 
-const formatEntries = (first: number, last: number): string =>
-  first === last ? `entry ${first}` : `entries ${first} to ${last}`
+/** Returns `entry 2 (x = 1, term 3)`. */
+function formatEntry(entries: Log, index: number): string {
+  const found = getEntry(entries, index)
+  return found ? `entry ${index} (${describeContent(found)}, term ${found.term})` : `entry ${index}`
+}
+
+function formatEntries(entries: Log, first: number, last: number): string {
+  if (first === last) return formatEntry(entries, first)
+  return `${formatEntry(entries, first)} ${last === first + 1 ? 'and' : 'to'} ${formatEntry(entries, last)}`
+}
 
 function describeLogChange(before: Log, after: Log): string | false {
   const isKept = (index: number) => JSON.stringify(getEntry(before, index)) === JSON.stringify(getEntry(after, index))
   let first = chunkedListSharedLength(getEntriesAfterSnapshot(before), getEntriesAfterSnapshot(after)) + 1
   while (first <= before.length && isKept(first)) first++
 
-  if (first > before.length) return first <= after.length && `appends ${formatEntries(first, after.length)}`
-  if (first > after.length) return `deletes ${formatEntries(first, before.length)}`
-  return `overwrites entry ${first} of term ${getEntry(before, first)?.term}`
+  if (first > before.length) return first <= after.length && `appends ${formatEntries(after, first, after.length)}`
+  if (first > after.length) return `deletes ${formatEntries(before, first, before.length)}`
+  return `overwrites ${formatEntry(before, first)} with ${formatEntries(after, first, after.length)}`
 }
+
+function describeCommit(before: State, { commitIndex, log: entries, currentTerm, matchIndex }: State): string | false {
+  if (commitIndex <= before.commitIndex)
+    return commitIndex < before.commitIndex && `lowers commitIndex to ${commitIndex}`
+
+  const commit = `commits ${formatEntries(entries, before.commitIndex + 1, commitIndex)}`
+  const replicas = matchIndex.filter((index) => index >= commitIndex).length
+  return replicas > 0
+    ? `${commit} in term ${currentTerm}, counting ${replicas} of ${matchIndex.length} replicas`
+    : commit
+}
+
+const formatVote = ({ self, votedFor }: State) => (votedFor === self ? 'itself' : votedFor)
+
+const countVotes = ({ votes }: State): number => votes.filter(Boolean).length
 
 const facts: readonly Fact<State>[] = [
   ...Object.entries(roles).map(
@@ -71,17 +95,22 @@ const facts: readonly Fact<State>[] = [
       (_before, { currentTerm }, entered) =>
         entered === state && `becomes ${role} in term ${currentTerm}`,
   ),
-  (before, { self, currentTerm, votedFor }, entered) => {
+  (before, after, entered) => {
+    const { currentTerm, votedFor } = after
     const isNewTerm = currentTerm !== before.currentTerm
     if (!isNewTerm && votedFor === before.votedFor) return false
-    if (votedFor === null) return isNewTerm ? !entered && `moves to term ${currentTerm}` : 'clears its vote'
 
-    const candidate = votedFor === self ? 'itself' : votedFor
-    const vote = `records a vote for ${candidate}`
+    const isForgotten = votedFor === null && before.votedFor !== null && currentTerm <= before.currentTerm
+    if (isForgotten) return `forgets its vote for ${formatVote(before)} in term ${before.currentTerm}`
+    if (votedFor === null) return !entered && `moves to term ${currentTerm}`
+
+    const vote = `records a vote for ${formatVote(after)}`
     return entered ? vote : `${vote} in term ${currentTerm}`
   },
   (before, after) => describeLogChange(before.log, after.log),
-  (before, { commitIndex }) => commitIndex !== before.commitIndex && `sets commitIndex to ${commitIndex}`,
+  describeCommit,
+  (before, after) =>
+    countVotes(after) > Math.max(1, countVotes(before)) && `counts ${countVotes(after)} of ${after.votes.length} votes`,
 ]
 
 export const changeable: Changeable = {

@@ -5,16 +5,18 @@ import { perServer, record, servers, type Changeable, type FieldSchemas } from '
 import {
   chunkedListAt,
   chunkedListSharedLength,
+  chunkedListSlice,
   emptyChunkedList,
   getMessagesSentInStep,
+  sum,
   type ChunkedList,
   type ClientRequestMessage,
   type ClientResponseMessage,
   type Invariant,
   type StateOf,
 } from '#kit'
-import { toDissentHalf, toTxnHalf, trackTransfers, type Transfers } from './invariants.ts'
-import { getVoting, type Coordinator, type Participant, type State } from './two-phase.ts'
+import { allOrNothing, toDissentHalf, toTxnHalf, trackTransfers, type Transfers } from './invariants.ts'
+import { getVoting, OPENING_BALANCE, type Coordinator, type Participant, type State } from './two-phase.ts'
 import * as source from './two-phase.ts?editable'
 
 const txn = counter
@@ -137,10 +139,38 @@ const durability: Omit<Invariant<Acknowledgements, State>, 'id' | 'title'> = {
   },
 }
 
+const ROUNDING_ERROR = 1e-6
+
+/** A bank in doubt is left out, because a change may set its money aside before the decision. */
+function findWrongBalance({ kind, self, disk: { balance, outcomes, prepared } }: State) {
+  if (kind !== 'participant' || prepared) return undefined
+
+  const commits = chunkedListSlice(outcomes).filter(({ committed }) => committed)
+  const expected = OPENING_BALANCE + sum(commits.map(({ change }) => change))
+  if (Math.abs(balance - expected) < ROUNDING_ERROR) return undefined
+
+  return {
+    why: `${self} has a balance of ${balance}, but its committed transfers leave it with ${expected}.`,
+    nodes: [self],
+    halves: [{ node: self, text: `had ${balance}`, detail: `instead of ${expected}` }],
+  }
+}
+
+/** A change may record one outcome and apply another, so the balance is checked too. */
+const atomicity: Pick<typeof allOrNothing, 'step'> = {
+  step(previous, event, before, after, config) {
+    const result = allOrNothing.step(previous, event, before, after, config)
+    if (result.violation || after.context.disk === before.context.disk) return result
+
+    const violation = findWrongBalance(after.context)
+    return violation ? { ...result, violation } : result
+  },
+}
+
 export const changeable: Changeable = {
   source,
   facts,
-  invariants: { 'acked-transfers-survive': durability },
+  invariants: { 'all-or-nothing': atomicity, 'acked-transfers-survive': durability },
   settings: { algorithm: 'two-phase' },
   fields: { coordinator, participant },
   messages: {

@@ -78,7 +78,7 @@ export const exploration: ExplorationSpec<State, Transfers, Settings> = {
   },
   blockedOutcome: BLOCKED,
   risk: {
-    checks: ['all-or-nothing', 'acked-transfers-survive'],
+    checks: ['all-or-nothing', 'acked-transfers-survive', 'validity'],
     isPresent: (servers) => servers.some(({ context }) => isUndecided(context) || hasDecided(context)),
   },
   findDecision,

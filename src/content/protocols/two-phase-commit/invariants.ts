@@ -10,13 +10,14 @@ import {
   omit,
   sum,
   type ChunkedList,
+  type EngineEffect,
   type Invariant,
   type Metric,
   type Micros,
   type NodeId,
   type ViolationHalf,
 } from '#kit'
-import { findAddedRecords, findRecord } from './disk.ts'
+import { findAddedRecords, findRecord, withRecord, type VotingRound } from './disk.ts'
 import { onlyThreePhase, type On } from './spec.ts'
 import { getVoting, type State } from './two-phase.ts'
 
@@ -129,6 +130,68 @@ const atomicityInvariant = (
   },
 })
 
+/** The votes on one transaction number. `banks` is missing if a bank has voted on a forged request. */
+interface Poll {
+  readonly txn: number
+  readonly banks?: readonly NodeId[]
+  readonly yesVoters: readonly NodeId[]
+}
+
+type Polls = ChunkedList<Poll>
+
+const getPoll = (polls: Polls, txn: number): Poll => findRecord(polls, txn) ?? { txn, yesVoters: [] }
+
+/** A coordinator that lost its disk can reuse a number. A commit then needs only the banks that both transfers have. */
+function openPoll(polls: Polls, { txn, legs }: VotingRound): Polls {
+  const poll = getPoll(polls, txn)
+  const banks = legs.map(({ bank }) => bank).filter((bank) => poll.banks?.includes(bank) ?? true)
+  return withRecord(polls, { ...poll, banks })
+}
+
+function addYesVote(polls: Polls, txn: number, bank: NodeId): Polls {
+  const poll = getPoll(polls, txn)
+  return withRecord(polls, { ...poll, yesVoters: [...new Set([...poll.yesVoters, bank])].toSorted() })
+}
+
+function trackPolls(previous: Polls, before: State, after: State, effects: readonly EngineEffect[]): Polls {
+  const voting = getVoting(after)
+  const opened = voting && voting.txn !== getVoting(before)?.txn ? openPoll(previous, voting) : previous
+
+  return getMessagesSentInStep<On<'vote'>['message']>({ effects }, 'vote')
+    .filter(({ message }) => message.yes)
+    .reduce((polls, { message }) => addYesVote(polls, message.txn, after.self), opened)
+}
+
+const listNewCommits = ({ disk: before }: State, { disk: after }: State) => [
+  ...findAddedRecords(before.commits, after.commits),
+  ...findAddedRecords(before.outcomes, after.outcomes).filter(({ committed }) => committed),
+]
+
+/** A Byzantine bank may have sent any vote, so it counts as having voted yes. */
+const validity: Invariant<{ readonly polls: Polls; readonly byzantine: readonly NodeId[] }, State> = {
+  id: 'validity',
+  title: 'Validity: a transfer commits only if all of its banks voted yes',
+  start: () => ({ polls: emptyChunkedList(), byzantine: [] }),
+  step(previous, { type }, before, { id, context }, _config, effects = []) {
+    const { byzantine } = previous
+    if (type === 'byzantine') return { state: { ...previous, byzantine: [...byzantine, id] } }
+
+    const polls = trackPolls(previous.polls, before.context, context, effects)
+    const state = polls === previous.polls ? previous : { polls, byzantine }
+
+    for (const { txn } of listNewCommits(before.context, context)) {
+      const { banks = [], yesVoters } = getPoll(polls, txn)
+      const bank = banks.find((other) => !yesVoters.includes(other) && !byzantine.includes(other))
+      if (bank === undefined) continue
+
+      const why = `${id} committed T${txn}, but ${bank} had not voted yes.`
+      const halves = [toTxnHalf(id, 'committed', txn), { node: bank, text: 'had not voted yes' }]
+      return { state, violation: { why, nodes: [id, bank], entries: [`T${txn}`], halves } }
+    }
+    return { state }
+  },
+}
+
 type TxnByBank = Readonly<Record<NodeId, number>>
 
 function withTxn(state: TxnByBank, bank: NodeId, txn: number | undefined): TxnByBank {
@@ -183,14 +246,16 @@ const participantsDecide: Invariant<TxnByBank, State> = {
   },
 }
 
+/** Atomic commitment: no two banks end a transaction differently. */
+export const allOrNothing = atomicityInvariant(
+  'all-or-nothing',
+  'Atomicity: a transfer commits at all of its banks or at none',
+  ({ committed }) => committed[0],
+  'committed',
+)
+
 export const invariants = [
-  // Atomic commitment: no two banks end a transaction differently.
-  atomicityInvariant(
-    'all-or-nothing',
-    'Atomicity: a transfer commits at all of its banks or at none',
-    ({ committed }) => committed[0],
-    'committed',
-  ),
+  allOrNothing,
   // Durability: the client gets an OK as soon as the coordinator commits, and may rely on it.
   atomicityInvariant(
     'acked-transfers-survive',
@@ -198,6 +263,7 @@ export const invariants = [
     ({ ackedBy }) => ackedBy,
     'acknowledged',
   ),
+  validity,
   noCommitWhileUncertain,
   participantsDecide,
 ]

@@ -16,7 +16,7 @@ import { spec, type On } from './spec.ts'
 /** The coordinator runs one transfer at a time and queues up to this many more. */
 const MAX_QUEUE_LENGTH = 64
 const MAX_BLOCKED_READERS = 64
-const OPENING_BALANCE = 1000
+export const OPENING_BALANCE = 1000
 
 /**
  * Parses a key such as `n2>n3` (default: the first two banks) and an amount (default: 1). With `n2>n3>n4`, the first

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { BrokenAssumption } from '../verdict.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getNetworkLinkParams } from '#core/engine/network/links.ts'
@@ -7,6 +8,7 @@ import type { AssumptionMonitor, ProtocolWithAssumptionMonitor } from '#core/eng
 import { withSettingChange, type SettingChange } from '#core/engine/scenario/setting-change.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import type { Checker, CheckerFinding, CheckerInput, TraceSource } from '../checker.ts'
+import { getFirstTimerReducer } from '../reducers/first-timer.ts'
 import { getSimultaneousFailuresReducer } from '../reducers/simultaneous-failures.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 import { tolerates, type Departure, type Horizon, type RunFacts } from './departures.ts'
@@ -117,6 +119,12 @@ function findCrashDuringRecovery({ protocol, plan, config, stateOf }: CheckerInp
     : []
 }
 
+/** Manual delivery cannot have delayed a timer before the first one was due. */
+function wasTimerDue({ protocol, stateOf }: CheckerInput, until: Micros): boolean {
+  const reducer = getFirstTimerReducer(protocol)
+  return !reducer || stateOf(reducer) <= until
+}
+
 const EXTRA_ASSUMPTIONS = {
   durability: 'the disks that hold the data survive',
   progress: 'every message has a chance to arrive',
@@ -140,8 +148,8 @@ export function describeBrokenAssumption(
 ): BrokenAssumption | undefined {
   const { trace, protocol, plan } = input
   // The model of a user's program is unknown, but it never includes Byzantine faults.
-  const isUserCode = protocol.source !== undefined || protocol.tape !== undefined
-  if (!trace || (isUserCode && !plan.script.some((entry) => entry.do === 'byzantine'))) return undefined
+  const isModelUnknown = !offers(protocol, 'systemModel')
+  if (!trace || (isModelUnknown && !plan.script.some((entry) => entry.do === 'byzantine'))) return undefined
   const { at = input.at, evidence } = violation ?? {}
   const cause = evidence?.trace === undefined ? undefined : trace.eventAt(evidence.trace)
   const horizon = { at, step: cause?.at === at ? cause.step : Infinity }
@@ -153,7 +161,9 @@ export function describeBrokenAssumption(
     ...(violation?.violatedAt === undefined ? [] : monitor.findDepartures({ at: input.at, step: Infinity }, at)).filter(
       (departure) => departure.at > at && (departure.downSince ?? Infinity) <= at,
     ),
-  ].filter(({ kind }) => !isUserCode || kind === 'byzantine')
+  ]
+    .filter(({ kind }) => !isModelUnknown || kind === 'byzantine')
+    .filter(({ kind }) => kind !== 'manual' || wasTimerDue(input, at))
   const texts = departures.flatMap(({ text, breaks }) => (breaks ? [] : text))
   const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, at)
   if (first) {

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
@@ -68,7 +69,7 @@ const isRunningCorrectly = ({ up, byzantine }: NodeState): boolean => up === 'up
 
 /** The run may have ended before a long timeout, or with a lossy link. A user's program gets no extra time. */
 function convergesLater({ protocol, afterRecovery }: CheckerInput): boolean {
-  if (protocol.source || protocol.tape || !afterRecovery) return false
+  if (!offers(protocol, 'systemModel') || !afterRecovery) return false
   const replicas = runningReplicas(afterRecovery())
   return allSame(replicas) || findGaps(replicas, protocol).length === 0
 }

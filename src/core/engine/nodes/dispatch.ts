@@ -74,9 +74,9 @@ export function dispatchEvent(
     return
   }
 
-  if (effects.length > 0) executeEffects(sim, node, effects, cause, envelope)
-  const facts = sim.plan.protocol.describeStep?.(before, node.state)
+  const facts = sim.plan.protocol.describeStep?.({ before, after: node.state, event, effects })
   if (facts) executeEffects(sim, node, [{ type: 'note', params: facts }], cause)
+  if (effects.length > 0) executeEffects(sim, node, effects, cause, envelope)
 
   if (sim.reducers.length > 0) {
     sim.stepReducers(createStepInfo(sim, node, event, cause, envelope), before, node.state, effects)

@@ -1,3 +1,4 @@
+import type { Message, NodeState } from '../protocol/base-types.ts'
 import type { ProgramFuelUsage } from '../run/cooperative-scheduler.ts'
 
 /** The resources that a run has used so far. */
@@ -8,7 +9,28 @@ export interface CodeUsage {
   readonly nodes: readonly { readonly deferred: readonly unknown[] }[]
 }
 
-/** The work of a changed algorithm. */
+/** The id of every protocol that a scenario's `module` defines, so that no registry takes it for a built-in one. */
+export const MODULE_ID = 'module'
+
+/** A user's algorithm, written for the library. */
+export interface UserModule {
+  readonly text: string
+  /** The id that the text declares. It is only a name, and may be that of a built-in protocol. */
+  readonly id: string
+  /** The names of the options that the text passes to `defineProtocol`. */
+  readonly options: readonly string[]
+  /** The export `scenario`: the fields of a scenario file, before validation. */
+  readonly scenario: unknown
+  /** Returns the line that declares a nested value, such as `['scenario', 'nodes']`. */
+  findLine(this: void, keys: readonly string[]): number | undefined
+  /**
+   * Computes and caches what the module says about a node and the messages that it sends. Every step calls this, so that
+   * the work counts for the run, and a mistake stops the run and not the page.
+   */
+  computeViews(node: NodeState, sent: readonly Message[]): void
+}
+
+/** The work of a changed algorithm or a module. */
 export interface CodeMeter {
   readonly fuelUsage: Readonly<ProgramFuelUsage>
   /** Called before each step of a run. */

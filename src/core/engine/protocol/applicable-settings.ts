@@ -1,3 +1,4 @@
+import { offers } from '../capabilities.ts'
 import type { Protocol } from '../protocol.ts'
 import { appliesWithSettings, type ProtocolKnob, type SafetyRule } from './settings.ts'
 import type { RunPlan } from '../plan.ts'
@@ -17,7 +18,7 @@ export function getApplicableRules(
   { protocol, nodes, config: initial }: RunPlan,
   config = initial,
 ): readonly SafetyRule[] {
-  if (protocol.isChanged) return []
+  if (offers(protocol, 'original')) return []
 
   const isUsed = (rule: SafetyRule) => nodes.some(({ disk }) => rule.isUsedBy?.(disk) ?? true)
   return protocol.rules.filter((rule) => appliesWithSettings(rule, config) && isUsed(rule))

@@ -1,3 +1,4 @@
+import { offers } from '../capabilities.ts'
 import type { Protocol } from '../protocol.ts'
 
 /** Splits a camelCase name of a timer, event or state into lower-case words: `stepDown` → `step down`. */
@@ -17,6 +18,10 @@ export function getIdLabel(
   const labels = idLabels?.[kind] ?? {}
   return Object.hasOwn(labels, id) ? (labels[id] ?? id) : camelCaseToWords(id)
 }
+
+/** Formats the `epoch` of a view that does not name it. A module's author knows it only by that word. */
+export const formatBareEpoch = (protocol: Protocol, epoch: number): string =>
+  `${offers(protocol, 'derivedDisplay') ? 'epoch' : 'term'} ${epoch}`
 
 /** Returns the display name of a statechart event, which is a message type or `<timer>Timeout`. */
 export function getStatechartEventLabel(protocol: ProtocolLabelSource, type: string): string {

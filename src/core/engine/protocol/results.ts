@@ -221,6 +221,12 @@ type StateFact =
   | { readonly is: 'stateEntered' | 'stateMissed'; readonly state: string }
   /** No running node changes its state any more. Without the action, the finding's nodes keep entering `state`. */
   | { readonly is: 'standstill'; readonly state: string }
+  /** The finding's nodes stay in `state`, which they leave without the action. */
+  | { readonly is: 'stranded'; readonly state: string }
+  /** A liveness guarantee says that the finding's nodes wait, or that they do so only without a repair. */
+  | { readonly is: 'waiting' | 'waitEnded' }
+  /** The action stops the node in `state`. The other servers enter the same states, and end with the same data. */
+  | { readonly is: 'stopped'; readonly state: string }
   /** The node ends with another value in a `field` of its context. */
   | { readonly is: 'otherData'; readonly field: string }
 

@@ -1,3 +1,4 @@
+import { ProtocolError } from '../protocol/error.ts'
 import type { ByzantineServerState } from '../byzantine/types.ts'
 import { EventQueue } from '../primitives/event-queue.ts'
 import type { NodeClock } from '../nodes/clock.ts'
@@ -127,13 +128,25 @@ export class SimulationState extends CheckpointedSimState {
     this.eventQueue.push(new ScheduledEvent(this.at, this.seq++, 'nextOp', client.index, cause))
   }
 
+  /** A mistake in this module's invariants or views stops the run. After a `tamper`, it would pass for a node's crash. */
+  private get checkedModule() {
+    return this.wasTampered ? undefined : this.plan.protocol.module
+  }
+
+  private toErrorState(error: unknown): ReducerErrorState {
+    if (this.checkedModule && error instanceof ProtocolError) throw error
+    return new ReducerErrorState(error)
+  }
+
   startReducers(): void {
     const nodes = this.nodes.map(({ state }) => state)
+    for (const node of nodes) this.checkedModule?.computeViews(node, [])
+
     this.reducerStates = this.reducers.map((reducer) => {
       try {
         return reducer.start(nodes, this.config)
       } catch (error) {
-        return new ReducerErrorState(error)
+        return this.toErrorState(error)
       }
     })
   }
@@ -141,6 +154,10 @@ export class SimulationState extends CheckpointedSimState {
   /** Passes a step to every reducer. A reducer that throws is marked as failed, and the others continue. */
   stepReducers(event: HandledNodeEvent, before: NodeState, after: NodeState, effects?: readonly EngineEffect[]): void {
     const { reducerStates, config } = this
+    this.checkedModule?.computeViews(
+      after,
+      effects?.flatMap(({ type, params }) => (type === 'send' ? params.message : [])) ?? [],
+    )
 
     if (config !== this.groupedConfig) {
       const isWorking = (index: number) => !(reducerStates[index] instanceof ReducerErrorState)
@@ -157,7 +174,7 @@ export class SimulationState extends CheckpointedSimState {
           const next = step.call(reducer, state, event, before, after, config, effects)
           if (next !== state) reducerStates[index] = next
         } catch (error) {
-          reducerStates[index] = new ReducerErrorState(error)
+          reducerStates[index] = this.toErrorState(error)
           // Makes the next step group the reducers again, without this one.
           this.groupedConfig = undefined
         }

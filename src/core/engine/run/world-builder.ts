@@ -1,3 +1,4 @@
+import { offers } from '../capabilities.ts'
 import { groupBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { awaitsMessage } from '../faults/intervention-handlers.ts'
@@ -13,7 +14,8 @@ import type { InFlightMessage, InterventionStatus, FaultyLinkSnapshot, NodeSnaps
 export function buildWorldSnapshot(sim: SimulationState, at: Micros): WorldSnapshot {
   const { partition } = sim
   const script = sim.plan.script.map((intervention) => getInterventionStatus(sim, intervention, at))
-  const isFinished = !sim.plan.protocol.tape && isIdle(sim) && script.every(({ state }) => state !== 'future')
+  const isFinished =
+    offers(sim.plan.protocol, 'serverState') && isIdle(sim) && script.every(({ state }) => state !== 'future')
 
   return {
     at,

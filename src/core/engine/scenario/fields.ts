@@ -19,7 +19,7 @@ export const setupFields = except(
 )
 
 /** The fields that select the code that the nodes run, and its settings. */
-const protocolFields = ['protocol', 'program', 'codeChange', 'recording', 'knobs', 'rulesOff'] as const
+const protocolFields = ['protocol', 'program', 'codeChange', 'module', 'recording', 'knobs', 'rulesOff'] as const
 
 /** The fields that describe the nodes, their network and their requests. */
 export const clusterFields = except(setupFields, ...protocolFields, 'seed')

@@ -16,7 +16,7 @@ export const untrustedInputLimits = {
   paragraphChars: 4000,
   valueChars: 4000,
   programChars: 20_000,
-  /** The whole code of a built-in algorithm, with a user's change. */
+  /** A user's module, or the whole code of a built-in algorithm with a user's change. */
   algorithmChars: 100_000,
   essayChars: 50_000,
   essayFigures: 12,
@@ -76,8 +76,11 @@ interface PathSegment {
 const getPathKeys = (segment: PathSegment | undefined): readonly unknown[] =>
   segment ? [...getPathKeys(segment.parent), segment.key] : []
 
-const isProgramText = (segment: PathSegment | undefined): boolean =>
-  segment?.key === 'text' && segment.parent?.key === 'program'
+/** Code may be longer than other text. */
+function getCodeLimit(segment: PathSegment | undefined): number {
+  if (segment?.key === 'module') return untrustedInputLimits.algorithmChars
+  return segment?.key === 'text' && segment.parent?.key === 'program' ? untrustedInputLimits.programChars : 0
+}
 
 /**
  * Throws a `ScenarioError` if `input` is too deep, has too many values, or has a string or key over `maxChars`. This
@@ -99,7 +102,7 @@ export function assertWithinLimits(
       throw new ScenarioError(path, `more than ${untrustedInputLimits.values} values`, 'fewer')
     }
 
-    const limit = isProgramText(segment) ? Math.max(maxChars, untrustedInputLimits.programChars) : maxChars
+    const limit = Math.max(maxChars, getCodeLimit(segment))
     if (typeof value === 'string' && value.length > limit) {
       throw invalidValueError(formatPropertyPath(path, getPathKeys(segment)), value, `at most ${limit} characters`)
     }

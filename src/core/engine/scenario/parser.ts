@@ -66,8 +66,8 @@ function validateVariants({ variants = [] }: Scenario): void {
     if (seen.has(key)) throw invalidValueError(`variants[${i}].id`, id, 'a unique variant id')
     seen.add(key)
 
-    if (Object.hasOwn(patch, 'codeChange'))
-      throw invalidValueError(`variants[${i}].patch.codeChange`, patch['codeChange'], 'the same code in every variant')
+    const code = ['codeChange', 'module'].find((name) => Object.hasOwn(patch, name))
+    if (code) throw invalidValueError(`variants[${i}].patch.${code}`, patch[code], 'the same code in every variant')
 
     if (Object.hasOwn(patch, 'program')) {
       const expected = 'the same program in every variant (use setting(…) to change its behavior)'

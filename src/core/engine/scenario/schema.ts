@@ -357,7 +357,7 @@ const changedPartSchema = objectSchema({
 })
 
 /** Files and links have their keys in this order, so do not sort the fields by group. */
-const scenarioFields = {
+export const scenarioFields = {
   v: lesson(v.literal(1, '1 (the format version)')),
   id: lesson(idSchema),
   title: lesson(textSchema),
@@ -393,6 +393,8 @@ const scenarioFields = {
   ),
   /** The parts of a built-in protocol's code that a user has changed. See `core/code-change/change.ts`. */
   codeChange: run(v.optional(boundedListSchema(changedPartSchema, MAX_CHANGED_PARTS))),
+  /** The text of a user's module for the library. `protocol` must then be `module`. See `core/code-change/module`. */
+  module: run(v.optional(boundedTextSchema(untrustedInputLimits.algorithmChars))),
   /** The output of real processes. `protocol` must then be `recorded`. `core/recording` validates it. */
   recording: run(v.optional(uncheckedRecordSchema)),
   /** The file of the custom challenge that this run belongs to. `findChallengeForScenario` validates it. */
@@ -473,4 +475,6 @@ export type LearnerGoalCondition = DeepReadonly<v.InferOutput<typeof goalConditi
 export type LearnerGoalSpec = DeepReadonly<v.InferOutput<typeof goalSpecSchema>>
 export type ScenarioVariant = DeepReadonly<v.InferOutput<typeof variantSchema>>
 
+/** The fields that name an algorithm, and have the code that a user has written for it. */
+export type ScenarioCode = Pick<Scenario, 'protocol' | 'codeChange' | 'module'>
 export type CodeChange = NonNullable<Scenario['codeChange']>

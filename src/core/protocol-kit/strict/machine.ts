@@ -92,7 +92,7 @@ function record(action: StatechartAction, context: object, event: StatechartEven
   return { next, effects, raised }
 }
 
-function checkDisk(before: object, after: object): void {
+export function checkDisk(before: object, after: object): void {
   const isCleared = Reflect.get(before, 'disk') !== undefined && Reflect.get(after, 'disk') === undefined
   if (isCleared) throw new TypeError('`undefined` cannot be written to the disk. To clear it, assign `null`.')
 }
@@ -130,7 +130,12 @@ function checkMessage(message: Message | undefined, { idLabels }: Protocol): voi
 }
 
 /** The network silently discards a message to a node that does not exist. A protocol asks for that with the id `''`. */
-function checkReceiver(to: unknown, event: StatechartEvent, { admitsServers }: Protocol, boot: NodeBootInfo): void {
+export function checkReceiver(
+  to: unknown,
+  event: StatechartEvent,
+  { admitsServers }: Pick<Protocol, 'admitsServers'>,
+  boot: NodeBootInfo,
+): void {
   if (to === '') return
 
   // A node that was added during the run is in no list of the boot.

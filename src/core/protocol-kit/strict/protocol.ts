@@ -58,7 +58,7 @@ function toStrictKind(kind: NodeKind, protocol: Protocol): NodeKind {
   const machines = kind.machines as readonly Machine[]
   for (const machine of machines) {
     checkNodeClass(machine.Node)
-    checkStatechart(machine, protocol)
+    checkStatechart(machine, Object.keys(protocol.idLabels?.messages ?? {}), protocol.timers)
   }
 
   const strictMachines = machines.map((machine) => toStrictMachine(machine, protocol))

@@ -1,4 +1,3 @@
-import type { Protocol } from '#core/engine/protocol.ts'
 import { getMethods, ProtocolNode, type Machine, type Method } from '../node.ts'
 import { assertKnown, runAt } from './mistakes.ts'
 
@@ -20,10 +19,13 @@ const REPLACEMENTS: Readonly<Record<string, string>> = {
 }
 
 /** Throws a `ProtocolError` if a machine has something that the simulator would ignore, or cannot run. */
-export function checkStatechart({ id, config, Node }: Machine, protocol: Protocol): void {
+export function checkStatechart(
+  { id, config, Node }: Machine,
+  messages: readonly string[],
+  timers: readonly string[],
+): void {
   const methods = getMethods(Node.prototype)
-  const messages = Object.keys(protocol.idLabels?.messages ?? {})
-  const events = [...messages, ...protocol.timers.map((timer) => `${timer}Timeout`), ...ENGINE_EVENTS]
+  const events = [...messages, ...timers.map((timer) => `${timer}Timeout`), ...ENGINE_EVENTS]
 
   function checkState(state: Config, path: string): void {
     runAt(`The state '${path}'`, () => {

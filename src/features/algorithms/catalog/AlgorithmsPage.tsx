@@ -17,7 +17,12 @@ const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums
 
 export const AlgorithmsPage = () => (
   <div className="site-content">
-    <PageHeading {...getTopLevelPage('algorithms')} />
+    <div className="flex flex-wrap items-center justify-between gap-x-6">
+      <PageHeading {...getTopLevelPage('algorithms')} />
+      <Link href="/write/" className="site-chip mb-4">
+        Write your own
+      </Link>
+    </div>
     <ul className="grid grid-cols-3 gap-4 max-tablet:hidden laptop:grid-cols-6">
       {featured.map((algorithm) => (
         <li key={algorithm.slug}>

@@ -3,26 +3,46 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
 import { runInWorker } from '#ui/browser/workers.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { RulesLabel } from '#ui/stage/RulesLabel.tsx'
 import { openCodeEditor } from '#ui/state/code-editor.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { restoreOriginal } from './apply.ts'
 import { usePredictions } from './ChangesToTry.tsx'
 import { answerLabels } from './changes-to-try.ts'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { getCodeId } from './storage.ts'
-import { useRunProblem } from './problem.ts'
+import { useRunProblem, type CodeProblem } from './problem.ts'
 import './change.css'
 
-/** The strip below the figure of a changed algorithm. It compares the run and the code with the original's. */
+/** The strip below the figure of a user's code. An embed has no editor. */
 export function ChangeBar() {
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
+  return useOffers('original') && !isEmbedded ? <ComparisonBar /> : <FailureBar />
+}
+
+const describeFailure = ({ message }: CodeProblem): string => `The run stops early. ${message}`
+
+function FailureBar() {
+  const problem = useRunProblem()
+  if (!problem) return <RulesLabel />
+
+  return (
+    <section aria-label="Error in the code" className="change-bar" data-failed>
+      <p aria-live="polite">{describeFailure(problem)}</p>
+    </section>
+  )
+}
+
+/** Compares a changed algorithm's run and code with the original's. */
+function ComparisonBar() {
   const workspace = useWorkspace()
   const player = usePlayer()
   const { scenario } = player.run().plan
   const { protocol, codeChange = [] } = scenario
   const comparison = useOriginalRun(scenario)
   const problem = useRunProblem()
-  const prediction = usePredictions()[getCodeId(protocol, codeChange)]
+  const prediction = usePredictions()[getCodeId(scenario)]
   const isPresenting = useUiStore((ui) => ui.isPresenting)
 
   const [difference, setDifference] = useState<readonly PartDifference[]>()
@@ -31,9 +51,7 @@ export function ChangeBar() {
 
   return (
     <section aria-label="Changed code" className="change-bar" data-failed={problem && true}>
-      <p aria-live="polite">
-        {problem ? `The run stops early. ${problem.message}` : (comparison ?? 'The code is changed.')}
-      </p>
+      <p aria-live="polite">{problem ? describeFailure(problem) : (comparison ?? 'The code is changed.')}</p>
       <div>
         {!isPresenting && (
           <button type="button" onClick={() => openCodeEditor(player)}>

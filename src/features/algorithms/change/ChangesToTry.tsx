@@ -38,7 +38,7 @@ export function ChangesToTry({ original }: { original: string }) {
     const text = makeChange(original, change)
     const { protocol, codeChange = [] } = await withCode(scenario, text)
     const parts = await loadDifference(protocol, codeChange)
-    setQuestion({ change, text, codeId: getCodeId(protocol, codeChange), parts })
+    setQuestion({ change, text, codeId: getCodeId({ protocol, codeChange }), parts })
   }
   const predict = ({ change, text, codeId }: Question, answer: Answer) => {
     close()

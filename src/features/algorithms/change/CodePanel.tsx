@@ -3,8 +3,10 @@ import { EditorView, keymap } from '@codemirror/view'
 import { Prec } from '@codemirror/state'
 import { useEffect, useRef, useState } from 'react'
 import { loadCode } from '#content/changeable-registry.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { openExplore } from '#ui/state/actions/inspector.ts'
 import { closeCodeEditor, useCodeEditor } from '#ui/state/code-editor.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
@@ -12,67 +14,93 @@ import { mountCodeMirror, type CodeEditorHandle } from '#features/challenges/edi
 import { applyCode } from './apply.ts'
 import { ChangesToTry } from './ChangesToTry.tsx'
 import { foldingExtension, foldOtherFunctions } from './folding.ts'
-import { toCodeProblem, useRunProblem, type CodeProblem } from './problem.ts'
+import { ModuleBar } from './ModuleBar.tsx'
+import { toCodeProblem, useRejectedCode, useRunProblem, type CodeProblem } from './problem.ts'
 import { searchExtension } from './search.ts'
 import { getCodeId, getDraftItem } from './storage.ts'
 import './change.css'
 
 interface Code {
   readonly id: string
-  readonly original: string
+  /** A module has no original. */
+  readonly original: string | undefined
   /** The code that the shown run has. */
   readonly running: string
 }
 
-/** The Algorithm tab while the user edits the code, or runs a change. */
+async function loadEditorCode({ scenario, protocol }: RunPlan): Promise<Code> {
+  const original = protocol.module ? undefined : await loadCode({ protocol: scenario.protocol })
+  return { id: getCodeId(scenario), original, running: await loadCode(scenario) }
+}
+
+/** The Algorithm tab while the user edits the code, or runs a change or a module. */
 export function CodePanel() {
-  const { protocol, codeChange } = usePlayer().run().plan.scenario
-  const id = getCodeId(protocol, codeChange)
+  const player = usePlayer()
+  const { plan } = player.run()
+  const id = getCodeId(plan.scenario)
   const [code, setCode] = useState<Code>()
 
-  const load = useStableCallback(() => Promise.all([loadCode({ protocol }), loadCode({ protocol, codeChange })]))
+  const load = useStableCallback(() => loadEditorCode(plan))
   useEffect(() => {
     let isCurrent = true
-    void load().then(([original, running]) => isCurrent && setCode({ id, original, running }))
+    void load().then((loaded) => isCurrent && setCode(loaded))
     return () => void (isCurrent = false)
-  }, [id, load])
+  }, [player, id, load])
 
   return (
     <section aria-label="Code" className="code-panel">
-      {code?.id === id && <Editor key={id} {...code} />}
+      {code && <Editor code={code} />}
     </section>
   )
 }
 
-function Editor({ id, original, running }: Code) {
-  const workspace = useWorkspace()
-  const draft = getDraftItem(id)
-  const [text, setText] = useState(() => draft.read() ?? running)
-  const isDraft = text !== running
+/** Returns the editor's text, and the text that it was opened with. Other code reopens it only if the text differs. */
+function useEditorText(code: Code) {
+  const draft = getDraftItem(code.id)
+  const read = () => draft.read() ?? code.running
+  const [text, setText] = useState(read)
+  const [opened, setOpened] = useState({ text })
 
-  const [applyProblem, setApplyProblem] = useState<CodeProblem>()
-  const runProblem = useRunProblem()
-  const problem = isDraft ? applyProblem : runProblem
+  const [shownCode, setShownCode] = useState(code)
+  if (code !== shownCode) {
+    setShownCode(code)
+    setText(read())
+    if (read() !== text) setOpened({ text: read() })
+  }
 
   const onChange = (typed: string) => {
     setText(typed)
-    setApplyProblem(undefined)
-    draft.write(typed === running ? undefined : typed)
+    draft.write(typed === code.running ? undefined : typed)
   }
+  return { text, opened, onChange }
+}
+
+function Editor({ code }: { code: Code }) {
+  const { id, original, running } = code
+  const workspace = useWorkspace()
+  const { text, opened, onChange } = useEditorText(code)
+  const isDraft = text !== running
+
+  const applyProblem = useRejectedCode((rejected) => (rejected.text === text ? rejected.problem : undefined))
+  const runProblem = useRunProblem()
+  const problem = isDraft ? applyProblem : runProblem
+
   const apply = async () => {
     if (!isDraft) return
     try {
       await applyCode(workspace, text)
+      const draft = getDraftItem(id)
       if (draft.read() === text) draft.write(undefined)
     } catch (error) {
-      if (!isAbortError(error)) setApplyProblem(toCodeProblem(error, workspace.player.run().plan))
+      if (isAbortError(error)) return
+      useRejectedCode.setState({ text, problem: toCodeProblem(error, workspace.player.run().plan) })
     }
   }
-  const { host, editor } = useCodeMirror({ text, original, problem, onChange, onApply: () => void apply() })
+  const { host, editor } = useCodeMirror({ opened, original, problem, onChange, onApply: () => void apply() })
 
   return (
     <>
-      <ChangesToTry original={original} />
+      {original === undefined ? <ModuleBar text={text} /> : <ChangesToTry original={original} />}
       <div ref={host} translate="no" className="code-panel-text" />
       <p role="alert" className="code-panel-problem">
         {problem?.message}
@@ -81,6 +109,7 @@ function Editor({ id, original, running }: Code) {
         {running === original && <Button onClick={closeCodeEditor}>Show pseudocode</Button>}
         <Button onClick={() => editor.current?.run(openSearchPanel)}>Find</Button>
         {isDraft && <Button onClick={() => editor.current?.replace(running)}>Discard edits</Button>}
+        {!isDraft && original === undefined && <Button onClick={() => openExplore()}>Explore</Button>}
         <Button variant="filled" className="ms-auto" disabled={!isDraft} onClick={() => void apply()}>
           Apply and run
         </Button>
@@ -90,9 +119,9 @@ function Editor({ id, original, running }: Code) {
 }
 
 interface CodeMirrorOptions {
-  /** The text to start with. */
-  readonly text: string
-  readonly original: string
+  /** The text to start with. A new object resets the cursor and the editor's undo history. */
+  readonly opened: { readonly text: string }
+  readonly original: string | undefined
   readonly problem: CodeProblem | undefined
   readonly onChange: (text: string) => void
   readonly onApply: () => void
@@ -101,7 +130,7 @@ interface CodeMirrorOptions {
 function useCodeMirror(options: CodeMirrorOptions) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<CodeEditorHandle>(undefined)
-  const [{ text, original }] = useState(options)
+  const { opened, original } = options
   const onChange = useStableCallback(options.onChange)
   const onApply = useStableCallback(() => {
     options.onApply()
@@ -116,11 +145,11 @@ function useCodeMirror(options: CodeMirrorOptions) {
       keymap.of([{ key: 'Mod-Enter', run: onApply }]),
       Prec.high(EditorView.contentAttributes.of({ 'aria-label': 'Algorithm code' })),
     ]
-    const mounted = mountCodeMirror(host.current, text, { onChange, extensions })
-    mounted.dispatch(foldOtherFunctions(text, original, useCodeEditor.getState().functions))
+    const mounted = mountCodeMirror(host.current, opened.text, { onChange, extensions })
+    if (original) mounted.dispatch(foldOtherFunctions(opened.text, original, useCodeEditor.getState().functions))
     editor.current = mounted
     return mounted.destroy
-  }, [text, original, onChange, onApply])
+  }, [opened, original, onChange, onApply])
 
   const { line, message = '' } = options.problem ?? {}
   useEffect(() => {

@@ -1,13 +1,17 @@
 import { loadCode, withCode } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import { offers } from '#core/engine/capabilities.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { Scenario, ScenarioCode } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
 import { showRunWithNewSetup, switchShownRun } from '#runtime/player/edits.ts'
 import { getRerunEndMs } from '#runtime/player/player.ts'
 import { getShownRunEntry, replaceRunListEntry } from '#runtime/player/run-list.ts'
 import { extendShownRunPastScript, seekToTime } from '#runtime/player/session.ts'
-import { closeExplore, openExplore } from '#ui/state/actions/inspector.ts'
+import type { Run } from '#runtime/run.ts'
+import { matchesPage } from '#ui/browser/page-scale.ts'
+import { closeExplore, openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { closeCodeEditor } from '#ui/state/code-editor.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
@@ -15,14 +19,29 @@ import { simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { findOwnRun } from '#features/simulator/explore/witness-runs.ts'
+import { askForConsent } from './consent.tsx'
 import { toCodeProblem } from './problem.ts'
-import { approveCode, getCodeId } from './storage.ts'
+import { approveCode, getCodeId, rememberAppliedCode } from './storage.ts'
 
-/** The code has no switches, so it would ignore them. */
+const isRuleSwitch = (entry: Intervention): boolean => entry.do === 'set' && entry.rule !== undefined
+
+/** A change has no switches, and an edited module may have other ones. */
 const withAllRulesOn = (scenario: Scenario): Scenario => ({
   ...omit(scenario, 'rulesOff'),
-  script: scenario.script.filter((entry) => entry.do !== 'set' || entry.rule === undefined),
+  script: scenario.script.filter((entry) => !isRuleSwitch(entry)),
 })
+
+/** Simulates the run of `plan` with `text` as its code. Rejects if the code or the run fails. */
+async function simulateWithCode(plan: RunPlan, text: string): Promise<Run> {
+  const scenario = await withCode({ ...withAllRulesOn(plan.scenario), endMs: getRerunEndMs(plan, plan.scenario) }, text)
+  approveCode(getCodeId(scenario))
+
+  const authored = await withCode(withAllRulesOn(plan.authored), text)
+  const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored, plan.budget)
+  await simulateRunWithProgress(run)
+  if (run.timeline.codeError) throw run.timeline.codeError
+  return run
+}
 
 /**
  * Plays the user's run again with `text` as the algorithm's code, as one undo step, and explores a change. If the code or
@@ -33,13 +52,9 @@ export async function applyCode({ player, origin }: Workspace, text: string): Pr
   const own = findOwnRun(player)
   const { plan } = own?.run ?? player.run()
 
-  const scenario = await withCode({ ...withAllRulesOn(plan.scenario), endMs: getRerunEndMs(plan, plan.scenario) }, text)
-  if (scenario.codeChange) approveCode(getCodeId(scenario.protocol, scenario.codeChange))
-
-  const authored = await withCode(withAllRulesOn(plan.authored), text)
-  const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored, plan.budget)
-  await simulateRunWithProgress(run)
-  if (run.timeline.codeError) throw run.timeline.codeError
+  const run = await simulateWithCode(plan, text)
+  const { scenario, authored, protocol } = run.plan
+  if (offers(protocol, 'ownCode')) rememberAppliedCode(scenario, plan.scenario)
 
   const session = player.session()
   const ownSession = switchShownRun(
@@ -51,17 +66,18 @@ export async function applyCode({ player, origin }: Workspace, text: string): Pr
   // Links and saved work store a run as edits of a scenario with the same code.
   const source = { origin: authored, isPreset: false, variant: undefined }
   const entry = omit(getShownRunEntry(rerun), 'source')
-  const hasOriginCode = isSameJsonValue(origin.codeChange, scenario.codeChange)
+  const hasOriginCode = getCodeId(origin) === getCodeId(scenario)
   const next = replaceRunListEntry(rerun, hasOriginCode ? entry : { ...entry, source, variant: undefined })
 
   closeExplore()
   player.setSession(seekToTime(next, getOpeningTime(scenario)), true)
 
-  const hadRuleOff = Boolean(plan.scenario.rulesOff?.length) || scenario.script.length < plan.scenario.script.length
-  if (hadRuleOff)
-    useUiStore.getState().showToast({ text: 'All safety rules are on again, because the code has no switches.' })
+  const hadRuleOff = Boolean(plan.scenario.rulesOff?.length) || plan.script.some(isRuleSwitch)
+  if (hadRuleOff) useUiStore.getState().showToast({ text: 'All safety rules are on again.' })
 
-  if (scenario.codeChange) openExplore()
+  if (offers(protocol, 'original')) openExplore()
+  // On a narrow screen, the editor covers the run.
+  else if (!matchesPage(WIDE_SCREEN_QUERY)) useUiStore.setState({ isInspectorOpen: false })
 }
 
 /** Like `applyCode`, but shows a failure in a toast. Returns true if the code runs. */
@@ -73,6 +89,16 @@ export async function tryApplyCode(workspace: Workspace, text: string): Promise<
     const { plan } = workspace.player.run()
     if (!isAbortError(error)) useUiStore.getState().showToast({ text: toCodeProblem(error, plan).message })
     return false
+  }
+}
+
+/** Applies a change from an earlier visit. The user is asked first if the original has changed since. */
+export async function applyStoredChange(workspace: Workspace, code: ScenarioCode): Promise<void> {
+  try {
+    await askForConsent(code)
+    await tryApplyCode(workspace, await loadCode(code))
+  } catch (error) {
+    if (!isAbortError(error)) useUiStore.getState().showToast({ text: toCodeProblem(error).message })
   }
 }
 

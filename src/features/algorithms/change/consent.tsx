@@ -1,46 +1,72 @@
+import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { loadCode } from '#content/changeable-registry.ts'
+import { loadCode, loadOutdatedParts } from '#content/changeable-registry.ts'
 import { loadProtocolById } from '#content/protocol-registry.ts'
 import { OutdatedChangeError } from '#core/code-change/error.ts'
-import type { CodeChange } from '#core/engine/scenario/schema.ts'
+import type { CodeChange, ScenarioCode } from '#core/engine/scenario/schema.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { approveCode, getCodeId, isCodeApproved } from './storage.ts'
 import '#ui/theme.css'
 
-/** The open questions by code id. A lecture loads the same change several times at once. */
+/** The open questions by code id. A lecture loads the same code several times at once. */
 const pending = new Map<string, Promise<void>>()
 
-/** Shows a change that the user has not written or approved. Rejects with an `AbortError` unless the user agrees to run it. */
-export function askForConsent(protocolId: string, change: CodeChange): Promise<void> {
-  const codeId = getCodeId(protocolId, change)
-  const question = pending.get(codeId) ?? ask(protocolId, change, codeId).finally(() => pending.delete(codeId))
+/** Shows code that the user has not written or approved. Rejects with an `AbortError` unless the user agrees to run it. */
+export function askForConsent(code: ScenarioCode): Promise<void> {
+  const codeId = getCodeId(code)
+  const question = pending.get(codeId) ?? ask(code, codeId).finally(() => pending.delete(codeId))
   pending.set(codeId, question)
   return question
 }
 
-async function ask(protocolId: string, change: CodeChange, codeId: string): Promise<void> {
-  const outdated = await findOutdatedParts(protocolId, change)
-  if (!outdated && isCodeApproved(codeId)) return
+async function ask({ protocol, codeChange = [], module }: ScenarioCode, codeId: string): Promise<void> {
+  const isApproved = isCodeApproved(codeId)
+  const answer =
+    module === undefined ? askAboutChange(protocol, codeChange, isApproved) : askAboutModule(module, isApproved)
+  if (!(await answer)) throw new DOMException('The user has not agreed to run the code.', 'AbortError')
 
-  const { title } = await loadProtocolById(protocolId)
-  const parts = outdated ?? (await loadDifference(protocolId, change))
-
-  // The first page opens its link before the app is rendered, so the dialog has its own root.
-  const host = document.body.appendChild(document.createElement('div'))
-  const root = createRoot(host)
-  const agrees = await new Promise<boolean>((resolve) => {
-    const Dialog = outdated ? OutdatedDialog : ConsentDialog
-    root.render(<Dialog algorithm={title} parts={parts} onAnswer={resolve} />)
-  })
-  root.unmount()
-  host.remove()
-
-  if (!agrees) throw new DOMException('The user has not agreed to run the change.', 'AbortError')
   approveCode(codeId)
 }
 
-async function findOutdatedParts(protocol: string, codeChange: CodeChange) {
+const askAboutModule = async (text: string, isApproved: boolean): Promise<boolean> =>
+  isApproved || showDialog((onAnswer) => <ModuleDialog text={text} onAnswer={onAnswer} />)
+
+/** The ids of the changes that the user has agreed to in this tab. An older approval may be for another original. */
+const confirmedInTab = new Set<string>()
+
+async function askAboutChange(protocol: string, codeChange: CodeChange, isApproved: boolean): Promise<boolean> {
+  const codeId = getCodeId({ protocol, codeChange })
+  const outdated = (await loadOutdatedParts(protocol, codeChange)).map(({ name }) => name)
+  if (outdated.length > 0 ? confirmedInTab.has(codeId) : isApproved) return true
+
+  const { title } = await loadProtocolById(protocol)
+  const gone = await findRemovedParts(protocol, codeChange)
+  if (gone) return showDialog((onAnswer) => <RemovedPartsDialog algorithm={title} parts={gone} onAnswer={onAnswer} />)
+
+  const parts = await loadDifference(protocol, codeChange)
+  const agrees = await showDialog((onAnswer) => (
+    <ConsentDialog algorithm={title} parts={parts} outdated={outdated} onAnswer={onAnswer} />
+  ))
+  if (agrees) confirmedInTab.add(codeId)
+  return agrees
+}
+
+type OnAnswer = (agrees: boolean) => void
+
+/** The first page opens its link before the app is rendered, so the dialog has its own root. */
+async function showDialog(render: (onAnswer: OnAnswer) => ReactNode): Promise<boolean> {
+  const host = document.body.appendChild(document.createElement('div'))
+  const root = createRoot(host)
+  const agrees = await new Promise<boolean>((resolve) => root.render(render(resolve)))
+
+  root.unmount()
+  host.remove()
+  return agrees
+}
+
+async function findRemovedParts(protocol: string, codeChange: CodeChange) {
   try {
     await loadCode({ protocol, codeChange })
     return undefined
@@ -53,31 +79,54 @@ async function findOutdatedParts(protocol: string, codeChange: CodeChange) {
 interface DialogProps {
   readonly algorithm: string
   readonly parts: readonly PartDifference[]
-  readonly onAnswer: (agrees: boolean) => void
+  readonly onAnswer: OnAnswer
 }
 
-const ConsentDialog = ({ algorithm, parts, onAnswer }: DialogProps) => (
+const AnswerButtons = ({ label, onAnswer }: { label: string; onAnswer: OnAnswer }) => (
+  <>
+    <Button onClick={() => onAnswer(false)}>Cancel</Button>
+    <Button variant="filled" onClick={() => onAnswer(true)}>
+      {label}
+    </Button>
+  </>
+)
+
+/** The dialog cannot name the algorithm, because only running the module gives its title. */
+const ModuleDialog = ({ text, onAnswer }: { text: string; onAnswer: OnAnswer }) => (
   <DifferenceDialog
-    title={`Run this change of ${algorithm}?`}
-    parts={parts}
+    title="Run this user-created algorithm?"
+    parts={[{ name: 'The code', original: text, changed: text }]}
     onClose={() => onAnswer(false)}
-    buttons={
-      <>
-        <Button onClick={() => onAnswer(false)}>Cancel</Button>
-        <Button variant="filled" onClick={() => onAnswer(true)}>
-          Run the change
-        </Button>
-      </>
-    }
+    buttons={<AnswerButtons label="Run the algorithm" onAnswer={onAnswer} />}
   >
     <p>
-      This link or file changes the algorithm’s code. It removes the lines marked −, and adds the lines marked +. The
-      code runs only in the simulator, and cannot access this page or your data.
+      This algorithm is not part of Faultline. Its name and its guarantees are its author’s. The code runs only in the
+      simulator, and cannot access this page or your data.
     </p>
   </DifferenceDialog>
 )
 
-const OutdatedDialog = ({ algorithm, parts, onAnswer }: DialogProps) => (
+const ConsentDialog = ({ algorithm, parts, outdated, onAnswer }: DialogProps & { outdated: readonly string[] }) => (
+  <DifferenceDialog
+    title={`Run this change of ${algorithm}?`}
+    parts={parts}
+    onClose={() => onAnswer(false)}
+    buttons={<AnswerButtons label="Run the change" onAnswer={onAnswer} />}
+  >
+    {outdated.length > 0 && (
+      <p>
+        <b>{`The original of ${joinWithAnd(outdated)} has changed since this change was made.`}</b> The change replaces
+        today’s version, so some of the differences below may not be intended.
+      </p>
+    )}
+    <p>
+      The change removes the lines marked − from the algorithm’s code, and adds the lines marked +. The code runs only
+      in the simulator, and cannot access this page or your data.
+    </p>
+  </DifferenceDialog>
+)
+
+const RemovedPartsDialog = ({ algorithm, parts, onAnswer }: DialogProps) => (
   <DifferenceDialog
     title={`This change was written for another version of ${algorithm}`}
     parts={parts}
@@ -89,8 +138,8 @@ const OutdatedDialog = ({ algorithm, parts, onAnswer }: DialogProps) => (
     }
   >
     <p>
-      The original of these parts has changed since, so the change cannot run. The lines marked − are only in today’s
-      original, and the lines marked + are only in the change. To try it, make it again with <b>Edit code</b>.
+      Today’s original no longer has these parts, so the change cannot run. To try it, make it again with{' '}
+      <b>Edit code</b>.
     </p>
   </DifferenceDialog>
 )

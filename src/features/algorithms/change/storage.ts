@@ -1,13 +1,17 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import type { CodeChange } from '#core/engine/scenario/schema.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import * as v from 'valibot'
+import { scenarioFields, type Scenario, type ScenarioCode } from '#core/engine/scenario/schema.ts'
+import { pick } from '#lib/omit.ts'
+import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
 import { workStorageItem } from '#ui/state/work-storage.ts'
 
-/** Identifies an algorithm's code. The hash is cryptographic, so that a link cannot imitate an approved change. */
-export function getCodeId(protocolId: string, change: CodeChange = []): string {
-  const parts = change.map(({ name, hash, after, text }) => [name, hash, after, text])
-  return bytesToHex(sha256(utf8ToBytes(JSON.stringify([protocolId, parts])))).slice(0, 32)
+/** Identifies an algorithm's code. The hash is cryptographic, so that a link cannot imitate approved code. */
+export function getCodeId({ protocol, codeChange = [], module }: ScenarioCode): string {
+  const parts = codeChange.map(({ name, hash, after, text }) => [name, hash, after, text])
+  const code = module === undefined ? [protocol, parts] : [protocol, parts, module]
+  return bytesToHex(sha256(utf8ToBytes(JSON.stringify(code)))).slice(0, 32)
 }
 
 const MAX_STORED_APPROVALS = 500
@@ -29,3 +33,30 @@ export function approveCode(codeId: string): void {
 /** Returns the storage of the text that the user has typed, but not applied, while the code `codeId` was running. */
 export const getDraftItem = (codeId: string) =>
   workStorageItem('localStorage', `faultline.code-draft.${codeId}`, 'text')
+
+const MAX_APPLIED_CODES = 20
+
+const storedFields = ['title', 'protocol', 'codeChange', 'module'] as const
+const appliedCodeSchema = v.object({ ...pick(scenarioFields, storedFields), savedAt: v.number() })
+
+type AppliedCode = ScenarioCode & { readonly title: string; readonly savedAt: number }
+
+/** Returns the user's changes of a protocol, or the user's modules, latest first. */
+export function listAppliedCode(protocolId: string): readonly AppliedCode[] {
+  const stored = tryParseJson(getAppliedCodeItem(protocolId).read())
+  return Array.isArray(stored) ? stored.filter((entry) => v.is(appliedCodeSchema, entry)) : []
+}
+
+/** Ends the title of the empty module that runs in place of one that does not load. */
+export const NOT_RUNNING = '(not running)'
+
+/** Stores a scenario's code. It replaces the version that it is an edit of, unless the user has changed its title. */
+export function rememberAppliedCode(scenario: Scenario, edited?: Scenario): void {
+  const isNewVersion = edited && (edited.title === scenario.title || edited.title.endsWith(NOT_RUNNING))
+  const replaced = isNewVersion ? [scenario, edited] : [scenario]
+  const replacedIds = new Set(replaced.map(getCodeId))
+  const others = listAppliedCode(scenario.protocol).filter((code) => !replacedIds.has(getCodeId(code)))
+
+  const latest = { ...pick(scenario, storedFields), savedAt: Date.now() }
+  getAppliedCodeItem(scenario.protocol).write(JSON.stringify([latest, ...others].slice(0, MAX_APPLIED_CODES)))
+}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
-import { getReadOnlyReason } from '#ui/state/selectors/read-only-recording.ts'
+import { getReadOnlyReason } from '#ui/state/selectors/capabilities.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import '#ui/stage/tools/tools.css'
 

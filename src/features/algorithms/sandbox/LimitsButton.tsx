@@ -1,6 +1,6 @@
 import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useIsCodeChanged, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
 import { useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
 
@@ -10,8 +10,8 @@ export function LimitsButton() {
   const sandbox = useAlgorithmSandbox()
   const showsLimits = useShowsLimits()
   const hasQuestion = usePlayerSelector(() => getUnansweredQuestions(player.run().plan, player.session()).length > 0)
-  const isChanged = useIsCodeChanged()
-  if (!sandbox || isChanged || showsLimits || hasQuestion) return null
+  const isExplained = useOffers('explanations')
+  if (!sandbox || !isExplained || showsLimits || hasQuestion) return null
 
   return (
     <Button variant="link" className="caption-link limits-button" onClick={() => openLimits(player)}>

@@ -1,5 +1,4 @@
 import { useEffect } from 'react'
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import { countUnjoinedServers } from '#content/sandbox-kit/membership.ts'
 import { isPlayheadAtStepLimit } from '#runtime/player/session.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -11,8 +10,8 @@ import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { ResetButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsCodeChanged, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+import { useOffers, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useAlgorithm, useClusterChoices, type ClusterChoices } from './useAlgorithmSandbox.ts'
 import { useSandboxActions, useSandboxReset } from './useSandboxActions.ts'
 
 const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./SandboxMenus.tsx'), 'ClusterMenu')
@@ -20,9 +19,9 @@ const ClusterMenu = lazyComponent<'ClusterMenu', MenuProps>(() => import('./Sand
 export function SandboxSubtitle() {
   const { subtitle } = useWorkspace().origin
   const algorithm = useAlgorithm()
-  const isChanged = useIsCodeChanged()
+  const isExplained = useOffers('explanations')
   return (
-    !isChanged && (
+    isExplained && (
       <span className={subtitle ? 'max-tablet:hidden' : 'max-laptop:hidden'}>{subtitle ?? algorithm?.summary}</span>
     )
   )
@@ -30,11 +29,11 @@ export function SandboxSubtitle() {
 
 /** The title bar's controls for a sandbox: the cluster, or on a narrow screen the button for the pseudocode. */
 export function SandboxControls() {
-  const sandbox = useAlgorithmSandbox()
+  const sandbox = useClusterChoices()
   return sandbox && <Controls sandbox={sandbox} />
 }
 
-function Controls({ sandbox }: { sandbox: AlgorithmSandbox }) {
+function Controls({ sandbox }: { sandbox: ClusterChoices }) {
   const { serverCount, formatSize, restart } = useSandboxActions(sandbox)
   const unjoined = usePlayerSelector((player) => countUnjoinedServers(player.run().plan, player.world()))
   const isPanelOpen = useUiStore((ui) => ui.isInspectorOpen)

@@ -1,5 +1,4 @@
 import { Separator } from 'react-aria-components'
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
 import {
   supportsMembershipChanges,
   getMembershipActions,
@@ -16,7 +15,7 @@ import { DropdownMenuGroup, DropdownMenuItem, PopoverMenu } from '#ui/components
 import { type MenuProps } from '#ui/components/MenuButton.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { useAlgorithm, useAlgorithmSandbox } from './useAlgorithmSandbox.ts'
+import { useAlgorithm, useAlgorithmSandbox, useClusterChoices, type ClusterChoices } from './useAlgorithmSandbox.ts'
 import { useSandboxActions } from './useSandboxActions.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
@@ -44,7 +43,7 @@ export function FamilyMenu(props: MenuProps) {
 }
 
 export function ClusterMenu(props: MenuProps) {
-  const sandbox = useAlgorithmSandbox()
+  const sandbox = useClusterChoices()
   return (
     <PopoverMenu label="Cluster" {...props}>
       {sandbox && <ClusterItems sandbox={sandbox} />}
@@ -52,7 +51,7 @@ export function ClusterMenu(props: MenuProps) {
   )
 }
 
-export function ClusterItems({ sandbox }: { sandbox: AlgorithmSandbox }) {
+export function ClusterItems({ sandbox }: { sandbox: ClusterChoices }) {
   const { serverCount, formatSize, sizes, topology, setTopology } = useSandboxActions(sandbox)
   const canChangeLive = supportsMembershipChanges(usePlayer().run().plan)
   return (
@@ -93,11 +92,12 @@ export function useRelatedPages(): readonly { readonly title: string; readonly p
   ]
 }
 
-export function RelatedItems({ sandbox }: { sandbox: AlgorithmSandbox }) {
+export function RelatedItems() {
+  const source = useAlgorithmSandbox()?.source
   const name = useAlgorithm()?.name
   const pages = useRelatedPages()
   return (
-    <DropdownMenuGroup title={`${name} · ${sandbox.source}`}>
+    <DropdownMenuGroup title={`${name} · ${source}`}>
       {pages.map(({ title, path }) => (
         <DropdownMenuItem key={path} title={title} onAction={() => navigate(path)} />
       ))}

@@ -4,6 +4,7 @@ import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { ToolMenuButton } from '#ui/stage/tools/ToolButton.tsx'
+import { useIsCodeEditorShown } from '#ui/state/code-editor.ts'
 import { useHasPresentationLayout } from '#ui/state/theme.ts'
 import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { sendSandboxRequest } from './requests.ts'
@@ -74,7 +75,10 @@ function useMaxButtons(): number {
   const isSlide = useHasPresentationLayout()
   const isTight = useMediaQuery('(max-width: 374px), (min-width: 560px) and (max-width: 1099px)')
   const isRoomy = useMediaQuery('(min-width: 1360px)')
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isBesideEditor = useIsCodeEditorShown() && isWide && !isSlide
 
+  if (isBesideEditor) return 2
   if (isSlide || isTight) return 3
   return isRoomy ? 5 : 4
 }

@@ -3,7 +3,7 @@ import { getAlgorithmPath } from '#content/algorithms.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { useIsCodeChanged, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { recordStepDone } from '#features/course/path/storage.ts'
 import { usePausePointDrafts } from '#features/teach/pause-points/store.ts'
@@ -30,12 +30,13 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
   const isWritingDemo = usePausePointDrafts().length > 0
 
   // The tasks and limits describe the original, and the code needs their space.
-  const isChanged = useIsCodeChanged()
+  const isExplained = useOffers('explanations')
   const isEditing = useIsCodeEditorShown()
 
+  if (!isExplained) return null
   // An empty element keeps the row's height while the tasks load.
   if (!sandbox) return <div />
-  if (isChanged || (isEditing && !showsLimits)) return null
+  if (isEditing && !showsLimits) return null
   if (showsLimits) return <LimitList key={key} {...{ sandbox, isCompact }} />
   if (isDemo || isSharedDemo || isWritingDemo) return null
   // A shared run opens on its result. On a phone, the caption takes the row that the prerendered page has reserved.

@@ -79,6 +79,6 @@ it('a link, a restart and another size each have the opening once', async () => 
   const linked = await openLinkedWorkspace(await createWorkspaceLink(workspace))
   expect(linked.player.run().plan.script).toEqual(player.run().plan.script)
   expect((await restartSandbox(player)).player.run().plan.script).toEqual(opening)
-  const { script } = (await switchSandboxCluster(player, 'bully-3')).player.run().plan
+  const { script } = (await switchSandboxCluster(player, 3)).player.run().plan
   expect(script).toMatchObject([{ do: 'crash', node: 'n3' }, { do: 'op' }, { do: 'restart', node: 'n3' }])
 })

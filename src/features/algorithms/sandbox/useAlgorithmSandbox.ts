@@ -23,6 +23,18 @@ export function useAlgorithmSandbox(): AlgorithmSandbox | undefined {
   return getPreloadedSandbox(key)
 }
 
+export type ClusterChoices = Pick<AlgorithmSandbox, 'sizes'> &
+  Partial<Pick<AlgorithmSandbox, 'setup' | 'topologies' | 'counted' | 'sizeLabel'>>
+
+const moduleChoices: ClusterChoices = { sizes: [2, 3, 4, 5, 6, 7] }
+
+/** Returns the clusters with which the shown sandbox can restart. */
+export function useClusterChoices(): ClusterChoices | undefined {
+  const sandbox = useAlgorithmSandbox()
+  const { scenario } = usePlayer().run().plan
+  return scenario.module && scenario.sandbox ? moduleChoices : sandbox
+}
+
 /** Returns the one-click requests that the shown sandbox can send now. */
 export function useSandboxRequests(): readonly SandboxRequest[] {
   const player = usePlayer()

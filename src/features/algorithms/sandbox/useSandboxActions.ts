@@ -1,6 +1,5 @@
 import { countWithNoun } from '#lib/format-text.ts'
 import type { AlgorithmSandbox, SandboxTopology } from '#content/sandbox-kit/definition.ts'
-import { getSandboxScenarioId } from '#content/sandbox-registry.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -8,9 +7,11 @@ import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
 import type { Player } from '#runtime/player/player.ts'
+import type { ClusterChoices } from './useAlgorithmSandbox.ts'
 import { queueRestart } from './restart-queue.ts'
 import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
 import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
 import { trackSettingChanges } from '#ui/state/actions/settings.ts'
@@ -37,6 +38,11 @@ async function replaceSandbox(
   const outcome = await loading.catch((error: unknown) => error)
   if (outcome instanceof ScenarioError) {
     showToast({ text: describeSetupError(outcome, current.player.run().plan.protocol) })
+    return current
+  }
+  // A user's code may fail to start in another cluster.
+  if (outcome instanceof ProtocolError) {
+    showToast({ text: outcome.message })
     return current
   }
 
@@ -74,19 +80,16 @@ export function useSandboxReset(): () => void {
 }
 
 /** Returns the actions that replace the shown sandbox with a new run. */
-export function useSandboxActions({ sizes, setup, topologies, counted }: AlgorithmSandbox) {
+export function useSandboxActions({ sizes, setup, topologies, counted }: ClusterChoices) {
   const { player } = useWorkspace()
   const open = useSandboxReplacer()
   const serverCount = usePlayerSelector(() => player.world().nodes.filter(({ client }) => !client).length)
-  const { id, sandbox: slug = '' } = player.run().plan.scenario
+  const { id } = player.run().plan.scenario
   const topology = topologies?.find((name) => id.endsWith(`-${name}`))
-  const countServers = (size: number) => toNodeSpecs('n', setup(size).nodes).length
+  const countServers = (size: number) => toNodeSpecs('n', setup?.(size).nodes ?? size).length
   const formatSize = (servers: number) => formatClusterSize(servers, counted)
   const resize = (size: number) =>
-    open(
-      (shown) => switchSandboxCluster(shown, getSandboxScenarioId(slug, size, topology)),
-      `Restarted with ${formatSize(countServers(size))}.`,
-    )
+    open((shown) => switchSandboxCluster(shown, size, topology), `Restarted with ${formatSize(countServers(size))}.`)
   const nearest = sizes.find((size) => countServers(size) >= serverCount) ?? Math.max(...sizes)
   return {
     serverCount,
@@ -94,8 +97,7 @@ export function useSandboxActions({ sizes, setup, topologies, counted }: Algorit
     topology,
     resize,
     sizes: sizes.map((size) => ({ servers: countServers(size), open: () => resize(size) })),
-    setTopology: (shape: SandboxTopology) =>
-      open((shown) => switchSandboxCluster(shown, getSandboxScenarioId(slug, nearest, shape))),
+    setTopology: (shape: SandboxTopology) => open((shown) => switchSandboxCluster(shown, nearest, shape)),
     restart: () => open(restartSandbox),
   }
 }

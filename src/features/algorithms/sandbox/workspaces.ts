@@ -1,14 +1,23 @@
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { convertToSandbox, getCurrentSandboxId, getOutageSandboxId } from '#content/sandbox-registry.ts'
+import type { SandboxTopology } from '#content/sandbox-kit/definition.ts'
+import {
+  convertToSandbox,
+  getCurrentSandboxId,
+  getOutageSandboxId,
+  getSandboxScenarioId,
+} from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
+import { offers } from '#core/engine/capabilities.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { createPlayer, type Player } from '#runtime/player/player.ts'
 import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
 import { openInspector } from '#ui/state/actions/inspector.ts'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
-import { removeUnusedNodes } from '#features/simulator/setup/edits/nodes.ts'
+import { removeUnusedNodes, setServerCount } from '#features/simulator/setup/edits/nodes.ts'
 import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
 import { openSandboxFromUrl, preloadAlgorithmSandbox } from './route.ts'
 
@@ -21,28 +30,38 @@ export async function openSandboxOnSetupTab(): Promise<Workspace> {
   return workspace
 }
 
-/** Opens `scenario`, running, as the user's version of the built-in sandbox `origin`. */
-async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspace> {
+/** Opens `scenario`, running, as the user's version of `origin`: a built-in sandbox, or a module's own cluster. */
+export async function openSandbox(origin: Scenario, scenario = origin): Promise<Workspace> {
   const slug = origin.sandbox ?? ''
-  const [protocol, standard] = await Promise.all([loadProtocolFor(scenario), loadScenario(slug)])
-  if (JSON.stringify(scenario) === JSON.stringify(standard)) return openSandboxFromUrl(slug)
+  const protocol = await loadProtocolFor(scenario)
+  const isPreset = !offers(protocol, 'ownCode')
+  if (isPreset && hasSameJsonText(scenario, await loadScenario(slug))) return openSandboxFromUrl(slug)
+
   const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: getOpeningTime(scenario) })
   player.play()
 
   const { codeChange } = scenario
-  return { origin: codeChange ? { ...origin, codeChange } : origin, isPreset: !codeChange, protocol, player }
+  return { origin: codeChange ? { ...origin, codeChange } : origin, isPreset, protocol, player }
 }
 
-/** Loads the built-in sandbox that the shown run is based on. */
-function loadBuiltInSandbox(player: Player): Promise<Scenario> {
-  const { id, sandbox = '' } = player.run().plan.scenario
+async function loadModuleCluster(text: string, servers: number): Promise<Scenario> {
+  const { withModule } = await import('#content/changeable-registry.ts')
+  return setServerCount(await withModule(text), servers)
+}
+
+/** Loads the sandbox that the shown run is based on. */
+function loadBaseSandbox(player: Player): Promise<Scenario> {
+  const { scenario, authored } = player.run().plan
+  const { id, sandbox = '', module } = scenario
+  if (module) return loadModuleCluster(module, toNodeSpecs('n', authored.nodes).length)
+
   return loadScenario(id.startsWith(`${sandbox}-`) ? id : sandbox).catch(() => loadScenario(sandbox))
 }
 
 /** Loads the same sandbox, but with today's opening if the shown run has a former one. */
 export async function loadCurrentSandbox(player: Player): Promise<Scenario> {
-  const { id } = await loadBuiltInSandbox(player)
-  return loadScenario(getCurrentSandboxId(id))
+  const base = await loadBaseSandbox(player)
+  return base.module ? base : loadScenario(getCurrentSandboxId(base.id))
 }
 
 /** Opens the shown sandbox without the user's changes. It keeps its size, its topology and its code. */
@@ -54,17 +73,26 @@ export async function resetSandbox(player: Player): Promise<Workspace> {
 
 /** Opens the shown sandbox from the start, with its current cluster, settings and rules. */
 export async function restartSandbox(player: Player): Promise<Workspace> {
-  const origin = await loadBuiltInSandbox(player)
+  const origin = await loadBaseSandbox(player)
   const current = getScenarioWithCurrentSettings(player.run().plan, player.world())
   // The opening's faults name the nodes of the built-in cluster.
   const isSameCluster = isSameJsonValue([current.nodes, current.clients ?? 1], [origin.nodes, origin.clients ?? 1])
   return openSandbox(origin, { ...current, script: isSameCluster ? origin.script : [], endMs: origin.endMs })
 }
 
-/** Opens the built-in sandbox `id` with the settings and rules that the user has changed in the shown one. */
-export async function switchSandboxCluster(player: Player, id: string): Promise<Workspace> {
-  const [before, next] = await Promise.all([loadBuiltInSandbox(player), loadScenario(id)])
+/** Opens another cluster of the shown sandbox, with the settings and rules that the user has changed. */
+export async function switchSandboxCluster(
+  player: Player,
+  size: number,
+  topology?: SandboxTopology,
+): Promise<Workspace> {
   const { plan } = player.run()
+  const { sandbox = '', module } = plan.scenario
+  const [before, next] = await Promise.all([
+    loadBaseSandbox(player),
+    module ? loadModuleCluster(module, size) : loadScenario(getSandboxScenarioId(sandbox, size, topology)),
+  ])
+
   const changed = applySandboxSettings(next, before, getScenarioWithCurrentSettings(plan, player.world()))
   return openSandbox(next, removeUnusedNodes(next, changed, plan.protocol))
 }

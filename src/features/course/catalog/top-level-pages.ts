@@ -90,6 +90,7 @@ const fixedPages = {
     'Build your own cluster',
     'Choose a protocol, the servers, the network and the requests in a sandbox’s Setup tab.',
   ],
+  write: ['tool', 'Write your own algorithm', 'Write a state machine, watch it run, inject faults and share it.'],
 } as const
 
 /** Returns the section or tool at `/<name>/`. */

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -22,7 +23,7 @@ export function hasOwnWork(workspace: Workspace): boolean {
 
 function hasOwnText({ name, run: { plan } }: RunListEntry): boolean {
   const hasOwnTitle = name !== '' || plan.scenario.title !== plan.authored.title
-  return hasOwnTitle || plan.protocol.isChanged === true || getUserPausePoints(plan).length > 0
+  return hasOwnTitle || offers(plan.protocol, 'ownCode') || getUserPausePoints(plan).length > 0
 }
 
 const countEdits = ({ run }: RunListEntry): number =>

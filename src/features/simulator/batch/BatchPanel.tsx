@@ -98,7 +98,8 @@ function getAnnouncement(batch: BatchState): string {
 
 function Results({ batch }: { batch: BatchState }) {
   const { workspace, series, sweep } = batch
-  const columns = useMemo(() => getBatchChecksAndMetrics(workspace.protocol, workspace.origin), [workspace])
+  const { protocol } = workspace.player.run().plan
+  const columns = useMemo(() => getBatchChecksAndMetrics(protocol, workspace.origin), [protocol, workspace])
   const selection = useSelectedMetric(batch, columns)
   if (sweep) {
     return (

@@ -1,16 +1,15 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { joinWithAnd, plural } from '#lib/format-text.ts'
-import type { Findings } from '#runtime/explore/report/findings.ts'
 import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
 import { describeLinks } from '#runtime/explore/cases/user-case.ts'
 import { countServers } from '#runtime/tasks/steps.ts'
 import { Prose } from '#ui/components/Prose.tsx'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { describeOtherKnobs, describeRequests, formatStates } from '#view-model/explore/answer.ts'
+import { describeOtherKnobs, describeRequests } from '#view-model/explore/answer.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
-import { CaseSummary } from './CaseSummary.tsx'
 import { useExploration, type Case } from './store.ts'
 import { useClusterSizes } from './useClusterSizes.ts'
 import { listOwnFaults } from './useSearch.ts'
@@ -46,7 +45,7 @@ function useDifferences(plan: RunPlan) {
   })
 }
 
-/** Says what the search has kept, changed or left out. It is not folded, because the answer depends on it. */
+/** Says what the search has kept, changed or left out. */
 export function Conditions({ explored, report }: { explored: Case; report: GuaranteeReport | undefined }) {
   const { plan, requests, problem } = explored
   const { hasOtherRules, differences } = useDifferences(plan)
@@ -61,7 +60,7 @@ export function Conditions({ explored, report }: { explored: Case; report: Guara
     ...conditions.map((text) => withNodeDisplayNames(text, plan)),
     requests &&
       (describeRequests(requests, plan) ||
-        ((problem.fromMs !== undefined || plan.protocol.isChanged) && 'No new request is made.')),
+        ((problem.fromMs !== undefined || offers(plan.protocol, 'original')) && 'No new request is made.')),
     ...(report?.warnings ?? []).map((text) => withNodeDisplayNames(text, plan)),
   ]
   return (
@@ -76,58 +75,6 @@ export function Conditions({ explored, report }: { explored: Case; report: Guara
       <p className="explore-conditions">
         <Prose text={sentences.filter(Boolean).join(' ')} />
       </p>
-    </>
-  )
-}
-
-/** The full lists, and how the search works. */
-export function Details({ findings: { holding, unchecked } }: { findings: Findings }) {
-  const { case: explored, guarantees, further } = useExploration()
-  const { assumptions = [], conditions = [] } = guarantees.report ?? {}
-  const folded = assumptions.filter((text) => !conditions.includes(text))
-  if (!explored) return null
-  return (
-    <details className="explore-details">
-      <summary>Guarantees, assumptions and cases</summary>
-      <TitledList
-        title="Checked"
-        items={holding.map(({ title, isFurther }) => (isFurther ? `${title} (in a further case)` : title))}
-      />
-      <TitledList title="Not checked" items={unchecked.map(({ title }) => title)} />
-      <TitledList title="Assumptions" items={folded.map((text) => withNodeDisplayNames(text, explored.plan))} />
-      {further.length > 0 && <h4>Further cases</h4>}
-      <ul>
-        {further.map(({ case: larger, report: { states, isFinished, counterexample } }) => (
-          <li
-            key={JSON.stringify([
-              larger.problem.bounds,
-              larger.problem.spec.timers,
-              larger.plan.config,
-              larger.requests,
-              larger.problem.fromMs,
-            ])}
-          >
-            <CaseSummary {...larger} /> {isFinished ? 'All' : counterexample ? 'A violation among' : 'Only the first'}{' '}
-            {formatStates(states)}.
-          </li>
-        ))}
-      </ul>
-    </details>
-  )
-}
-
-function TitledList({ title, items }: { title: string; items: readonly string[] }) {
-  if (items.length === 0) return null
-  return (
-    <>
-      <h4>{title}</h4>
-      <ul>
-        {items.map((item) => (
-          <li key={item}>
-            <Prose text={item} />
-          </li>
-        ))}
-      </ul>
     </>
   )
 }

@@ -7,7 +7,7 @@ import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { focusWhenShown } from '#ui/browser/focus.ts'
 import { closeExplore, revealInspectorTab, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsCodeChanged, usePlayer, usePlayerState, useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerState, useSandboxSlug } from '#ui/state/usePlayer.ts'
 import { Answer } from './Answer.tsx'
 import { ManualMoves } from './ManualMoves.tsx'
 import { OutcomeList } from './OutcomeList.tsx'
@@ -25,6 +25,7 @@ export { StateGraphFigure }
 export function ExplorePanel() {
   const player = usePlayer()
   const isShown = useUiStore((ui) => ui.tab === 'explore')
+  const hasOwnCode = useOffers('ownCode')
   const panel = useRef<HTMLElement>(null)
   const close = () => {
     if (panel.current?.querySelector(':focus-visible'))
@@ -35,8 +36,8 @@ export function ExplorePanel() {
   useDismiss(panel, useUiStore((ui) => ui.tool === null) && isShown, close, true)
   useEffect(() => {
     // Explore opens automatically after a change of the code, while the rerun plays.
-    if (!player.run().plan.protocol.isChanged) player.pause()
-  }, [player])
+    if (!hasOwnCode) player.pause()
+  }, [player, hasOwnCode])
   useEffect(() => (isShown ? panel.current?.focus() : undefined), [isShown])
   const isSandbox = sandboxSlugs.includes(useSandboxSlug() ?? '')
   return (
@@ -51,7 +52,7 @@ export function ExplorePanel() {
         <Button aria-label="Close Explore" className="explore-close" onClick={close}>
           <Icon name="close" />
         </Button>
-        {isSandbox || player.run().plan.scenario.program ? <SandboxExploration /> : <RandomRuns />}
+        {isSandbox || hasOwnCode || player.run().plan.scenario.program ? <SandboxExploration /> : <RandomRuns />}
       </section>
     </>
   )
@@ -63,8 +64,8 @@ function SandboxExploration() {
   const whyUnsupported = useExploration((state) => state.whyUnsupported)
   const isFromHere = useExploration(({ question }) => question?.moment !== undefined)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  const isChanged = useIsCodeChanged()
-  if (whyUnsupported !== undefined) return <RandomRuns whyUnsupported={whyUnsupported} />
+  const hasOwnCode = useOffers('ownCode')
+  if (whyUnsupported !== undefined && !hasOwnCode) return <RandomRuns whyUnsupported={whyUnsupported} />
   return (
     <>
       <div className="explore-head">
@@ -78,7 +79,7 @@ function SandboxExploration() {
       </div>
       <div className="explore-body">
         <Answer />
-        {!isChanged && <OutcomeList />}
+        {!hasOwnCode && <OutcomeList />}
         {!isWide && <StateGraphFigure />}
         {!isFromHere && <RuleList />}
       </div>

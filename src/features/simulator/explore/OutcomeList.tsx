@@ -10,11 +10,11 @@ import { WitnessRow } from './WitnessRow.tsx'
 export function OutcomeList() {
   const player = usePlayer()
   usePlayerState()
-  const { question, case: explored, outcomes, guarantees, path, status } = useExploration()
-  if (!explored || guarantees.error) return null
+  const { question, case: explored, outcomes, evidence, error: planError, path, status } = useExploration()
+  if (!explored || planError) return null
   const { report, error, states } = outcomes
   // Until one of the two searches ends, the answer above shows the progress.
-  if (!report && !guarantees.report) return null
+  if (!report && evidence.cases.length === 0) return null
   const decided = path && getPointOfNoReturn(path)?.outcome
   const isContinuedRun = player.run().plan.scenario === question?.moment?.scenario
   const ownOutcome = isContinuedRun ? explored.run?.outcome : report?.outcomes[decided ?? -1]?.name
@@ -37,7 +37,7 @@ export function OutcomeList() {
               title={withNodeDisplayNames(name, explored.plan)}
               remark={name === ownOutcome ? 'The outcome of this run' : awaitsTimeout && 'If no further timer fires'}
               color={getOutcomeColor(outcome)}
-              onPlay={witness.steps.length > 0 ? () => playWitness(player, witness, explored) : undefined}
+              onPlay={witness.steps.length > 0 ? () => playWitness(player, witness) : undefined}
             />
           ),
         )}

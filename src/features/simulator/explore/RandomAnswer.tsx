@@ -8,22 +8,20 @@ import { FaultSearchButton } from '#features/simulator/fault-search/FaultSearchB
 import { CounterexampleCard } from '#features/simulator/fault-search/FaultSearchSection.tsx'
 import { loadLibraryScenarios } from '#features/simulator/fault-search/library.ts'
 import { useFaultSearch } from '#features/simulator/fault-search/useFaultSearch.ts'
-import { ProgressAnswer, useHasStall } from './ProgressAnswer.tsx'
+import { ProgressAnswer, useProgressCheck } from './ProgressAnswer.tsx'
 import { WitnessRow } from './WitnessRow.tsx'
 
 interface RandomAnswerProps {
   readonly request: FaultSearchRequest
   /** The headline until something is found. */
-  readonly question?: string
-  /** Set if no exhaustive answer above this one checks progress already. */
-  readonly checksProgress?: boolean
+  readonly question: string
   /** Says why Explore tries random runs. */
   readonly children?: ReactNode
 }
 
 /** Lists what goes wrong in random runs. The search starts at once, so give it a `key` that changes with the request. */
 export function RandomAnswer(props: RandomAnswerProps) {
-  const { question = 'What can go wrong?', checksProgress = false, children } = props
+  const { question, children } = props
   const [request] = useState(props.request)
   const { protocol } = usePlayer().run().plan
   const search = useFaultSearch<never>(async (api, seed, report, known) => {
@@ -35,7 +33,8 @@ export function RandomAnswer(props: RandomAnswerProps) {
 
   const { state } = search
   const results = state?.results
-  const hasStall = useHasStall() && checksProgress
+  const progress = useProgressCheck(request.scenario, state?.status === 'stopped')
+  const hasStall = progress.report?.outcome === 'stalls'
   const { headline, rows } = useMemo(
     () => getRandomAnswer(results ?? [], request, protocol, hasStall),
     [results, request, protocol, hasStall],
@@ -54,7 +53,7 @@ export function RandomAnswer(props: RandomAnswerProps) {
           </WitnessRow>
         ))}
       </ul>
-      {checksProgress && <ProgressAnswer scenario={request.scenario} isCancelled={state?.status === 'stopped'} />}
+      <ProgressAnswer {...progress} />
       <div className="mt-2">
         <FaultSearchButton search={search} label="Try random runs">
           {state && <p>{describeFaultSearchProgress(state, false)}</p>}

@@ -42,7 +42,6 @@ export function RandomRuns({ whyUnsupported }: { whyUnsupported?: string }) {
           key={JSON.stringify([getRunKey(plan), config, underTest])}
           question={`What can go wrong${cause}?`}
           request={{ scenario, underTest, shown: plan.scenario }}
-          checksProgress
         >
           {whyUnsupported
             ? `An exhaustive search cannot decide this, because ${whyUnsupported}. Faultline tries random runs instead.`

@@ -9,9 +9,9 @@ import { CounterexampleRow, WitnessRow } from './WitnessRow.tsx'
 /** Each safety rule with a counterexample in which only that rule is off. */
 export function RuleList() {
   const exploration = useExploration()
-  const { case: explored, guarantees, rules: results, status } = exploration
+  const { case: explored, evidence, rules: results, status } = exploration
   const rules = explored ? getApplicableRules(explored.plan) : []
-  if (!guarantees.report || rules.length === 0 || isViolatedWithAllRules(exploration)) return null
+  if (evidence.cases.length === 0 || rules.length === 0 || isViolatedWithAllRules(exploration)) return null
   return (
     <details className="explore-rules">
       <summary>What goes wrong without each rule?</summary>
@@ -29,8 +29,8 @@ export function RuleList() {
 function RuleRow({ title, result }: { title: string; result: RuleResult }) {
   if (result.kind === 'explored') {
     return (
-      <CounterexampleRow title={title} explored={result.case} counterexample={result.counterexample}>
-        <CaseSummary {...result.case} />
+      <CounterexampleRow title={title} counterexample={result.counterexample}>
+        <CaseSummary setup={result.case.problem} requests={result.case.requests} />
       </CounterexampleRow>
     )
   }

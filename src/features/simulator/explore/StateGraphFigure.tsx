@@ -5,8 +5,6 @@ import { groupBy } from '#lib/lists.ts'
 import type { OutcomeReport } from '#runtime/explore/search/outcomes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import {
@@ -54,13 +52,11 @@ export function StateGraphFigure() {
     [listed],
   )
   const explored = useExploration((state) => state.case)
-  const isWitness = usePlayerSelector((player) => getWitnessOrigin(player) !== undefined)
-  const isOutside = useExploration((state) => state.path === null)
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const isCounterexample = usePlayerSelector((player) => getWitnessOrigin(player)?.isCounterexample)
   // A fault tool needs space in the run's figure.
   const isSmall = useUiStore((ui) => ui.tool !== null)
-  // A counterexample without a rule is not in the graph, so it gets the whole stage.
-  if (!hasGraph || (isWide && isWitness && isOutside)) return null
+  // The graph is about outcomes, so a counterexample gets the whole stage.
+  if (!hasGraph || isCounterexample) return null
   return (
     <section aria-label="State graph" className="executions" data-small={isSmall || undefined}>
       {report && explored ? <Executions {...{ report, explored }} /> : <p className="m-auto text-muted">Searching…</p>}
@@ -88,7 +84,7 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
   }
   const select = (dot: Dot | undefined) => {
     setPointedId(undefined)
-    if (dot) void goToState(player, dot.state.id, explored)
+    if (dot) void goToState(player, dot.state.id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const from = pointed ?? layout?.dots.get(lastOpen)
@@ -142,7 +138,7 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
           </Button>
         )}
         {path !== undefined && !position.isExplored && (
-          <Button variant="outline" onClick={() => void goToState(player, lastOpen, explored)}>
+          <Button variant="outline" onClick={() => void goToState(player, lastOpen)}>
             {lastOpen === 0 ? 'Go to the start' : 'Go back into the graph'}
           </Button>
         )}

@@ -1,18 +1,35 @@
 import { proxy } from 'comlink'
+import { sandboxSlugs } from '#content/sandbox-registry.ts'
+import { offers } from '#core/engine/capabilities.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
-import type { CaseReport } from '#runtime/explore/cases/further-cases.ts'
+import type { InquiryRequest } from '#runtime/explore/cases/inquiry-loader.ts'
+import type { Evidence } from '#runtime/explore/report/evidence.ts'
 import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
-import { loadProblem, NO_CASE, withChosenBounds, type ProblemRequest } from '#runtime/explore/cases/loader.ts'
-import type { Problem } from '#runtime/explore/cases/problem.ts'
+import {
+  loadProblem,
+  NO_CASE,
+  withChosenBounds,
+  type ProblemRequest,
+  type Unsupported,
+} from '#runtime/explore/cases/loader.ts'
+import { limitRequestStream, type Problem } from '#runtime/explore/cases/problem.ts'
 import { hasOwnRequests, loadUserCase, loadUserVariants } from '#runtime/explore/cases/user-case.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
 import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
 import { listProgramCases } from '#runtime/program-tests/challenge-case.ts'
 import { reserveWorker, runInWorker, type ReservedWorker } from '#ui/browser/workers.ts'
 import { loadLibraryScenarios } from '#features/simulator/fault-search/library.ts'
-import { changeQuestion, useExploration, type Case, type Exploration, type Question, type RuleResult } from './store.ts'
+import {
+  changeQuestion,
+  isBounded,
+  useExploration,
+  type Case,
+  type Exploration,
+  type Question,
+  type RuleResult,
+} from './store.ts'
 
 /** About 125 MB for each of the two searches. */
 const MAX_STATES = 500_000
@@ -21,12 +38,15 @@ const RANDOM_STEPS_PER_RULE = 10 * SIM_STEPS_PER_CPU_SECOND
 
 const toMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
+const hasDeclaredCases = ({ sandbox: { sandbox = '', program } }: Question): boolean =>
+  !program && sandboxSlugs.includes(sandbox)
+
 /** Returns the case that a question is about, and then the other small cases. Empty if the sandbox declares none. */
 async function listCases(question: Question, user: RunPlan): Promise<readonly ProblemRequest[]> {
   const { sandbox, moment, servers, isHealed } = question
-  const [small, ...variants] = sandbox.program
-    ? listProgramCases(sandbox)
-    : [await loadUserCase(user, { servers }), ...(await loadUserVariants(user, servers))]
+  const [small, ...variants] = hasDeclaredCases(question)
+    ? [await loadUserCase(user, { servers }), ...(await loadUserVariants(user, servers))]
+    : listProgramCases(sandbox)
   if (!small) return []
   if (!moment) return [small, ...variants]
 
@@ -47,18 +67,18 @@ export class ExplorationSearch {
   constructor(question: Question, protocol: Protocol) {
     this.question = question
     this.protocol = protocol
-    const { status, guarantees, further, isGrowing, outcomes, rules } = useExploration.getInitialState()
+    const { status, evidence, states, outcomes, rules } = useExploration.getInitialState()
     this.update({
       status,
-      guarantees,
-      further,
-      isGrowing,
+      evidence,
+      states,
+      error: undefined,
       outcomes,
       rules,
       earlyReport: undefined,
       graph: undefined,
       path: undefined,
-      ...(protocol.isChanged && { hasGraph: false }),
+      ...(offers(protocol, 'ownCode') && { hasGraph: false }),
     })
     void this.run()
       .catch((error: unknown) => this.fail(error))
@@ -68,7 +88,7 @@ export class ExplorationSearch {
   /** Keeps the results so far, and the graph if it is complete. */
   stop(status: 'cancelled' | 'done'): void {
     const hasGraph = useExploration.getState().graph !== undefined
-    this.update({ status, isGrowing: false, ...(!hasGraph && { hasGraph }) })
+    this.update({ status, ...(!hasGraph && { hasGraph }) })
     this.cancelled.abort()
     for (const worker of this.workers) if (!hasGraph || worker !== this.grapher) worker.terminate()
   }
@@ -94,33 +114,52 @@ export class ExplorationSearch {
     const user = createRunPlan(sandbox, this.protocol)
     const [asked, ...variants] = await listCases(this.question, user)
     const loaded = await loadProblem(asked ?? { scenario: sandbox })
-    if ('whyUnsupported' in loaded) return this.update({ ...loaded, hasGraph: false })
-    if (!asked) return this.update({ ...NO_CASE, hasGraph: false })
+    if ('whyUnsupported' in loaded) return this.runWithoutCases(loaded)
+    if (!asked) return this.runWithoutCases(NO_CASE)
     this.update({ case: await this.loadCase(withChosenBounds(asked, bounds), user), whyUnsupported: undefined })
 
-    const checker = this.reserveWorker()
-    const { api } = checker
-    const isOwn = moment !== undefined || (!sandbox.program && (await hasOwnRequests(sandbox)))
-    const request = withChosenBounds(isOwn ? { ...asked, ...(await api.fitToRun(asked)) } : asked, bounds)
+    const planner = this.reserveWorker()
+    const { api } = planner
+    const isAboutOwnRun = moment !== undefined || (hasDeclaredCases(this.question) && (await hasOwnRequests(sandbox)))
+    const fit = isAboutOwnRun ? await api.fitToRun(asked) : limitRequestStream(loaded)
+    const request = withChosenBounds({ ...asked, ...fit }, bounds)
     const run = moment && (await api.findContinuedRun(request))
     const explored = { ...(await this.loadCase(request, user)), ...(await api.describeOpening(request)), run }
     this.update({ case: explored })
 
-    const onProgress = proxy((states: number) => this.showProgress('guarantees', states))
-    const onViolation = proxy((earlyReport: GuaranteeReport) => this.update({ earlyReport }))
-    const checking = api.checkGuarantees(request, MAX_STATES, onProgress, onViolation).then((report) => {
-      this.update({ guarantees: { states: report.states, report }, isGrowing: true })
-      return report
-    })
-    // Only the original has names for its outcomes.
-    const [report] = await Promise.all([checking, !this.protocol.isChanged && this.findOutcomes(request)])
+    // Only a built-in algorithm has names for its outcomes.
+    const outcomes = offers(this.protocol, 'ownCode') ? undefined : this.findOutcomes(request)
 
-    const onReport = proxy((further: CaseReport) => this.addFurtherCase(further, user))
-    const growing = this.reserveWorker()
-      .api.checkFurtherCases(request, report, { variants, chosen: bounds }, onReport)
-      .finally(() => this.update({ isGrowing: false }))
-    const hasRuleList = !moment && !isViolatedWithAllRules(useExploration.getState())
-    await Promise.all([growing, hasRuleList && this.checkRules(checker, user, explored.plan)])
+    // The rules wait for the first answer, so that they do not slow it down.
+    let rules: Promise<void> | undefined
+    await this.followPlan(planner, { first: request, variants, isAboutOwnRun }, ({ cases }) => {
+      if (cases.length > 0) rules ??= this.checkRules(user, explored.plan, outcomes)
+    })
+    await rules
+  }
+
+  /** For an unchanged algorithm, `RandomRuns` takes over, because it also lists what is not guaranteed. */
+  private async runWithoutCases(unsupported: Unsupported): Promise<void> {
+    this.update({ ...unsupported, case: undefined, hasGraph: false })
+    if (offers(this.protocol, 'original')) await this.followPlan(this.reserveWorker(), { isBounded: false })
+  }
+
+  /** The plan gets no run on screen, because `useRunViolations` judges that again whenever the user changes it. */
+  private followPlan(
+    { api }: ReservedWorker<'explore'>,
+    cases: Partial<InquiryRequest>,
+    onEvidence?: (evidence: Evidence) => void,
+  ): Promise<void> {
+    const { sandbox: scenario, servers, bounds: chosen } = this.question
+    return api.followPlan(
+      { scenario, servers, chosen, isBounded: isBounded(this.question), maxStates: MAX_STATES, ...cases },
+      proxy(async (evidence: Evidence) => {
+        this.update({ evidence })
+        onEvidence?.(evidence)
+      }),
+      proxy((states: number) => this.update({ states })),
+      proxy((earlyReport: GuaranteeReport) => this.update({ earlyReport })),
+    )
   }
 
   private async loadCase(request: ProblemRequest, user: RunPlan): Promise<Case> {
@@ -129,29 +168,24 @@ export class ExplorationSearch {
     return { problem, plan: this.question.moment ? { ...plan, config: user.config } : plan }
   }
 
-  private async addFurtherCase({ request, requests, report }: CaseReport, user: RunPlan): Promise<void> {
-    const explored = { ...(await this.loadCase(request, user)), requests }
-    this.update({ further: [...useExploration.getState().further, { case: explored, report }] })
-  }
-
   /** A moment that the user has not chosen gives way to the start. */
   private fail(error: unknown): void {
     const isUnsupported = error instanceof Error && error.name === 'UnsupportedMomentError'
     if (isUnsupported && this.question.moment?.isDefault && !this.cancelled.signal.aborted)
       return changeQuestion({ moment: undefined, whyNotFromHere: error.message.replace(/(?<=\.) .*/, '') })
-    this.update({ guarantees: { states: 0, error: toMessage(error) }, whyUnsupported: undefined, hasGraph: false })
+    this.update({ error: toMessage(error), whyUnsupported: undefined, hasGraph: false })
   }
 
   /** A message about progress can arrive after the report. */
-  private showProgress(search: 'guarantees' | 'outcomes', states: number): void {
-    if (!useExploration.getState()[search].report) this.update({ [search]: { states } })
+  private showOutcomeProgress(states: number): void {
+    if (!useExploration.getState().outcomes.report) this.update({ outcomes: { states } })
   }
 
   private async findOutcomes(request: ProblemRequest): Promise<void> {
     this.grapher = this.reserveWorker()
     const { api } = this.grapher
     try {
-      const onProgress = proxy((states: number) => this.showProgress('outcomes', states))
+      const onProgress = proxy((states: number) => this.showOutcomeProgress(states))
       const report = await api.buildGraph(request, MAX_STATES, onProgress)
       const outcomes = { states: report.states, report }
       this.update({ outcomes, hasGraph: report.open.length > 0, graph: report.isComplete ? api : undefined })
@@ -161,11 +195,17 @@ export class ExplorationSearch {
   }
 
   /** The random searches come last, because they take longer. */
-  private async checkRules(checker: ReservedWorker<'explore'>, user: RunPlan, explored: RunPlan): Promise<void> {
+  private async checkRules(user: RunPlan, explored: RunPlan, after: Promise<void> | undefined): Promise<void> {
+    await after
     const rules = getApplicableRules(explored).map(({ id }) => id)
+    const isWanted = rules.length > 0 && !this.question.moment && !isViolatedWithAllRules(useExploration.getState())
+    if (!isWanted || this.cancelled.signal.aborted) return
+
+    const checker = this.reserveWorker()
     for (const check of [this.exploreWithout.bind(this, checker), this.runRandomlyWithout.bind(this)]) {
       for (const rule of rules.filter((id) => !useExploration.getState().rules[id])) {
-        this.cancelled.signal.throwIfAborted()
+        if (this.cancelled.signal.aborted) return
+
         // The user's settings may not fit the rule's case. If both searches fail, the rule is listed as not searched.
         const result = await check(user, rule).catch(() => undefined)
         if (result) this.update({ rules: { ...useExploration.getState().rules, [rule]: result } })
@@ -194,5 +234,5 @@ export class ExplorationSearch {
 }
 
 /** A counterexample without a rule then says nothing about that rule. */
-export const isViolatedWithAllRules = ({ guarantees, question }: Exploration): boolean =>
-  guarantees.report?.outcome === 'violated' && !question?.sandbox.rulesOff?.length
+export const isViolatedWithAllRules = ({ evidence, question }: Exploration): boolean =>
+  evidence.cases[0]?.report.outcome === 'violated' && !question?.sandbox.rulesOff?.length

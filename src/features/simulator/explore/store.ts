@@ -3,6 +3,7 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import type { Bounds } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Counterexample, GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
+import { NO_EVIDENCE, type Evidence } from '#runtime/explore/report/evidence.ts'
 import type { OutcomeReport, RunPath } from '#runtime/explore/search/outcomes.ts'
 import type { Healing, Problem, Request } from '#runtime/explore/cases/problem.ts'
 import type { RunEnd } from '#runtime/explore/report/run-end.ts'
@@ -43,9 +44,9 @@ export interface Case {
 }
 
 /** A search has a report when it has ended, and an error if it could not run. */
-interface Search<Report> {
+interface OutcomeSearch {
   readonly states: number
-  readonly report?: Report
+  readonly report?: OutcomeReport
   readonly error?: string
 }
 
@@ -62,17 +63,17 @@ export type RuleResult =
 export interface Exploration {
   readonly question?: Question | undefined
   readonly status: 'searching' | 'cancelled' | 'done'
-  /** Set if only the random search applies. Completes “An exhaustive search cannot decide this, because …”. */
+  /** Set if only single runs can be tried. Completes “An exhaustive search cannot decide this, because …”. */
   readonly whyUnsupported?: string | undefined
   /** The last case stays until the next has loaded, so that its menus keep the focus. */
   readonly case?: Case | undefined
-  readonly guarantees: Search<GuaranteeReport>
-  /** The report so far, once the search has found a violation that does not end it. */
+  readonly evidence: Evidence
+  /** The search of the first case while it runs: its states, and its report once it has a violation that does not end it. */
+  readonly states: number
   readonly earlyReport?: GuaranteeReport | undefined
-  /** The cases that were tried after the first, and whether more are to come. */
-  readonly further: readonly { readonly case: Case; readonly report: GuaranteeReport }[]
-  readonly isGrowing: boolean
-  readonly outcomes: Search<OutcomeReport>
+  /** Set if the plan could not be followed to its end. */
+  readonly error?: string | undefined
+  readonly outcomes: OutcomeSearch
   readonly rules: Readonly<Record<string, RuleResult>>
   /** The worker that keeps the state graph of a complete search for outcomes. */
   readonly graph?: WorkerApi<'explore'> | undefined
@@ -88,14 +89,17 @@ export interface Exploration {
 
 export const useExploration = create<Exploration>()(() => ({
   status: 'searching',
-  guarantees: { states: 0 },
-  further: [],
-  isGrowing: false,
+  evidence: NO_EVIDENCE,
+  states: 0,
   outcomes: { states: 0 },
   rules: {},
   hasGraph: false,
   showsMoves: false,
 }))
+
+/** Returns true if the user has chosen a bound or a moment. */
+export const isBounded = ({ bounds, moment }: Question): boolean =>
+  Object.keys(bounds).length > 0 || (moment !== undefined && !moment.isDefault)
 
 /** Changes the question, which starts a new search. */
 export const changeQuestion = (changes: Partial<Question>): void =>

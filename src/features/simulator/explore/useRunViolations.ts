@@ -7,7 +7,7 @@ import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { reserveWorker } from '#ui/browser/workers.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useFailedRuns } from '#features/challenges/editor/grading/failed-runs.ts'
 import { findOwnRun, getWitnessOrigin, isWitnessUnchanged } from './witness-runs.ts'
 
@@ -19,7 +19,6 @@ export function useRunViolations(): readonly Counterexample[] | undefined {
   const player = usePlayer()
   const run = getUserRun(player)
   const { scenario } = run.plan
-  const whole = useWholeRunViolations(run)
 
   // A sandbox goes on, so the playhead can pass the part that was checked.
   const isPlayed = player.run() === run && scenario.sandbox !== undefined
@@ -27,13 +26,17 @@ export function useRunViolations(): readonly Counterexample[] | undefined {
     isPlayed ? verdictsAt(player.run(), player.getState().moment).filter(({ holds }) => holds === false) : [],
   )
 
+  // Only the worker can tell whether a change is to blame, so it checks the run again.
+  const isChanged = useOffers('original')
+  const whole = useWholeRunViolations(run, isChanged ? shown.length : 0)
+
   const failed = useFailedRuns(({ runs }) => runs)
   const tests = failed.filter((test) => hasSameJsonText(test.scenario.program, scenario.program))
 
   return (
     whole && [
       ...whole,
-      ...toRunViolations(scenario, shown, 'run'),
+      ...toRunViolations(scenario, isChanged ? [] : shown, 'run'),
       ...tests.flatMap((test) => toRunViolations(test.scenario, test.verdicts, 'test')),
     ]
   )
@@ -49,8 +52,8 @@ function getUserRun(player: Player): Run {
   return isOwn ? shown : (findOwnRun(player)?.run ?? shown)
 }
 
-/** Checks a run to its end in a worker, and again when the user changes it. */
-function useWholeRunViolations({ plan: { scenario } }: Run): readonly Counterexample[] | undefined {
+/** Checks a run to its end in a worker, and again when the run or `revision` changes. */
+function useWholeRunViolations({ plan: { scenario } }: Run, revision: number): readonly Counterexample[] | undefined {
   const key = JSON.stringify(scenario.sandbox ? omit(scenario, 'endMs') : scenario)
   const [checked, setChecked] = useState<{ readonly key: string; readonly violations: readonly Counterexample[] }>()
   const getScenario = useStableCallback(() => scenario)
@@ -69,7 +72,7 @@ function useWholeRunViolations({ plan: { scenario } }: Run): readonly Counterexa
       isCurrent = false
       worker.terminate()
     }
-  }, [key, getScenario])
+  }, [key, revision, getScenario])
 
   return checked && (checked.key === key ? checked.violations : [])
 }

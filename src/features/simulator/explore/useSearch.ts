@@ -17,7 +17,7 @@ import { pick } from '#lib/omit.ts'
 
 /** Returns a text that changes with everything that an answer depends on. */
 const describeSettings = (scenario: Scenario, config: Config): string =>
-  JSON.stringify([pick(scenario, ['id', 'program', 'codeChange', ...clusterFields]), config])
+  JSON.stringify([pick(scenario, ['id', 'program', 'codeChange', 'module', ...clusterFields]), config])
 
 /** Pauses after the events at the playhead, and returns that moment. */
 function takeMoment(player: Player): Moment {

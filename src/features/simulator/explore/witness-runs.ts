@@ -1,6 +1,8 @@
+import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Config, type Micros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
 import { STEP_PLAYBACK_SECONDS, type Witness } from '#runtime/explore/report/witness.ts'
 import { addRunToSession, showRunWithNewSetup } from '#runtime/player/edits.ts'
@@ -10,7 +12,7 @@ import { seekToTime } from '#runtime/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { pauseOnceAt } from '#features/simulator/fault-search/FaultSearchSection.tsx'
-import { useExploration, type Case, type Moment } from './store.ts'
+import { useExploration, type Moment } from './store.ts'
 import { matchesPage } from '#ui/browser/page-scale.ts'
 
 /** A witness is shown as another run of the open sandbox, so the user's own runs stay. */
@@ -22,6 +24,7 @@ interface WitnessOrigin {
   /** The witness's scenario as the search has found it, and as the run has it. */
   readonly found: Scenario
   readonly scenario: Scenario
+  readonly isCounterexample: boolean
 }
 
 /** By the run's initial settings, an object that it shares with its forks and extensions. */
@@ -40,14 +43,24 @@ export function isWitnessUnchanged(player: Player): boolean {
 export const showsWitnessOf = (moment: Moment, player: Player): boolean =>
   getWitnessOrigin(player)?.moment === moment && isWitnessUnchanged(player)
 
-/** Returns the time of the witness's step at the playhead, if the witness is shown. */
-export function findShownStepMs(player: Player, { scenario, steps }: Witness): number | undefined {
+function isShown(player: Player, { scenario }: Witness): boolean {
   const origin = getWitnessOrigin(player)
-  const isShown = origin && scenariosProduceSameRun(origin.found, scenario) && isWitnessUnchanged(player)
-  if (!isShown) return undefined
-
-  return steps.findLast(({ atMs }) => msToMicros(atMs) <= player.getState().at)?.atMs
+  return origin !== undefined && scenariosProduceSameRun(origin.found, scenario) && isWitnessUnchanged(player)
 }
+
+/** Returns the last of a witness's steps that has happened, if the witness is shown. */
+export function findStepAtPlayhead<Step extends RunMoment>(player: Player, witness: Witness, steps: readonly Step[]) {
+  const { moment } = player.getState()
+  return isShown(player, witness) ? steps.findLast(({ step }) => step <= moment.step) : undefined
+}
+
+/** Returns true during the playback that follows a step. */
+export function isPlayingStep(player: Player, step: RunMoment): boolean {
+  const { at, status } = player.getState()
+  return status === 'playing' && at < step.at + toRunTime(player.run().plan, 2 * STEP_PLAYBACK_SECONDS)
+}
+
+const toRunTime = ({ pace }: RunPlan, playbackSeconds: number): Micros => msToMicros(pace * playbackSeconds)
 
 const WITNESS_TITLE = 'explored'
 
@@ -61,28 +74,53 @@ export function findOwnRun(player: Player): RunListEntry | undefined {
   return player.getState().runs.findLast((entry) => !entry.isHidden && !isWitnessEntry(entry))
 }
 
-/** Shows a witness paused at `at`, as one undo step. It replaces an earlier witness that the user has not changed. */
-function showWitness(player: Player, { scenario }: Witness, at: Micros): void {
+/**
+ * Shows a witness paused at the time that `getTime` returns for its plan, as one undo step. It replaces an earlier witness
+ * that the user has not changed.
+ */
+function showWitness(player: Player, witness: Witness, getTime: (plan: RunPlan) => Micros): void {
+  const { scenario } = witness
   const before = player.run()
   const run = before.derive(scenario, before.plan.authored)
   const replaces = isWitnessUnchanged(player)
   const { sandbox, moment } = useExploration.getState().question ?? {}
-  origins.set(run.plan.config, { sandbox, moment, found: scenario, scenario: run.plan.scenario })
+  origins.set(run.plan.config, {
+    sandbox,
+    moment,
+    found: scenario,
+    scenario: run.plan.scenario,
+    isCounterexample: 'verdict' in witness,
+  })
   const session = replaces
     ? showRunWithNewSetup(player.session(), run)
     : addRunToSession(player.session(), run, { title: WITNESS_TITLE })
   useUiStore.setState({ tool: null, menu: null, selection: null })
-  player.setSession(seekToTime({ ...session, loop: null }, at), false)
+  player.setSession(seekToTime({ ...session, loop: null }, getTime(run.plan)), false)
 }
 
 /** After this much playback, the messages of a step have left their sender, and the caption is still about the step. */
 const AFTER_STEP_SECONDS = 0.3
+/** A random run can take minutes to play, so only this much of it precedes the violation. */
+const LEAD_SECONDS = 20
 
-const getEndTime = ({ steps }: Witness, { plan, problem }: Case): Micros =>
-  msToMicros((steps.at(-1)?.atMs ?? problem.fromMs ?? 0) + plan.pace * AFTER_STEP_SECONDS)
+function getStartTime(witness: Witness, plan: RunPlan): Micros {
+  const endsAt = getEndTime(witness, plan)
+  // The user's own run may have violated a guarantee before the executions start.
+  const first = witness.steps.find(({ atMs }) => msToMicros(atMs) <= endsAt)
+  if (!first) return Math.max(0, endsAt - toRunTime(plan, LEAD_SECONDS))
+
+  return Math.max(0, msToMicros(first.atMs) - toRunTime(plan, STEP_PLAYBACK_SECONDS))
+}
+
+function getEndTime(witness: Witness | Counterexample, plan: RunPlan): Micros {
+  if ('verdict' in witness) return witness.verdict.at ?? plan.endsAt
+
+  const lastMs = witness.steps.at(-1)?.atMs ?? useExploration.getState().case?.problem.fromMs ?? 0
+  return msToMicros(lastMs) + toRunTime(plan, AFTER_STEP_SECONDS)
+}
 
 /** Returns the part of a witness's run that has its cycle. It begins and ends just before a step, in the same state. */
-function getLoop({ steps, cycleStart }: Witness, { plan }: Case) {
+function getLoop({ steps, cycleStart }: Witness, plan: RunPlan) {
   const first = cycleStart === undefined ? undefined : steps[cycleStart]
   if (!first) return undefined
 
@@ -92,24 +130,31 @@ function getLoop({ steps, cycleStart }: Witness, { plan }: Case) {
 }
 
 /** Plays the steps of a witness. Playback repeats its cycle, or pauses at its violation or after its last step. */
-export function playWitness(player: Player, witness: Witness | Counterexample, explored: Case): void {
-  const endsAt = ('verdict' in witness ? witness.verdict.at : undefined) ?? getEndTime(witness, explored)
-  const startsAt = msToMicros(explored.problem.fromMs ?? 0)
-  // The user's own run may have violated a guarantee before the executions start.
-  showWitness(player, witness, endsAt < startsAt ? 0 : startsAt)
+export function playWitness(player: Player, witness: Witness): void {
+  showWitness(player, witness, (plan) => getStartTime(witness, plan))
   useExploration.setState({ showsMoves: false })
 
-  const loop = getLoop(witness, explored)
+  const { plan } = player.run()
+  const loop = getLoop(witness, plan)
   if (loop) player.loop(loop)
-  else pauseOnceAt(player, endsAt)
+  else pauseOnceAt(player, getEndTime(witness, plan))
   player.play()
 }
 
+/** Shows a witness paused just after one of its steps. */
+export function goToStep(player: Player, witness: Witness, { at, step }: RunMoment): void {
+  if (!isShown(player, witness)) showWitness(player, witness, () => at)
+
+  player.pause()
+  player.run().timeline.advanceTo(at)
+  player.seekToMoment({ at, step })
+}
+
 /** Shows a run that is in a state of the graph, and lists the moves with which the user can continue it. */
-export async function goToState(player: Player, state: number, explored: Case): Promise<void> {
+export async function goToState(player: Player, state: number): Promise<void> {
   const witness = await useExploration.getState().graph?.witnessTo(state)
   if (!witness) return useUiStore.getState().showToast({ text: 'The simulator could not reproduce this state.' })
-  showWitness(player, witness, getEndTime(witness, explored))
+  showWitness(player, witness, (plan) => getEndTime(witness, plan))
   // On a narrow screen, the list would cover the graph.
   if (matchesPage(WIDE_SCREEN_QUERY)) useExploration.setState({ showsMoves: true })
 }

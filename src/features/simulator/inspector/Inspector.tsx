@@ -8,12 +8,13 @@ import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { useUiStore, type InspectorTab as TabId } from '#ui/state/ui-store.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
-import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
-import { useHasCodeEditor } from '#ui/state/code-editor.ts'
+import { getAppliedCodeItem, useHasCodeEditor } from '#ui/state/code-editor.ts'
 
 const PseudocodeTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
 const CodePanel = lazyComponent(() => import('#features/algorithms/change/CodePanel.tsx'), 'CodePanel')
+const LastChange = lazyComponent(() => import('#features/algorithms/change/LastChange.tsx'), 'LastChange')
 const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
@@ -25,7 +26,18 @@ const ManualDeliveryPanel = lazyComponent(
   'ManualDeliveryPanel',
 )
 
-const AlgorithmTab = () => (useHasCodeEditor() ? <CodePanel /> : <PseudocodeTab />)
+function AlgorithmTab() {
+  const slug = useSandboxSlug() ?? ''
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  if (useHasCodeEditor()) return <CodePanel />
+
+  return (
+    <>
+      {!isPresenting && getAppliedCodeItem(slug).read() && <LastChange key={slug} />}
+      <PseudocodeTab />
+    </>
+  )
+}
 
 const allTabs = [
   ['queue', 'Queue', ManualDeliveryPanel, 'ManualDeliveryPanel'],
@@ -60,7 +72,7 @@ export function Inspector() {
     algorithm: !isProgram,
     traitor: hasTraitorTab,
   }
-  const tabs = useIsRecordingShown() ? recordingTabs : allTabs.filter(([id]) => isShown[id] ?? true)
+  const tabs = useOffers('editing') ? allTabs.filter(([id]) => isShown[id] ?? true) : recordingTabs
   const tab = useUiStore((ui) => (tabs.some(([id]) => id === ui.tab) ? ui.tab : 'evidence'))
   const openTab = useUiStore((ui) => ui.openTab)
   return (

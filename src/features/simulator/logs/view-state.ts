@@ -2,7 +2,7 @@ import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
@@ -31,7 +31,7 @@ export function stepLogOrder(player: Player, direction: 1 | -1): boolean {
 
 export function toggleDiagnosticLog(player: Player): void {
   // The view would show simulated log lines. A recorded server has a real log, in the Node tab.
-  if (isRecordingShown(player)) return revealInspectorTab('node')
+  if (!runOffers(player, 'serverState')) return revealInspectorTab('node')
 
   showDiagnosticLog(player, getLogOrder(player, useUiStore.getState().logs) === null ? 'clock' : null)
 }

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { changeableProtocolIds } from '#content/changeable-ids.ts'
+import { changeableProtocolIds, starterSlugs } from '#content/changeable-ids.ts'
 import { loadPseudocode } from '#content/protocol-displays.ts'
 import type { Config } from '#core/engine/protocol.ts'
 import type { Pseudocode } from '#core/engine/protocol/pseudocode.ts'
@@ -10,6 +10,7 @@ import { Prose } from '#ui/components/Prose.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import { openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { replaceNodeIdsWithNames } from '#view-model/scene/protocol-view-cache.ts'
@@ -62,7 +63,10 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   const isOff = (line: PseudocodeLine) => isLineDisabled(line, config) && !isCovered(line)
   const lines = outline.flatMap(({ handlers }) => handlers.flatMap((handler) => handler.lines))
   const offLines = lines.filter(isOff)
-  const isEditable = covered.length === 0 && changeableProtocolIds.includes(plan.scenario.sandbox ?? '')
+  const slug = plan.scenario.sandbox ?? ''
+  const isEditable = covered.length === 0 && changeableProtocolIds.includes(slug)
+  const hasStarter = covered.length === 0 && starterSlugs.includes(slug)
+  const editCode = () => (hasStarter ? navigate(`/write/?starter=${slug}`) : openCodeEditor(player))
   const actions: PseudocodeLineActions = {
     runTo: (line) => {
       player.pause()
@@ -107,7 +111,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
         {isExpanded ? 'Show less' : 'Show all'}
       </Button>
-      {isEditable && !offersExplore && <Button onClick={() => openCodeEditor(player)}>Edit code</Button>}
+      {(isEditable || hasStarter) && !offersExplore && <Button onClick={editCode}>Edit code</Button>}
       {offersExplore && (
         <Button {...(offLines.length > 0 && { variant: 'filled' })} onClick={explore}>
           Explore

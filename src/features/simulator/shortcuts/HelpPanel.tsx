@@ -4,8 +4,8 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-targets.ts'
-import { useIsRecordingShown } from '#ui/state/usePlayer.ts'
-import { getReadOnlyReason } from '#ui/state/selectors/read-only-recording.ts'
+import { useOffers } from '#ui/state/usePlayer.ts'
+import { getReadOnlyReason } from '#ui/state/selectors/capabilities.ts'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { commands } from '#ui/stage/commands.ts'
 
@@ -112,16 +112,16 @@ const themes: readonly { readonly id: Theme; readonly title: string }[] = [
 
 export function HelpPanel() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
-  const isRecording = useIsRecordingShown()
+  const isEditable = useOffers('editing')
   // Assume that touch devices have no keyboard.
   const hasKeyboard = !useMediaQuery('(pointer: coarse)')
   const hasLetterKeys = useUiStore((ui) => ui.letterKeys)
 
   return (
     <SideDrawer title="Help and settings" onClose={() => openDrawer(null)}>
-      {isRecording && <p className="mb-6 text-14 font-semibold">{getReadOnlyReason()}</p>}
+      {!isEditable && <p className="mb-6 text-14 font-semibold">{getReadOnlyReason()}</p>}
       <BasicList
-        basics={isRecording ? playbackBasics : [...faultBasics, ...playbackBasics]}
+        basics={isEditable ? [...faultBasics, ...playbackBasics] : playbackBasics}
         hasKeys={hasKeyboard && hasLetterKeys}
       />
       <Collapsible id="gestures" title="Mouse and touch">

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import { isTextField, listenForShortcuts } from '#ui/browser/keyboard-shortcuts.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { focusSimulatorPanel, skipLinkTargets, type SkipLinkTarget } from './skip-link-targets.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 
@@ -31,16 +31,16 @@ function useAvailablePanels(): readonly SkipLinkTarget[] {
   const hasProgram = useWorkspace().origin.program !== undefined
   const singleRun = usePlayerSelector((player) => player.getState().beside === undefined)
   const hasRules = usePlayerSelector((player) => getApplicableRules(player.run().plan).length > 0)
-  const isRecording = useIsRecordingShown()
+  const isEditable = useOffers('editing')
   return useMemo(() => {
     const has = {
       singleRun,
-      editable: singleRun && !isRecording,
+      editable: singleRun && isEditable,
       program: singleRun && hasProgram,
       rules: singleRun && hasRules,
     }
     return skipLinkTargets.filter(({ needs }) => needs === undefined || has[needs])
-  }, [hasProgram, singleRun, isRecording, hasRules])
+  }, [hasProgram, singleRun, isEditable, hasRules])
 }
 
 /** Listens for the Shift+letter keys that focus a panel. Unlike other letter keys, they work in the inspector. */

@@ -19,7 +19,7 @@ import { seekUntilCondition } from '#ui/timeline/stepping/seek-conditions.ts'
 import { stepToSignificantEvent } from '#ui/timeline/stepping/next-violation.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
-import { isRecordingShown, showReadOnlyToast } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers, showReadOnlyToast } from '#ui/state/selectors/capabilities.ts'
 import { closeWhy, useWhyStore } from '#ui/state/why.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
@@ -161,7 +161,7 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   if (!isInStageArea(focused) || !useUiStore.getState().letterKeys) return undefined
   const edit = editingShortcuts[name]
   if (!edit) return letterShortcuts[name]
-  return (player, navigate) => (isRecordingShown(player) ? showReadOnlyToast() : edit(player, navigate))
+  return (player, navigate) => (runOffers(player, 'editing') ? edit(player, navigate) : showReadOnlyToast())
 }
 
 /** Regions where letter shortcuts work: everywhere that focus may land after a click or after a menu closes. */

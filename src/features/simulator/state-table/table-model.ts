@@ -1,3 +1,5 @@
+import { buildFieldTable } from './field-table.ts'
+import { offers } from '#core/engine/capabilities.ts'
 import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '#core/engine/protocol.ts'
 import type { CollectionItemStatus, CollectionItem } from '#core/engine/protocol/visuals.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -54,7 +56,7 @@ export interface StateTableCellModel extends StateTableCell {
 }
 
 export interface StateTableSource {
-  /** The protocol's own tables. Without them, the tables are derived from the collections that the nodes store. */
+  /** The protocol's own tables. Without them, the tables are derived from what the nodes store. */
   readonly definition: StateTableDefinition | undefined
   readonly world: WorldSnapshot
   readonly plan: RunPlan
@@ -74,7 +76,7 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   if (servers.length === 0) return []
   const { config, at, operations } = world
   const input: StateTableInput = { servers, nodes, config, at, selected, ...(secret.size === 0 && { operations }) }
-  const tables = definition?.tables(input as never) ?? buildProgramStateTables(plan.protocol, servers)
+  const tables = definition?.tables(input as never) ?? deriveTables(plan.protocol, servers)
 
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const shown = new Map(withoutHiddenNodes(world, plan).nodes.map(({ state }) => [state.id, state]))
@@ -172,8 +174,13 @@ const toCell = ({ text, version, state = 'plain', description }: CollectionItem)
   ...(description !== undefined && { description }),
 })
 
-/** Builds one table for each collection that the servers store, aligned by index or key. Used for users' programs. */
-function buildProgramStateTables(protocol: Protocol, servers: readonly NodeState[]): readonly StateTable[] {
+function deriveTables(protocol: Protocol, servers: readonly NodeState[]): readonly StateTable[] {
+  const collections = buildCollectionTables(protocol, servers)
+  return offers(protocol, 'derivedDisplay') ? [buildFieldTable(servers), ...collections] : collections
+}
+
+/** Builds one table for each collection that the servers store, aligned by index or key. */
+function buildCollectionTables(protocol: Protocol, servers: readonly NodeState[]): readonly StateTable[] {
   const stored = servers.map((state) => getCachedNodeCollections(protocol, state))
   const titles = new Map(stored.flat().flatMap(({ key, name, items }) => (items.length > 0 ? [[key, name]] : [])))
   return [...titles].map(([key, title]) => {

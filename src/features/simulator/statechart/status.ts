@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
 import { getStatechartEventLabel, getIdLabel } from '#core/engine/protocol/labels.ts'
 import {
@@ -75,11 +76,11 @@ export function getStatechartStatus(player: Player, id: NodeId): StatechartStatu
 }
 
 function listDisabledGuards(player: Player, chart: StatechartModel, taken: readonly number[]): readonly string[] {
-  const { guardKnobs = {}, isChanged } = player.run().plan.protocol
-  if (isChanged) return []
+  const { protocol } = player.run().plan
+  if (!offers(protocol, 'explanations')) return []
 
   const { config } = player.world()
-  const guards = Object.entries(guardKnobs).flatMap(([guard, knob]) => (config[knob] ? [] : guard))
+  const guards = Object.entries(protocol.guardKnobs ?? {}).flatMap(([guard, knob]) => (config[knob] ? [] : guard))
 
   // The node may have taken a transition before its knob was switched off.
   const drawn = new Set(omitGuardedTransitions(chart, guards).transitions.map(({ id }) => id))

@@ -3,9 +3,11 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { GradingAssignment } from '#grading/assignment.ts'
 import type { SubmissionRow } from '#grading/lms/class-submissions.ts'
 import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '#grading/submission.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { reportIfDownloadError } from '#ui/browser/load-error.ts'
 import { getWorkerCount, runInWorker, withTimeout } from '#ui/browser/workers.ts'
 import { readBuildId } from '#ui/browser/meta-tag.ts'
+import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
@@ -14,14 +16,28 @@ const TIMEOUT_MS = 15 * 60_000
 export const readSubmissionsInWorker = (files: readonly { name: string; blob: Blob }[]) =>
   runInWorker('gradebook', (api) => api.read(files))
 
+/** A worker cannot ask for consent to the code in an exercise's link, so the page opens that link first. */
+const isCodeRefused = memoizeWeak(async (assignment: GradingAssignment): Promise<boolean> => {
+  if (assignment.kind !== 'goal' || assignment.part.run === undefined) return false
+
+  const { loadGoalExercise } = await import('#grading/goal/exercise.ts')
+  return loadGoalExercise(assignment.part).then(() => false, isAbortError)
+})
+
 /** Grades one submission. Rejects if the worker fails or `signal` aborts. */
-export const gradeSubmissionInWorker = (
+export async function gradeSubmissionInWorker(
   assignment: GradingAssignment,
   submission: StudentSubmission,
   signal: AbortSignal,
   seed = 0,
-): Promise<SubmissionResult> =>
-  runInWorker(
+): Promise<SubmissionResult> {
+  if (await isCodeRefused(assignment))
+    return createUngradedResult(
+      'not-graded',
+      'You have not agreed to run the exercise’s code. Reload to be asked again.',
+    )
+
+  return runInWorker(
     'gradebook',
     async (api) => {
       const result = await withTimeout(api.grade(assignment, submission, { seed }), TIMEOUT_MS)
@@ -33,6 +49,7 @@ export const gradeSubmissionInWorker = (
     },
     signal,
   ).catch((error: Error) => (error.cause as SubmissionResult | undefined) ?? Promise.reject(error))
+}
 
 const hash = (value: unknown): string => bytesToHex(sha256(utf8ToBytes(JSON.stringify(value)))).slice(0, 32)
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
@@ -10,13 +10,15 @@ type ExternalContent = 'run' | 'lecture'
 
 /** Labels a run or lecture as coming from a shared link. `only` restricts the label to one of the two. */
 export function SharedContentLabel({ only }: { only?: ExternalContent }) {
-  const external = useExternalContent()
+  const shared = useExternalContent()
+  // A module may have the title of a built-in algorithm, so even its author sees the label.
+  const external = usePlayer().run().plan.protocol.module ? 'run' : shared
   const { protocol, origin } = useWorkspace()
   if (external === undefined || external !== (only ?? external)) return null
 
   const programText = origin.challenge ? 'Third-party challenge' : 'Third-party program'
   return (
-    <p className="shared-label" title="This content is from a shared link or file. It is not part of Faultline.">
+    <p className="shared-label" title="A user has created this content. It is not part of Faultline.">
       {external === 'run' && protocol.source ? programText : 'User-created'}
       <span className="laptop:sr-only">, not part of Faultline</span>
     </p>

@@ -5,7 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useDropdown } from '#ui/hooks/useDropdown.ts'
 import { useTextSlide } from '#ui/state/lecture-position.ts'
-import { useIsCodeChanged, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, useWorkspace } from '#ui/state/usePlayer.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { openExplore } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
@@ -18,7 +18,7 @@ import {
   toggleSpotlight,
   openSpeakerWindow,
 } from './shortcuts.ts'
-import { canOpenDrawer, isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { canOpenDrawer, runOffers } from '#ui/state/selectors/capabilities.ts'
 import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
 import '#ui/components/stage-menu.css'
 
@@ -83,13 +83,13 @@ export function PresentationMenu({ isSimulator }: { isSimulator: boolean }) {
     (
       typeof action === 'string'
         ? !canOpenDrawer(workspace.player, action)
-        : action === explore && isRecordingShown(workspace.player)
+        : action === explore && !runOffers(workspace.player, 'editing')
     )
       ? false
       : !(needsRun && slide)
-  const isChanged = useIsCodeChanged()
+  const isExplained = useOffers('explanations')
   const limitEntries =
-    useAlgorithmSandbox() && !isChanged
+    useAlgorithmSandbox() && isExplained
       ? [{ title: LIMITS_TITLE, needsRun: true, action: () => openLimits(workspace.player) }]
       : []
   useEffect(

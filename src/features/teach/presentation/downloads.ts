@@ -97,10 +97,10 @@ function getNamedGroups(id: string): string[] {
   ]
 }
 
-function getRunGroups({ protocol, sandbox, program, recording, codeChange }: Scenario): string[] {
+function getRunGroups({ protocol, sandbox, program, recording, codeChange, module }: Scenario): string[] {
   const kinds = ['protocol', 'results']
   if (sandbox !== undefined) kinds.push('sandbox')
-  if (program || recording || codeChange) kinds.push('code')
+  if (program || recording || codeChange || module) kinds.push('code')
   return getProtocolGroups(protocol, ...kinds)
 }
 

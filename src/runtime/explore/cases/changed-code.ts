@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
 import { omit } from '#lib/omit.ts'
@@ -6,16 +7,7 @@ import type { Problem } from './problem.ts'
 
 /** Removes from the original's spec whatever a change of the code can make untrue. An outcome is the servers' states. */
 export const toChangedExploration = (spec: ExplorationSpec, protocol: Protocol): ExplorationSpec => ({
-  ...omit(
-    spec,
-    'simplify',
-    'history',
-    'findDecision',
-    'blockedOutcome',
-    'nameOpenStates',
-    'risk',
-    'stoppedClockEffect',
-  ),
+  ...omit(spec, 'simplify', 'history', 'findDecision', 'blockedOutcome', 'nameOpenStates', 'stoppedClockEffect'),
   describeEnd: (input) => createDefaultExploration(protocol).describeEnd(input),
 })
 
@@ -23,8 +15,8 @@ export const toChangedExploration = (spec: ExplorationSpec, protocol: Protocol):
  * A sandbox's cases have only the timeouts and timers that matter for the original. Returns the further cases for a changed
  * algorithm: `request` with at least two timeouts, and with every timer. They are not raised, to leave time for the others.
  */
-export function listCasesForChange<Request extends object>(request: Request, problem: Problem | undefined) {
-  if (!problem?.protocol.isChanged) return []
+export function listCasesForChange<Request extends object>(request: Request, problem: Problem) {
+  if (!offers(problem.protocol, 'original')) return []
 
   const bounds = { ...problem.bounds, timeouts: Math.max(problem.bounds.timeouts, DEFAULT_TIMEOUTS) }
   const withTimeouts = { ...request, bounds, raises: [] }

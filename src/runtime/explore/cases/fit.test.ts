@@ -116,6 +116,32 @@ describe('only a lossy link loses messages', () => {
   })
 })
 
+describe('a link with 100% loss', () => {
+  const setLoss = (atMs: number, pct: number) =>
+    ['n1', 'n3'].map((from): Intervention => ({ atMs, do: 'lossy', from, to: 'n2', pct }))
+  const script: Intervention[] = [{ atMs: 1, do: 'lossy', from: 'n1', to: 'n3', pct: 100 }, ...setLoss(1, 100)]
+
+  test('delivers nothing, and the answer says so', async () => {
+    const problem = await continueRun('raft-3', script, 2)
+    expect(listOutcomes(problem)).toEqual(['No leader is elected'])
+    expect(checkGuarantees(problem).conditions).toContain('The links with 100% loss keep losing their messages.')
+  })
+
+  test('delivers again once it is repaired', async () => {
+    expect(listOutcomes(await continueRun('paxos-3', [...script, ...setLoss(5, 0)], 2))).toContain('X is chosen')
+  })
+
+  test('still delivers the messages that were in flight', async () => {
+    // The votes for n2 have just been sent.
+    expect(listOutcomes(await continueRun('raft-3', setLoss(88, 100), 89))).toContain('n2 is elected first')
+  })
+
+  test.each([undefined, 2])('delivers nothing if the network has that loss, from %s ms', async (fromMs) => {
+    const scenario = { ...(await loadScenario('raft-3')), network: { lossPct: 100 } }
+    expect(listOutcomes(await load({ scenario, fromMs }))).toEqual(['No leader is elected'])
+  })
+})
+
 describe('the default bounds include what the run does next', () => {
   test('a healthy Raft keeps its leader', async () => {
     const problem = await continueRun('raft-3', [], 140)

@@ -12,12 +12,18 @@ import { combineReports } from '../report/findings.ts'
 import { checkFurtherCases } from './further-cases.ts'
 import type { GuaranteeReport } from '../report/guarantee-report.ts'
 import { checkGuarantees } from '../search/guarantees.ts'
+import { loadInquiry } from './inquiry-loader.ts'
 import { loadProblem, loadSandboxCase, type ProblemRequest } from './loader.ts'
 import type { Problem } from './problem.ts'
 
 const load = async (request: ProblemRequest | undefined) => (await loadProblem(request as ProblemRequest)) as Problem
 
 const listIds = (checks: readonly { readonly id: string }[]) => checks.map(({ id }) => id)
+
+async function loadFamilies(first: ProblemRequest, variants: readonly ProblemRequest[], chosen = {}) {
+  const { families = [] } = await loadInquiry({ scenario: first.scenario, first, variants, chosen, isBounded: true })
+  return families
+}
 
 /** Tries further cases until `check` is violated, and returns the ids of the violated properties. */
 async function findViolations([main, ...variants]: readonly ProblemRequest[], check: string) {
@@ -26,7 +32,7 @@ async function findViolations([main, ...variants]: readonly ProblemRequest[], ch
   const listViolated = () =>
     combineReports(reports).violations.map(({ counterexample }) => counterexample.verdict.check)
   if (listViolated().includes(check)) return listViolated()
-  for await (const { report } of checkFurtherCases(main as ProblemRequest, first, { variants })) {
+  for (const { report } of checkFurtherCases(await loadFamilies(main as ProblemRequest, variants), first)) {
     reports.push(report)
     if (listViolated().includes(check)) break
   }
@@ -74,9 +80,8 @@ describe('further cases', () => {
     const main = (await loadSandboxCase('causal-broadcast')) as ProblemRequest
     const first = checkGuarantees(await load(main))
     const listBounds = async (chosen: { duplicates?: number }) => {
-      const bounds = []
-      for await (const { request } of checkFurtherCases(main, first, { chosen })) bounds.push(request.bounds)
-      return bounds
+      const cases = [...checkFurtherCases(await loadFamilies(main, [], chosen), first)]
+      return cases.map(({ setup }) => setup.bounds)
     }
     expect(await listBounds({})).toMatchObject([1, 2, 3].map((duplicates) => ({ duplicates, crashes: 0, restarts: 0 })))
     expect(await listBounds({ duplicates: 0 })).toEqual([])

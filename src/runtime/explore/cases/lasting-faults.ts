@@ -4,10 +4,20 @@ import type { SimulationSnapshot } from '#core/engine/simulation.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { joinWithAnd, plural } from '#lib/format-text.ts'
 
-/** The faults that are active at a moment and that a repair can end: a partition, cut links, pauses and held messages. */
+/** A link that loses every message leaves nothing to chance, so the search keeps that loss. */
+export const isTotalLoss = (pct: number | undefined): boolean => pct === 100
+
+export const TOTAL_LOSS_LASTS = 'The links with 100% loss keep losing their messages.'
+
+/**
+ * The faults that are active at a moment and that a repair can end: a partition, cut links, links that lose every message,
+ * pauses and held messages.
+ */
 export interface LastingFaults {
   /** Returns true if a partition or a cut stops a message. `from` and `to` are indexes of nodes. */
   isCut(from: number, to: number, type: string): boolean
+  /** Returns true if a message that is sent from now on is lost. Unlike a cut, this spares the messages in flight. */
+  isLost(from: number, to: number, type: string): boolean
   isPaused(node: number): boolean
   /** The `sendId` of each message that is held without a time limit. */
   readonly held: ReadonlySet<number>
@@ -19,6 +29,9 @@ export function getLastingFaults({ partition, links, nodes, heldMessages, events
   const isReleased = (sendId: number) => events.some(({ kind, cause }) => kind === 'release' && cause === sendId)
   const held = heldMessages.flatMap(({ event, waitsFor }) => (waitsFor || isReleased(event.cause) ? [] : event.cause))
   const cuts = links.filter(({ fault }) => fault !== null && fault.cut.length > 0)
+  const losses = links
+    .flatMap(({ from, to, fault }) => (fault?.loss ?? []).map((loss) => ({ from, to, ...loss })))
+    .filter(({ pct }) => isTotalLoss(pct))
   const paused = nodes.flatMap(({ state }) => (state.up === 'paused' ? state.id : []))
 
   function isCut(from: number, to: number, type: string): boolean {
@@ -33,12 +46,15 @@ export function getLastingFaults({ partition, links, nodes, heldMessages, events
   const sentences = [
     partition !== null && 'The partition lasts.',
     cuts.length > 0 && 'The cut links stay cut.',
+    losses.length > 0 && TOTAL_LOSS_LASTS,
     paused.length > 0 && `${joinWithAnd(paused)} ${plural(paused.length, 'stays', 'stay')} paused.`,
     held.length > 0 && `The held ${plural(held.length, 'message never arrives', 'messages never arrive')}.`,
   ]
 
   return {
     isCut,
+    isLost: (from, to, type) =>
+      losses.some((loss) => loss.from === from && loss.to === to && (loss.type ?? type) === type),
     isPaused: (node) => nodes[node]?.state.up === 'paused',
     held: new Set(held),
     sentences: sentences.filter((sentence) => sentence !== false),

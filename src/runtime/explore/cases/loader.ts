@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { loadExplorationSpec } from '#content/exploration-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import {
@@ -18,6 +19,7 @@ import { Simulation } from '#core/engine/simulation.ts'
 import { omit } from '#lib/omit.ts'
 import { toChangedExploration } from './changed-code.ts'
 import { createDefaultExploration } from './default-spec.ts'
+import type { Raise } from './further-cases.ts'
 import type { Problem } from './problem.ts'
 import { createProgramExploration } from './program-spec.ts'
 
@@ -29,9 +31,6 @@ export interface ProblemRequest
   /** A protocol that is in no registry. Only the command line has one, so a request for a worker stays plain data. */
   readonly ownProtocol?: Protocol | undefined
 }
-
-/** One more step of some kind, or the freedom to send each request to any server. */
-export type Raise = keyof Bounds | 'servers'
 
 /** Applies the bounds that the user has chosen. They allow their faults on every link. */
 export function withChosenBounds(request: ProblemRequest, chosen: Partial<Bounds>): ProblemRequest {
@@ -51,7 +50,7 @@ export const NO_CASE: Unsupported = { whyUnsupported: 'no small case has been se
 export async function loadProblem(request: ProblemRequest): Promise<Problem | Unsupported> {
   const { scenario, bounds, timers, fromMs, ownProtocol } = request
   const protocol = ownProtocol ?? (await loadProtocolFor(scenario))
-  const spec = ownProtocol ? createDefaultExploration(ownProtocol) : await loadSpec(protocol)
+  const spec = ownProtocol || protocol.module ? createDefaultExploration(protocol) : await loadSpec(protocol)
   if (!spec) return NO_SPEC
 
   const settings = scenario.script.flatMap((entry) => (entry.do === 'set' && entry.atMs <= (fromMs ?? 0) ? entry : []))
@@ -72,7 +71,7 @@ export async function loadProblem(request: ProblemRequest): Promise<Problem | Un
 
 async function loadSpec(protocol: Protocol): Promise<ExplorationSpec | undefined> {
   const spec = protocol.source ? createProgramExploration(protocol) : await loadExplorationSpec(protocol.id)
-  return spec && protocol.isChanged ? toChangedExploration(spec, protocol) : spec
+  return spec && offers(protocol, 'original') ? toChangedExploration(spec, protocol) : spec
 }
 
 /** Returns the highest round that a server is in when the executions start. */

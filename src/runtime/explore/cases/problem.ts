@@ -6,11 +6,11 @@ import { ANY_SERVER, type Bounds, type ExplorationSpec } from '#core/engine/prot
 import { invalidValueError } from '#core/engine/scenario/errors.ts'
 import type { NetworkSpec, Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
-import { Simulation } from '#core/engine/simulation.ts'
+import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
 import { countWithNoun, formatFlatValue, joinWithAnd, plural } from '#lib/format-text.ts'
 import { omit } from '#lib/omit.ts'
 import { stripNarration } from '#runtime/fault-search/trial-runner.ts'
-import { getLastingFaults, listRepairs } from './lasting-faults.ts'
+import { getLastingFaults, isTotalLoss, listRepairs, TOTAL_LOSS_LASTS } from './lasting-faults.ts'
 
 /** The executions to explore: those of a scenario's cluster and requests, within bounds. */
 export interface Problem {
@@ -81,6 +81,14 @@ export class UnsupportedMomentError extends Error {
 /** Returns true for a protocol that was written with the library, and so has the user's own invariants. */
 export const isOwnProtocol = ({ spec, protocol }: Problem): boolean => spec.isUserCode === true && !protocol.source
 
+const MAX_STREAMED_REQUESTS = 3
+
+/** Returns the limit for a user's protocol whose requests repeat, because no search could finish with all of them. */
+export function limitRequestStream(problem: Problem): Pick<Problem, 'maxRequests'> {
+  const hasStream = isOwnProtocol(problem) && problem.scenario.workload?.some(isRepeated)
+  return hasStream ? { maxRequests: MAX_STREAMED_REQUESTS } : {}
+}
+
 export const getRequester = ({ client, node }: Request): NodeId => client ?? node ?? ''
 
 /** Returns a text such as `write x 1`. */
@@ -126,13 +134,16 @@ function openAtBoot(plan: RunPlan, maxRequests: number): Opening {
     changes: [
       ...describeLeftOut(leftOut),
       ...describeDropped(scheduled.length + scripted.length - kept.length),
-      ...describeRandomFaults(scenario),
+      ...describeLinkFaults(scenario),
       ...repeats.map(({ spec, count }) => `The repeating ${spec.op} is requested ${countWithNoun(count, 'time')}.`),
     ],
   }
 }
 
 const REPAIR_KINDS: readonly Intervention['do'][] = ['heal', 'resume', 'release']
+
+const endsFault = (entry: Intervention): boolean =>
+  REPAIR_KINDS.includes(entry.do) || (entry.do === 'lossy' && entry.pct === 0)
 
 /** Unless the user has chosen, the faults end that the run repairs later. */
 function chooseHealing(isHealed: boolean | undefined, scripted: readonly Intervention[]): Healing['kind'] {
@@ -153,16 +164,15 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
 
   const canHeal = getLastingFaults(original.snapshot()).sentences.length > 0
   const future = script.filter((entry) => !isPast(entry))
-  const scripted = canHeal ? future.filter((entry) => REPAIR_KINDS.includes(entry.do)) : []
+  const scripted = canHeal ? future.filter(endsFault) : []
   const kind = canHeal ? chooseHealing(isHealed, scripted) : 'none'
   const early = kind === 'scripted' ? scripted : []
 
   // Random loss would keep the simulator from reproducing an execution.
-  const isLossy = world.links.some(({ lossPct }) => lossPct > 0)
-  const lossy = isLossy ? script.flatMap((entry) => (entry.do === 'lossy' && isPast(entry) ? entry : [])) : []
+  const lossy = listLossyLinks(original.snapshot())
   const repairs: readonly Intervention[] = [
     ...(world.isManual ? [] : [{ atMs, do: 'manual', on: true } as const]),
-    ...lossy.map((entry) => ({ ...entry, atMs, pct: 0 })),
+    ...lossy.map((link) => ({ atMs, do: 'lossy', ...link, oneWay: true, pct: 0 }) as const),
     ...(kind === 'all' ? listRepairs(world, atMs) : []),
     // A held message need not be released, because manual delivery can do that at any moment.
     ...early.flatMap((entry) => (entry.do === 'release' ? [] : { ...entry, atMs })),
@@ -188,7 +198,7 @@ function openAtMoment(plan: RunPlan, atMs: number, isHealed: boolean | undefined
     ...(canHeal && { healing: { kind, scripted } }),
     requests: later.slice(0, maxRequests),
     changes: [
-      ...(isLossy ? [NO_RANDOM_FAULTS] : describeRandomFaults(scenario)),
+      ...describeLinkFaults(scenario, lossy),
       ...(kind === 'scripted' ? ['The later repairs of the run happen first.'] : []),
       ...(kind === 'all' ? ['The network is healed first, paused nodes resume, and held messages can arrive.'] : []),
       ...describeDropped(later.length - maxRequests),
@@ -256,15 +266,40 @@ function describeLeftOut(script: readonly Intervention[]): readonly string[] {
   ]
 }
 
-export const hasRandom = ({ network = {} }: Scenario, fault: 'lossPct' | 'duplicatePct'): boolean =>
-  [network, ...(network.links ?? [])].some((link) => (link[fault] ?? 0) > 0)
+/** Returns the links on which a fault loses messages at random. */
+export function listLossyLinks({ links, nodes }: SimulationSnapshot): readonly Link[] {
+  const idOf = (node: number) => nodes[node]?.state.id ?? ''
 
-const NO_RANDOM_FAULTS = 'Only the bounds decide how many messages are lost or duplicated.'
+  return links.flatMap(({ from, to, fault }) => {
+    const random = fault?.loss.filter(({ pct }) => !isTotalLoss(pct)) ?? []
+    return random.map(({ type }) => ({ from: idOf(from), to: idOf(to), ...(type !== null && { type }) }))
+  })
+}
 
-const describeRandomFaults = (scenario: Scenario): readonly string[] =>
-  hasRandom(scenario, 'lossPct') || hasRandom(scenario, 'duplicatePct') ? [NO_RANDOM_FAULTS] : []
+type Rate = 'lossPct' | 'duplicatePct'
+
+const listRates = ({ network = {} }: Scenario, rate: Rate): readonly number[] =>
+  [network, ...(network.links ?? [])].map((link) => link[rate] ?? 0)
+
+export const hasRandom = (scenario: Scenario, rate: Rate): boolean =>
+  listRates(scenario, rate).some((pct) => pct > 0 && (rate === 'duplicatePct' || !isTotalLoss(pct)))
+
+function describeLinkFaults(scenario: Scenario, lossy: readonly Link[] = []): readonly string[] {
+  const isRandom = lossy.length > 0 || hasRandom(scenario, 'lossPct') || hasRandom(scenario, 'duplicatePct')
+
+  return [
+    ...(isRandom ? ['Only the bounds decide how many messages are lost or duplicated.'] : []),
+    ...(listRates(scenario, 'lossPct').some(isTotalLoss) ? [TOTAL_LOSS_LASTS] : []),
+  ]
+}
+
+/** A link's loss rate becomes 0 instead of being removed, because it may override the network's total loss. */
+const withoutRandomRates = <Spec extends Pick<NetworkSpec, Rate>>(spec: Spec) => ({
+  ...omit(spec, 'duplicatePct'),
+  ...(spec.lossPct !== undefined && !isTotalLoss(spec.lossPct) && { lossPct: 0 }),
+})
 
 const withoutRandomFaults = (network: NetworkSpec): NetworkSpec => ({
-  ...omit(network, 'lossPct', 'duplicatePct'),
-  ...(network.links && { links: network.links.map((link) => omit(link, 'lossPct', 'duplicatePct')) }),
+  ...withoutRandomRates(network),
+  ...(network.links && { links: network.links.map(withoutRandomRates) }),
 })

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
 import { createRunPlan, getPlanLinkParams, resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
@@ -6,6 +7,7 @@ import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { omit, pick } from '#lib/omit.ts'
+import { isTotalLoss } from './lasting-faults.ts'
 import { listVariants, loadSandboxCase, type ProblemRequest } from './loader.ts'
 import { hasRandom, type FaultyLinks } from './problem.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
@@ -107,7 +109,7 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
  */
 export async function loadUserVariants(user: RunPlan, servers?: number): Promise<readonly ProblemRequest[]> {
   const hasChosenRequests = await hasOwnRequests(user.scenario)
-  if (hasChosenRequests && !user.protocol.isChanged) return []
+  if (hasChosenRequests && !offers(user.protocol, 'original')) return []
 
   // The empty variant is the sandbox's first case, which the user's requests have replaced.
   const variants = [...(hasChosenRequests ? [{}] : []), ...(await listVariants(user.scenario.sandbox ?? ''))]
@@ -115,11 +117,12 @@ export async function loadUserVariants(user: RunPlan, servers?: number): Promise
   return cases.flatMap((request) => request ?? [])
 }
 
-function withLinkGuarantees(network: NetworkSpec = {}, { fifo, reliable }: NetworkSpec = {}): NetworkSpec {
+function withLinkGuarantees(network: NetworkSpec = {}, { fifo, reliable, lossPct }: NetworkSpec = {}): NetworkSpec {
   return {
     ...omit(network, 'fifo', 'reliable'),
     ...(fifo !== undefined && { fifo }),
     ...(reliable !== undefined && { reliable }),
+    ...(isTotalLoss(lossPct) && { lossPct }),
   }
 }
 

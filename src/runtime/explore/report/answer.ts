@@ -1,37 +1,61 @@
-import { isFault } from '#core/engine/faults/interventions.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import type { ProgressReport } from '#runtime/fault-search/progress.ts'
-import type { Findings } from './findings.ts'
-import { toRunViolations, type Counterexample, type GuaranteeReport } from './guarantee-report.ts'
 import { isOwnProtocol, type Problem } from '../cases/problem.ts'
-import { tryRandomRuns } from '../search/random-runs.ts'
-import { findRunViolations } from './run-end.ts'
+import type { Inquiry } from '../inquiry.ts'
+import type { Evidence } from './evidence.ts'
+import { combineReports, type Findings, type Violation } from './findings.ts'
+import { toRunViolations, type Blame, type Counterexample, type GuaranteeReport } from './guarantee-report.ts'
 
-/** The steps from a report to an outcome. The library and the command share them, so that they give the same one. */
+/** The step from the evidence to a verdict. The page, the command and the library share it, so that they agree. */
 
-/** The findings that simulated runs add to the report of a search. */
-export interface RunEvidence {
-  readonly violations: readonly Counterexample[]
-  readonly assumptions: readonly string[]
+export interface Answer extends Conclusion {
+  readonly evidence: Evidence
+  readonly findings: Findings
+  /** The most severe violation of a guarantee, unless that is a stall. */
+  readonly violation: Violation | undefined
+  /** The run that shows the `violation` or the stall, and what it says about a change. */
+  readonly counterexample: Counterexample | undefined
+  readonly blame: Blame | undefined
 }
 
-/**
- * Checks the scenario's own run with `findOwn`, and tries random runs if the search could not decide because of time or
- * chance.
- */
-export function checkRuns(problem: Problem, report: GuaranteeReport, findOwn = findRunViolations): RunEvidence {
-  const { scenario, protocol, guaranteeIds } = problem
-  // The scenario of a user's protocol describes only a cluster, unless it has faults.
-  const hasRun = !isOwnProtocol(problem) || scenario.script.some(isFault)
-  const all = hasRun ? findOwn(scenario, protocol) : []
-  const own = all.filter(({ verdict }) => guaranteeIds?.includes(verdict.check) ?? true)
+interface Conclusion {
+  readonly outcome: 'holds' | 'violated' | 'incomplete'
+  /** Set if the outcome is `incomplete`: a sentence. */
+  readonly whyIncomplete?: string
+}
 
-  const isViolated = report.outcome === 'violated' || own.some(({ verdict }) => !verdict.isNotGuaranteed)
-  if (isViolated || !report.dependsOn) return { violations: own, assumptions: [] }
+/** `earlyReport` stands in for the report of the first case while its search goes on. */
+export function getAnswer(
+  evidence: Evidence,
+  { first }: Pick<Inquiry, 'first'>,
+  earlyReport?: GuaranteeReport,
+): Answer {
+  const { cases, violations, stall } = evidence
+  const reports = earlyReport && cases.length === 0 ? [earlyReport] : cases.map(({ report }) => report)
+  const findings = combineReports(reports, violations)
 
-  const { violations, assumption } = tryRandomRuns(problem)
-  return { violations: [...own, ...violations], assumptions: [assumption] }
+  const worst = findings.violations.find(({ isGuaranteed }) => isGuaranteed)
+  const isStallWorse = stall?.blame === 'blocked' && worst?.counterexample.blame !== 'unsafe'
+  const violation = isStallWorse ? undefined : worst
+  const counterexample = violation?.counterexample ?? stall
+
+  const conclusion: Conclusion = counterexample ? { outcome: 'violated' } : conclude(first, reports[0], findings)
+  return { ...conclusion, evidence, findings, violation, counterexample, blame: counterexample?.blame }
+}
+
+/** Says what random runs have added to a search in which time or chance decides. */
+export function listRunAssumptions({ randomRuns, violations }: Evidence): readonly string[] {
+  if (randomRuns === 0) return []
+
+  const tried = countWithNoun(randomRuns, 'random run was', 'random runs were')
+  const script = violations.flatMap(({ source, scenario }) => (source === 'random' ? scenario.script : []))
+  const hasCut = script.some((entry) => entry.do === 'cut' || entry.do === 'partition')
+  const remark = hasCut ? ' A cut link counts as a long delay.' : ''
+  return [
+    `${tried} tried, with other seeds, delays and requests, and the kinds of fault that the bounds allow.${remark}`,
+  ]
 }
 
 /** Returns the counterexample of a stall, if the check of progress has found one. */
@@ -50,18 +74,10 @@ export function toStallViolation(progress: ProgressReport | undefined): Countere
   return toRunViolations(scenario, [verdict], 'random')[0]
 }
 
-export type Conclusion =
-  | { readonly outcome: 'holds' | 'violated'; readonly whyIncomplete?: never }
-  | { readonly outcome: 'incomplete'; readonly whyIncomplete: string }
-
-/** `first` is the report of `problem`, the case that the user asked about. */
-export function conclude(
-  problem: Problem,
-  first: GuaranteeReport,
-  { isViolated, holding }: Findings,
-  progress?: ProgressReport,
-): Conclusion {
-  if (isViolated || progress?.outcome === 'stalls') return { outcome: 'violated' }
+/** Says how much it shows that nothing was found. `first` is the report of `problem`, the case that the user asked about. */
+function conclude(problem: Problem | undefined, first: GuaranteeReport | undefined, { holding }: Findings): Conclusion {
+  if (!problem || !first)
+    return { outcome: 'incomplete', whyIncomplete: 'Single runs cannot show that a guarantee holds.' }
 
   const whyIncomplete = isOwnProtocol(problem)
     ? describeUnchecked(first, problem)

@@ -1,9 +1,10 @@
 import { uniqueBy } from '#lib/lists.ts'
-import type { CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
+import { violatesGuarantee } from './evidence.ts'
+import type { Blame, CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
 
 /** The combined results of all cases. */
 export interface Findings {
-  /** The violations of guarantees come first, and among them those that a run has shown. */
+  /** The most severe come first, and among equals those that a run has shown. */
   readonly violations: readonly Violation[]
   /** True if a guarantee is violated. Nothing is then said to hold. */
   readonly isViolated: boolean
@@ -34,14 +35,16 @@ export function combineReports(reports: readonly GuaranteeReport[], runs: readon
     ...notGuaranteed.map((other) => ({ counterexample: other, isGuaranteed: false, caseIndex })),
   ])
 
-  const seen = uniqueBy(runs, getCheck).map((run): Violation => {
-    const own = { counterexample: run, isGuaranteed: !run.verdict.isNotGuaranteed, caseIndex: 0 }
+  const seen = runs.map((run): Violation => {
+    const own = { counterexample: run, isGuaranteed: violatesGuarantee(run), caseIndex: 0 }
+    if (run.source === 'known') return { ...own, run }
+
     const same = found.find(({ counterexample }) => getCheck(counterexample) === getCheck(run))
-    const isAsSevere = same && (same.isGuaranteed || !own.isGuaranteed)
-    return { ...(isAsSevere ? same : own), run }
+    const isReplaced = same && getRank(same) <= getRank(own) && same.counterexample.blame === run.blame
+    return { ...(isReplaced ? same : own), run }
   })
-  const violated = uniqueBy([...seen, ...found], ({ counterexample }) => getCheck(counterexample))
-  const all = violated.toSorted((a, b) => Number(b.isGuaranteed) - Number(a.isGuaranteed))
+  const ranked = [...seen, ...found].toSorted((a, b) => getRank(a) - getRank(b))
+  const all = uniqueBy(ranked, ({ counterexample }) => getCheck(counterexample))
 
   // One wait for a fault to end stands for all.
   const firstWait = all.find(({ counterexample }) => counterexample.isHeldBack)
@@ -65,5 +68,10 @@ export function combineReports(reports: readonly GuaranteeReport[], runs: readon
     unviolated: first.unviolated.filter((check) => isOpen(check) && check.whyUnchecked !== 'unsupported'),
   }
 }
+
+const BLAME_ORDER: readonly Blame[] = ['unsafe', 'blocked', 'original', 'model']
+
+const getRank = ({ isGuaranteed, counterexample: { blame = 'unsafe' } }: Violation): number =>
+  isGuaranteed ? BLAME_ORDER.indexOf(blame) : BLAME_ORDER.length
 
 const getCheck = ({ verdict }: Counterexample): string => verdict.check

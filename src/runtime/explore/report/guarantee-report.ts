@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Invariant } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -11,13 +12,22 @@ import type { StateStore } from '../search/state-store.ts'
 import type { Waits } from '../search/waits.ts'
 import type { Witness } from './witness.ts'
 
+/**
+ * What a violation says about a change of the code:
+ * - `unsafe`, `blocked`: the change violates safety, or only progress.
+ * - `original`, `model`: nothing, because the original fails with the same script, or the run is outside the system model.
+ */
+export type Blame = 'unsafe' | 'blocked' | 'original' | 'model'
+
 export interface Counterexample extends Witness {
   /** The simulator's verdict on the scenario. */
   readonly verdict: Verdict
   /** True if something waits while a partition, a pause or a hold lasts. No guarantee excludes that. */
   readonly isHeldBack: boolean
-  /** Set if it is not from the search, but the user's own run, a test of a challenge or a random run. It has no steps. */
-  readonly source?: 'run' | 'test' | 'random'
+  /** Set if it is not from the search, but the user's own run, a test of a challenge or a known or random run. It has no steps. */
+  readonly source?: 'run' | 'test' | 'known' | 'random'
+  /** Set if changed code violates a guarantee. */
+  readonly blame?: Blame
   /** True if the search has shown that no execution within the bounds violates this property in fewer steps. */
   readonly isShortest: boolean
 }
@@ -161,7 +171,7 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
     return { outcome: 'violated', counterexample, ...report, checked: [...checked, { id, title }] }
   }
 
-  const reasons = model.problem.protocol.isChanged ? addedInputReasons : dependencyReasons
+  const reasons = offers(model.problem.protocol, 'original') ? addedInputReasons : dependencyReasons
   const whyIncomplete = dependsOn ? reasons[dependsOn] : findWhyIncomplete(facts, checked)
   return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
 }

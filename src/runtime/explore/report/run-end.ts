@@ -1,17 +1,25 @@
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import { isFault, type InterventionKind } from '#core/engine/faults/interventions.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Invariant, type Protocol } from '#core/engine/protocol.ts'
 import type { Bounds, OutcomeInput } from '#core/engine/protocol/exploration.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
+import { Simulation } from '#core/engine/simulation.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { uniqueBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
 import { getFirstState } from '../search/first-state.ts'
 import { toRunViolations, type Counterexample } from './guarantee-report.ts'
-import { createOpening, isRepeated, type FaultyLinks, type Link, type Problem } from '../cases/problem.ts'
+import {
+  createOpening,
+  isOwnProtocol,
+  isRepeated,
+  listLossyLinks,
+  type FaultyLinks,
+  type Link,
+  type Problem,
+} from '../cases/problem.ts'
 
 /** The rest of an ordinary run, after the moment from which a problem's executions start. */
 export interface RunEnd {
@@ -40,6 +48,15 @@ export function findRunViolations(own: Scenario, protocol: Protocol): readonly C
   const scenario = withSettledEnd(own, protocol)
   const verdicts = ignoreScenarioError(() => getListedVerdicts(runScenarioHeadless(scenario, protocol))) ?? []
   return toRunViolations(scenario, verdicts, 'run')
+}
+
+/** Returns the violations that `find` sees in the run of a problem's scenario. */
+export function findOwnViolations(problem: Problem, find = findRunViolations): readonly Counterexample[] {
+  const { scenario, protocol, guaranteeIds } = problem
+  // The scenario of a user's protocol describes only a cluster, unless it has faults.
+  if (isOwnProtocol(problem) && !scenario.script.some(isFault)) return []
+
+  return find(scenario, protocol).filter(({ verdict }) => guaranteeIds?.includes(verdict.check) ?? true)
 }
 
 /** A sandbox goes on after its `endMs`, so a late fault is followed for this much playback. */
@@ -82,13 +99,6 @@ export function findRunEnd(problem: Problem, scenario: Scenario = problem.scenar
   const drops = Math.max(faults.drops, Math.min(lossy.length, 1))
   const faultyLinks = findFaultyLinks(later, lossy)
   return { outcome, timers: [...timers], faults: { ...faults, drops }, faultyLinks, isBlocked }
-}
-
-function listLossyLinks({ links, nodes }: SimulationSnapshot): readonly Link[] {
-  const idOf = (node: number) => nodes[node]?.state.id ?? ''
-  return links.flatMap(({ from, to, fault }) =>
-    (fault?.loss ?? []).map(({ type }) => ({ from: idOf(from), to: idOf(to), ...(type !== null && { type }) })),
-  )
 }
 
 /** Returns the `lossy` links, and those on which the events lose or duplicate a message. */

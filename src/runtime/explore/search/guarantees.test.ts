@@ -44,7 +44,10 @@ describe('guarantees', () => {
 
   test('an invariant that needs step numbers is listed as unchecked', { tags: 'slow' }, async () => {
     const problem = withInvariant(await load(paxos), (state, { step }) => ({ state: step < 0 ? null : state }))
-    expect(checkGuarantees(problem)).toMatchObject({ checked: [{ id: 'one-value' }], unchecked: [{ id: 'extra' }] })
+    expect(checkGuarantees(problem)).toMatchObject({
+      checked: [{ id: 'one-value' }, { id: 'validity' }],
+      unchecked: [{ id: 'extra' }],
+    })
   })
 
   test(

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { omit } from '#lib/omit.ts'
 import { listChecks, type Check } from './checks.ts'
 import { createReport, isFinished, mayWaitForever, type GuaranteeReport } from '../report/guarantee-report.ts'
@@ -68,7 +69,7 @@ function searchWithinBounds(model: Model, checks: readonly Check[], options: Gua
 
   const isSuspect =
     model.problem.protocol.source !== undefined ||
-    model.problem.protocol.isChanged ||
+    offers(model.problem.protocol, 'original') ||
     Object.values(model.first.config.rules).includes(false) ||
     checks.some(({ invariant, isGuaranteed }) => invariant && !isGuaranteed)
   const shallowStates = isSuspect ? Math.min(SHALLOW_STATES, maxStates) : maxStates

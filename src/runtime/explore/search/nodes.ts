@@ -9,7 +9,7 @@ import { FIXED_INPUTS, FIXED_RANDOM, mayUse, startsTimer, summarizeStep, varyInp
 import type { FixedInput, InputValues, StepResult } from './fixed-inputs.ts'
 import { assertFewSends } from './message-storm.ts'
 import { Table, type Interner } from './interner.ts'
-import type { LastingFaults } from '../cases/lasting-faults.ts'
+import { isTotalLoss, type LastingFaults } from '../cases/lasting-faults.ts'
 import { createMove, type Envelope, type Move, type MoveKind } from './moves.ts'
 
 /** Everything that determines the future steps of one node. */
@@ -111,8 +111,8 @@ export class Nodes {
   /** True if the arrival of a message has advanced a clock. */
   advancesClock = false
   stepCount = 0
-  /** The work that a user's program has done, in the interpreter's units. */
-  fuel = 0
+  private stepFuel = 0
+  private readonly fuelAtStart: number
   private readonly plan: RunPlan
   private readonly spec: ExplorationSpec
   private readonly config: Config
@@ -128,6 +128,13 @@ export class Nodes {
     this.faults = faults
     this.interner = interner
     this.dependsOn = plan.protocol.addedInput
+    this.fuelAtStart = plan.protocol.meter?.fuelUsage.total ?? 0
+  }
+
+  /** The work that a user's code has done, in the interpreter's units. A module also works in its invariants and views. */
+  get fuel(): number {
+    const { module, meter } = this.plan.protocol
+    return module && meter ? meter.fuelUsage.total - this.fuelAtStart : this.stepFuel
   }
 
   get startedTimers(): readonly string[] {
@@ -171,8 +178,12 @@ export class Nodes {
     return this.moves.add(`${node} ${kind.kind} ${detail}`, (id) => createMove(id, node, kind))
   }
 
-  getEnvelope(from: number, to: number, message: Message, isHeld = false): Envelope {
-    return this.envelopes.add(`${from} ${to} ${isHeld} ${this.interner.keyOf(message)}`, (id) => {
+  private getSentEnvelope(from: number, to: number, message: Message): Envelope {
+    return this.getEnvelope(from, to, message, false, this.faults.isLost(from, to, message.type))
+  }
+
+  getEnvelope(from: number, to: number, message: Message, isHeld = false, isLost = false): Envelope {
+    return this.envelopes.add(`${from} ${to} ${isHeld} ${isLost} ${this.interner.keyOf(message)}`, (id) => {
       const { plan, config, faults } = this
       const nodeCount = plan.nodes.length
 
@@ -188,7 +199,7 @@ export class Nodes {
         from,
         to,
         message,
-        arrives: link.exists && (isReliable || !isCut),
+        arrives: link.exists && !isLost && !isTotalLoss(link.lossPct) && (isReliable || !isCut),
         isStuck: isHeld || isCut || faults.isPaused(to),
         isFifo,
         // The ranks of the FIFO links come first. Every other message has a rank of its own.
@@ -335,7 +346,7 @@ export class Nodes {
     const fuelUsage = (plan.protocol.source ?? plan.protocol.meter)?.fuelUsage
     const fuelBefore = fuelUsage?.total ?? 0
     const { result, reads } = this.run(before, event, values)
-    this.fuel += (fuelUsage?.total ?? 0) - fuelBefore
+    this.stepFuel += (fuelUsage?.total ?? 0) - fuelBefore
 
     // A client reads its clock only to name its session.
     if (!plan.nodes[node]?.client) {
@@ -363,11 +374,11 @@ export class Nodes {
         isBusy &&= params.id !== this.requests[node]?.[local.requestsMade - 1]?.id
       } else if (type === 'send') {
         const to = plan.nodes.findIndex(({ id }) => id === params.to)
-        if (to >= 0) sends.push(this.getEnvelope(node, to, params.message))
+        if (to >= 0) sends.push(this.getSentEnvelope(node, to, params.message))
       }
     }
 
-    if (plan.protocol.isChanged) assertFewSends(sends.length, plan.nodes.length, event.type)
+    if (plan.protocol.meter) assertFewSends(sends.length, plan.nodes.length, event.type)
 
     const simplified = state === before ? state : this.simplify(state)
     const next = this.add({ ...local, state: simplified, disk, isBusy, timers: [...timers].sort() })

@@ -1,26 +1,80 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
 import { isFault, isRepair } from '#core/engine/faults/interventions.ts'
+import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, type BudgetName } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { generateRounds } from '#runtime/fault-search/round-generator.ts'
-import { createStepDeadline, getFaultSearchScenario, SHRINK_STEPS } from '#runtime/fault-search/search.ts'
-import { shrinkScenario } from '#runtime/fault-search/shrink.ts'
-import { SIM_STEPS_PER_CPU_SECOND, TrialRunner } from '#runtime/fault-search/trial-runner.ts'
-import { toRunViolations, type Counterexample } from '../report/guarantee-report.ts'
+import { pick } from '#lib/omit.ts'
+import { buildBaseline } from '#runtime/fault-search/baseline.ts'
+import { generateRoundRuns, generateRounds, varyWorkload } from '#runtime/fault-search/round-generator.ts'
+import { randomNetwork } from '#runtime/fault-search/scenario-generator.ts'
+import { getFaultSearchScenario } from '#runtime/fault-search/search.ts'
+import { TrialRunner } from '#runtime/fault-search/trial-runner.ts'
+import { randomRequestsWithReadBack } from '#runtime/fault-search/workload-generator.ts'
 import type { Problem } from '../cases/problem.ts'
+import type { Inquiry } from '../inquiry.ts'
 
-/** Where time or chance decides what a user's code does, random runs follow the exhaustive search. */
+/** The endless sequences of random runs that Explore takes from the fault search. Deterministic. */
 
-export interface RandomRuns {
-  readonly violations: readonly Counterexample[]
-  /** A sentence on how many runs were tried, and with which faults. */
-  readonly assumption: string
+/** Many short rounds find more than a few long ones, because each has its own requests and kinds of fault. */
+const RUNS_PER_ROUND = 5
+const BUSY_REQUESTS = 6
+
+/** Most flaws need two groups of servers that cannot communicate, or a server that restarts. */
+const HARSH_FAULTS: Protocol['tolerates'] = ['partition', 'crash', 'restart', 'timeout']
+
+/**
+ * Takes the setups in turn, and adds the faults that the algorithm tolerates. A built-in algorithm also gets other
+ * requests and networks. A user's own may be written only for those that it has.
+ */
+export function* generateVariedRuns(inquiry: Inquiry, setups: readonly Scenario[], seed: number): Generator<Scenario> {
+  const { protocol, original } = inquiry
+  // The faults are timed by a run of the original, which is faster than changed code and cannot throw.
+  const withAnyFault = new TrialRunner(original ?? protocol)
+  const withHarshFaults = new TrialRunner(withOnlyFaults(original ?? protocol, HARSH_FAULTS))
+
+  for (let round = 0; setups.length > 0; round++) {
+    const rng = createKeyedRng(seed).scope(round)
+    const runner = rng.chance('harsh', 0.6) ? withHarshFaults : withAnyFault
+    const setup = setups[round % setups.length] as Scenario
+    const varied = original ? vary(setup, original, rng) : { ...setup, seed: setup.seed + round }
+
+    for (const run of generateRoundRuns(runner, varied, rng, RUNS_PER_ROUND)) {
+      yield original ? run : withRequestsOf(setup, run)
+    }
+  }
 }
 
-const MAX_RUNS = 500
-const MAX_STEPS = 2 * SIM_STEPS_PER_CPU_SECOND
+function vary(setup: Scenario, protocol: Protocol, rng: KeyedRng): Scenario {
+  const { model, clients } = buildBaseline(protocol, setup)
+  const network = { ...setup.network, ...randomNetwork(model, rng.scope('network')).network }
+  const cluster = { ...setup, network, ...(clients.length === 1 && { clients: 2 }) }
+
+  const varied = varyWorkload(protocol, cluster, rng)
+  if (rng.chance('quiet', 0.4)) return varied
+
+  // With requests throughout the run, both sides of a partition get some.
+  const traffic = randomRequestsWithReadBack(
+    buildBaseline(protocol, varied),
+    BUSY_REQUESTS,
+    false,
+    rng.scope('traffic'),
+  )
+  return { ...varied, workload: [...(varied.workload ?? []), ...traffic] }
+}
+
+const withRequestsOf = ({ workload = [], script }: Scenario, run: Scenario): Scenario => ({
+  ...run,
+  workload,
+  script: run.script.filter((entry) => entry.do !== 'op' || script.includes(entry)),
+})
+
+const withOnlyFaults = (protocol: Protocol, allowed: Protocol['tolerates']): Protocol => ({
+  ...protocol,
+  assumes(config, servers) {
+    const { tolerates = protocol.tolerates, ...model } = protocol.assumes?.(config, servers) ?? {}
+    return { ...model, tolerates: tolerates.filter((kind) => allowed.includes(kind)) }
+  },
+})
 
 /** The search delays any message, whatever its bounds. */
 const DELAYS: Protocol['tolerates'] = ['hold', 'slowLink']
@@ -33,44 +87,14 @@ const faultsByBudget: Readonly<Record<BudgetName, Protocol['tolerates']>> = {
   duplicates: ['duplicate'],
 }
 
-/** Searches the runs of a problem's cluster for a violation of a guarantee. Deterministic. */
-export function tryRandomRuns(problem: Problem): RandomRuns {
-  const { scenario, protocol, guaranteeIds } = problem
+/** Varies the seed, the delays and the requests of a problem's cluster, and adds the kinds of fault that its bounds allow. */
+export function* generateRunsWithinBounds({ scenario, protocol, bounds }: Problem): Generator<Scenario> {
   const script = scenario.script.filter((entry) => !isFault(entry) && !isRepair(entry))
-  const original = getFaultSearchScenario({ scenario: { ...scenario, script } }, protocol)
+  const faultFree = getFaultSearchScenario({ scenario: { ...scenario, script } }, protocol)
+  const original = { ...faultFree, ...pick(scenario, ['sandbox']) }
 
-  const runner = new TrialRunner(protocol)
-  const isGuaranteed = ({ check, isNotGuaranteed }: Verdict) => guaranteeIds?.includes(check) ?? !isNotGuaranteed
-  const listViolations = (run: Scenario) => runner.findViolations(run, 'all')?.filter(isGuaranteed) ?? []
-
-  let count = 0
-  let failing: Scenario | undefined
-  for (const run of generateRuns(problem, original)) {
-    count++
-    if (listViolations(run).length > 0) failing = run
-    if (failing || count === MAX_RUNS || runner.stepsUsed > MAX_STEPS) break
-  }
-
-  const tried = countWithNoun(count, 'random run was', 'random runs were')
-  const assumption = `${tried} tried, with other seeds, delays and requests, and the kinds of fault that the bounds allow.`
-  if (!failing) return { assumption, violations: [] }
-
-  const isOver = createStepDeadline(runner, SHRINK_STEPS)
-  const reproduces = (run: Scenario) => !isOver() && listViolations(run).length > 0
-  const shrunk = shrinkScenario(failing, { protocol, original, reproduces })
-  const hasCut = shrunk.script.some((entry) => entry.do === 'cut' || entry.do === 'partition')
-  const remark = hasCut ? ' A cut link counts as a long delay.' : ''
-  return { assumption: assumption + remark, violations: toRunViolations(shrunk, listViolations(shrunk), 'random') }
-}
-
-function* generateRuns({ protocol, bounds }: Problem, original: Scenario): Generator<Scenario> {
   const allowed = [...DELAYS, ...budgetNames.flatMap((name) => (bounds[name] > 0 ? faultsByBudget[name] : []))]
-  const assumes: Protocol['assumes'] = (config, servers) => {
-    const { tolerates = protocol.tolerates, ...model } = protocol.assumes?.(config, servers) ?? {}
-    return { ...model, tolerates: tolerates.filter((kind) => allowed.includes(kind)) }
-  }
-
-  const runner = new TrialRunner({ ...protocol, assumes })
+  const runner = new TrialRunner(withOnlyFaults(protocol, allowed))
   let count = 0
   for (const { runs } of generateRounds(runner, { original, libraryRuns: [], seed: 0 })) {
     // A round keeps its seed, but here chance may matter more than the faults.

@@ -2,7 +2,7 @@ import type { MessageId } from '#core/engine/trace.ts'
 import { getToolWorld } from '#runtime/player/edit-rules.ts'
 import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
 import { distanceToRect, type Point } from '#view-model/scene/layout/geometry.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
@@ -51,7 +51,7 @@ export function createFaultGestures(
 
   return {
     isIntro: false,
-    isReadOnly: () => isRecordingShown(player),
+    isReadOnly: () => !runOffers(player, 'editing'),
     getActiveTool: () => null,
     applyTool: () => false,
     clickBackground: () => select(null),

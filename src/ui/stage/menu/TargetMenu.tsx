@@ -4,7 +4,7 @@ import { getEditRules } from '#runtime/player/edit-rules.ts'
 import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { useUiStore, type StageMenuState } from '#ui/state/ui-store.ts'
 import {
@@ -99,7 +99,7 @@ export function TargetMenu({ player, menu, apply, supports, showState }: TargetM
 }
 
 function describeRestriction(player: Player): string | undefined {
-  if (isRecordingShown(player)) return 'A recording cannot be changed.'
+  if (!runOffers(player, 'editing')) return 'A recording cannot be changed.'
   if (getEditRules(player)) return 'The goal allows no action on it at this time.'
   return undefined
 }

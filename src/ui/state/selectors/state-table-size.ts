@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { matchesPage } from '#ui/browser/page-scale.ts'
@@ -10,7 +11,7 @@ export const TALL_SCREEN_QUERY = '(min-height: 760px)'
 
 /** The table is closed unless the scenario makes it a part of its figure. */
 export const getDefaultStateTableSize = ({ scenario, protocol }: RunPlan): StateTableSize =>
-  (protocol.tape ? undefined : scenario.stage?.table) ?? 'closed'
+  (offers(protocol, 'serverState') ? scenario.stage?.table : undefined) ?? 'closed'
 
 /** Returns true if the run shows its state table from the start, on this screen. */
 export function opensWithStateTable(plan: RunPlan): boolean {

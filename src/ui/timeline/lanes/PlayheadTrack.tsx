@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { offers } from '#core/engine/capabilities.ts'
 import { isMovable } from '#core/engine/faults/interventions.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
@@ -39,9 +40,9 @@ export function PlayheadTrack() {
       })),
   ].toSorted((a, b) => a.at - b.at)
   // The faults that can be moved have handles instead.
-  const handleTimes = run.plan.protocol.tape
-    ? []
-    : run.plan.script.filter(isMovable).map(({ atMs }) => msToMicros(atMs))
+  const handleTimes = offers(run.plan.protocol, 'editing')
+    ? run.plan.script.filter(isMovable).map(({ atMs }) => msToMicros(atMs))
+    : []
   const violationTimes = [...new Set(lanes.violations.map(({ at }) => at))].slice(0, MAX_VIOLATION_MARKS)
   return (
     <div className="lanes lanes-track" aria-hidden="true">

@@ -1,4 +1,5 @@
 import { useEffect, useReducer, useRef, useState } from 'react'
+import { offers } from '#core/engine/capabilities.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import {
   getPreviewDiagram,
@@ -144,7 +145,8 @@ export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
       onAction: () => setHidesRoutine(!hidesRoutine),
     },
     canCut && { title: showsCut ? 'Hide the cut' : 'Show a cut', onAction: () => setShowsCut(!showsCut) },
-    !isEmbedded && !plan.scenario.recording && { title: 'Show a server’s statechart', onAction: showStatechart },
+    !isEmbedded &&
+      offers(plan.protocol, 'serverState') && { title: 'Show a server’s statechart', onAction: showStatechart },
     !isEmbedded && { title: 'Open in worksheet', onAction: () => navigate('/practice/worksheet/#run') },
     { title: 'Download as SVG', onAction: () => void download('svg') },
     { title: 'Download as TikZ', onAction: () => void download('tikz') },

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
 import type { Finding } from '#core/engine/protocol/results.ts'
 import { isLasting, isSameFinding, toCandidate, type Candidate } from '../candidate.ts'
@@ -6,6 +7,7 @@ import { outranks } from '../ranking.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '../result.ts'
 import { findHarmless, isUnusedHeal } from './harmless.ts'
 import { findStepDown, findTakeovers } from './leaders.ts'
+import { completeForModule } from './modules.ts'
 import { findMilestoneChanges } from './milestones.ts'
 import { findDivergence } from './replicas.ts'
 import { findRequestChanges } from './requests.ts'
@@ -30,7 +32,9 @@ const finders = [
 
 /** Returns at least one candidate that is due to the action. */
 export function findCandidates(context: Context): readonly Candidate[] {
-  const general = finders.flatMap((find) => find(context)).map((finding) => settleTime(finding, context))
+  const compared = finders.flatMap((find) => find(context))
+  const completed = offers(context.plan.protocol, 'derivedDisplay') ? completeForModule(compared, context) : compared
+  const general = completed.map((finding) => settleTime(finding, context))
   const reviewed = general.map((finding) => review(finding, context))
   const found = [...findOwn(context), ...reviewed.flatMap((candidate) => candidate ?? [])]
   const kept = isUnusedHeal(context) ? found.filter(({ kind }) => kind !== 'recovered') : found

@@ -49,12 +49,16 @@ export interface Comparison {
 // Durations in seconds of playback, after the last scheduled request or fault.
 const DUE_SECONDS = 40
 const OBSERVED_SECONDS = 120
-/** Later requests say nothing about the fault any more. */
-const MAX_REQUEST_SECONDS = 300
 
-// A busy run is observed for less time, so that the result does not keep the user waiting.
-const MAX_OBSERVED_STEPS = 60_000
-const MAX_OBSERVED_PROGRAM_STEPS = 5000
+/**
+ * A busy or interpreted run is observed for fewer `steps`, so that the result does not keep the user waiting. Requests after
+ * `requestSeconds` say nothing about the fault any more.
+ */
+function getObservationLimits({ scenario }: RunPlan) {
+  if (scenario.module) return { steps: 1000, requestSeconds: 20 }
+  return { steps: scenario.program ? 5000 : 60_000, requestSeconds: 300 }
+}
+
 const MAX_OBSERVED_REQUESTS = 1000
 /** A steady stream of requests shows the effect sooner. It is observed until it has reached both of these. */
 const ENOUGH = { requests: 100, seconds: 30 }
@@ -147,11 +151,12 @@ export function compareWithoutFaults(comparison: Comparison): Comparison | undef
 function simulateWithinBudget({ timeline, plan }: Run, from: Micros, minTo: Micros) {
   const second = msToMicros(plan.pace)
   const times = [...plan.script, ...plan.workload].map(({ atMs = 0 }) => msToMicros(atMs))
-  const lastAt = Math.max(from, ...times.filter((at) => at <= from + MAX_REQUEST_SECONDS * second))
+  const { steps, requestSeconds } = getObservationLimits(plan)
+  const lastAt = Math.max(from, ...times.filter((at) => at <= from + requestSeconds * second))
 
   timeline.advanceTo(from)
   const start = timeline.momentAt(from)
-  const maxStep = start.step + (plan.scenario.program ? MAX_OBSERVED_PROGRAM_STEPS : MAX_OBSERVED_STEPS)
+  const maxStep = start.step + steps
   let traceCount = timeline.traceCount(start)
   let requests = 0
   let to = from

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { findReplicaGaps, type Gap } from '#core/checkers/guarantees/convergence.ts'
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
 import type { Finding } from '#core/engine/protocol/results.ts'
@@ -128,7 +129,11 @@ export function findConvergence(comparison: Comparison): Omit<Finding, 'kind'> |
   if (areClosed(from)) return undefined
   if (!areClosed(run.to)) return findLoneCatchUp(comparison)
 
-  const closedAt = findFirstTime(run, (at) => areClosed(at) && !findMutualGaps(getGaps(run, at)))
+  // If a module keeps only the latest value, each new write opens mutual gaps again, which misleads the bisection.
+  const agree = (at: Micros) => areClosed(at) && !findMutualGaps(getGaps(run, at))
+  const closedAt = findFirstTime(run, offers(comparison.plan.protocol, 'derivedDisplay') ? areClosed : agree)
+  if (closedAt < run.to && !agree(closedAt)) return undefined
+
   const { at, nodes } = findCatchUp(closedAt, comparison) ?? { at: closedAt, nodes: [] }
   const what = { is: 'convergence', changed: getChangedReplicas(run, at) } as const
   return { at, nodes, subject: REPLICAS, undelivered: [], what }

@@ -6,7 +6,7 @@ import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '#view-model/narration/visible-state.ts'
-import { getResultKind, SPLIT_BRAIN_CHECKS } from '#view-model/narration/what-can-go-wrong.ts'
+import { getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
 import { hasOtherOwnFault, type Comparison } from './comparison.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
@@ -125,6 +125,9 @@ function getOnlyLeader({ source, momentAt }: Observation, at: Micros): NodeId | 
   return leaders.length === 1 && !byGroup ? leaders[0] : undefined
 }
 
+const isSplitBrain = (verdict: Verdict, { plan }: Comparison): boolean =>
+  getResultKind(verdict, plan.protocol) === 'split-brain'
+
 const getStart = ({ again, at = Infinity }: Verdict): Micros => again?.at ?? at
 
 /** Returns the nodes of the latest violation. */
@@ -136,9 +139,9 @@ export function isViolatedAfter(verdict: Verdict | undefined, comparison: Compar
   if (verdict?.holds !== false) return false
 
   const { from, isRepair } = comparison
-  const { check, until } = verdict
+  const { until } = verdict
   if (getStart(verdict) >= from) return true
-  if (until === undefined) return SPLIT_BRAIN_CHECKS.includes(check)
+  if (until === undefined) return isSplitBrain(verdict, comparison)
 
   // A violation that a repair ends is not its result. A verdict keeps only the end of a repeated one.
   return until > from && !(isRepair && wasUnderWay(verdict, comparison))
@@ -178,7 +181,7 @@ function findViolation(last: Verdict, comparison: Comparison): readonly Finding[
     isAnyway: isAnyway || isUninterrupted(getVerdict(baseline, check, at), verdict),
   }
 
-  if (SPLIT_BRAIN_CHECKS.includes(check)) return findRivals(violation, verdict, last.until, comparison)
+  if (isSplitBrain(verdict, comparison)) return findRivals(violation, verdict, last.until, comparison)
   return wasUnderWay(verdict, comparison) ? [] : [violation]
 }
 

@@ -1,5 +1,6 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { Finding } from '#core/engine/protocol/results.ts'
+import type { Finding, ObservedRun } from '#core/engine/protocol/results.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { groupBy } from '#lib/lists.ts'
@@ -21,16 +22,17 @@ export const findStateChanges: Finder = (context) => {
   return found.length > 0 ? found : findOtherData(context)
 }
 
-/** Returns the servers that the action neither stops nor starts. */
-function getBystanders({ run, from }: Context): readonly NodeId[] {
-  const actions = run.actions.filter(({ at }) => at === from)
+/** Returns the servers that the action neither stops nor starts. Only its states show what a module's server does on its return. */
+function getBystanders({ run, from, plan }: Context): readonly NodeId[] {
+  const countsReturns = offers(plan.protocol, 'derivedDisplay')
+  const actions = run.actions.filter(({ at, isRepair }) => at === from && !(isRepair && countsReturns))
   return run.serversAt(run.to).flatMap(({ id }) => (actions.some((action) => interrupts(action, id)) ? [] : id))
 }
 
-const getEntries = ({ events }: Observation, servers: readonly NodeId[]): readonly Entry[] =>
+const getEntries = ({ events }: ObservedRun, servers: readonly NodeId[]): readonly Entry[] =>
   events.filter((event) => event.kind === 'state').filter(({ node }) => servers.includes(node))
 
-const aboutState = ({ node, to, at }: Entry) => ({
+export const aboutState = ({ node, to, at }: Entry) => ({
   at,
   subject: { type: 'state', id: to },
   nodes: [node],
@@ -69,7 +71,7 @@ function compareEntries(entries: readonly Entry[], usual: readonly Entry[], { se
   return { ...aboutState(missed), at, kind, what: { is: 'stateMissed', state: missed.to } }
 }
 
-const getServerEntries = (side: Observation): readonly Entry[] =>
+export const getServerEntries = (side: ObservedRun): readonly Entry[] =>
   getEntries(
     side,
     side.serversAt(side.to).map(({ id }) => id),
@@ -131,7 +133,7 @@ function getData({ serversAt }: Observation, node: NodeId, at: Micros): Readonly
 function findOtherData(context: Context): readonly Finding[] {
   const { run, previous, plan } = context
   // The data of changed code and of a program is in its interpreter's own format.
-  if (plan.protocol.isChanged || plan.scenario.program) return []
+  if (offers(plan.protocol, 'original') || plan.scenario.program) return []
 
   for (const node of getBystanders(context)) {
     const differs = (name: string, at: Micros) =>
@@ -139,7 +141,8 @@ function findOtherData(context: Context): readonly Finding[] {
     const field = Object.keys(getData(run, node, run.to)).find((name) => differs(name, run.to))
     if (field === undefined) continue
 
-    const at = findFirstTime(run, (time) => differs(field, time))
+    // The step that makes the difference may be one of either run.
+    const at = Math.min(...[run, previous].map((side) => findFirstTime(side, (time) => differs(field, time))))
     const subject = { type: 'state', id: field }
     return [{ kind: 'side-effect', at, what: { is: 'otherData', field }, subject, nodes: [node], undelivered: [] }]
   }

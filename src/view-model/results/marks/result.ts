@@ -22,8 +22,12 @@ export function getResultMarks(result: Candidate, wording: Illustration): readon
   const { labels = [], missing } = isGeneral ? wording : { ...result, ...wording }
   const end = getEndOfValidity(result)
   const ofCheck = 'check' in what && labels.length === 0 ? markCheck(what, result) : []
-  if (ofCheck.some((mark) => isTrueAt(mark, since)))
-    return kind === 'blocked' ? endBy(end, withoutStoppedWaits(ofCheck, result)) : ofCheck
+  if (ofCheck.some((mark) => isTrueAt(mark, since))) {
+    if (kind !== 'blocked') return ofCheck
+
+    const messages = result.undelivered.length > 0 ? markMessages(missing, result) : []
+    return endBy(end, [...withoutStoppedWaits(ofCheck, result), ...messages])
+  }
 
   const ofProtocol = labels.flatMap((label) => toLabelMarks(label, result))
   const ofNodes = combineLabels(ofProtocol, result)

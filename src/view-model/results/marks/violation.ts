@@ -1,3 +1,4 @@
+import { formatBareEpoch } from '#core/engine/protocol/labels.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { getRoleChangeReducer } from '#core/engine/run/role-history.ts'
@@ -158,7 +159,7 @@ function toRoleLabel(label: LabelMark, violation: Violation): LabelMark {
   return {
     ...label,
     text: getScenarioRoleName(stage, label.text),
-    detail: label.detail ?? (term === undefined ? undefined : `term ${term}`),
+    detail: label.detail ?? (term === undefined ? undefined : formatBareEpoch(run.plan.protocol, term)),
     until: getEarliest([verdict.until, end?.at, aloneAt]),
   }
 }

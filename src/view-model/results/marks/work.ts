@@ -73,6 +73,8 @@ function labelOutput(what: Fact, result: Candidate): NodeLabel | undefined {
       return { text: 'blocked', detail: `cannot ${what.phrase}` }
     case 'standstill':
       return { text: 'blocked', detail: `not “${formatStateName(what.state, plan)}” again` }
+    case 'stranded':
+      return { text: 'blocked', detail: `in “${formatStateName(what.state, plan)}”` }
     case 'shifted': {
       const detail = what.work.is === 'output' ? `to ${what.work.phrase}` : undefined
       return { text: `${formatDuration(what.by)} late`, detail }

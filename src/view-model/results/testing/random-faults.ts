@@ -21,8 +21,10 @@ async function openAtRandom(slug: string, rng: KeyedRng): Promise<SandboxUser> {
  */
 export async function* injectRandomFaults(slug: string, seed: number): AsyncGenerator<SandboxUser> {
   const rng = createKeyedRng(seed)
-  const user = await openAtRandom(slug, rng)
+  yield* actAtRandom(await openAtRandom(slug, rng), rng)
+}
 
+export function* actAtRandom(user: SandboxUser, rng: KeyedRng): Generator<SandboxUser> {
   const count = rng.pick('count', [1, 1, 2, 3])
   for (let i = 0; i < count && user.servers.length > 0 && !user.player.world().isManual; i++) {
     act(user, rng.scope(i))

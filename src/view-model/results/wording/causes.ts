@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
 import type { Finding, ObservedRun, UndeliveredMessage } from '#core/engine/protocol/results.ts'
 import { describeLoss, getObstacle } from '#core/protocol-kit/results/causes.ts'
@@ -83,8 +84,13 @@ function describeOnlyFault({ at, what }: Finding, context: Context): string | un
 
   const state = run.serversAt(fault.at - 1).find(({ id }) => fault.nodes.includes(id))?.leaf.path
   const takesStateAlong = what.is === 'standstill' && state === what.state
-  return takesStateAlong ? `${name} crashed in the state “${formatStateName(state, plan)}”` : `${name} crashed`
+  const namesState = takesStateAlong || offers(plan.protocol, 'derivedDisplay')
+  return `${name} crashed${namesState ? formatInState(state, plan) : ''}`
 }
+
+/** A machine may have no states. */
+export const formatInState = (state: string | undefined, plan: Context['plan']): string =>
+  state ? ` in the state “${formatStateName(state, plan)}”` : ''
 
 /** Says how the last copy of a lost write has gone, if all the lost writes went in the same event. */
 export function describeLastCopy({ what }: Finding, { run, names }: Context): string | undefined {

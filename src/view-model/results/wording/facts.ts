@@ -1,3 +1,4 @@
+import { formatInState } from './causes.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Micros, Value } from '#core/engine/protocol.ts'
 import { camelCaseToWords } from '#core/engine/protocol/labels.ts'
@@ -80,6 +81,14 @@ export function describeFact(finding: Finding, context: Context): string {
       return `${agree('does', 'do')} not enter the state “${formatStateName(what.state, plan)}” any more`
     case 'standstill':
       return `no server enters the state “${formatStateName(what.state, plan)}” any more`
+    case 'stranded':
+      return `${agree('stays', 'stay')} in the state “${formatStateName(what.state, plan)}”`
+    case 'waiting':
+      return `${agree('is', 'are')} still waiting`
+    case 'waitEnded':
+      return `${agree('is', 'are')} no longer waiting`
+    case 'stopped':
+      return `${subject} stopped${formatInState(what.state, plan)}, but the other servers end up as they do without this fault`
     case 'otherData':
       return `${subject} ends up with another value of “${camelCaseToWords(what.field)}” than without ${nameAction(context)}`
 

@@ -1,10 +1,11 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Fact, Sentence, Statement, Wording } from '#core/engine/protocol/results.ts'
 import { because } from '#core/protocol-kit/results/causes.ts'
 import { isClockFault } from '#core/protocol-kit/results/context.ts'
 import { explainDelay, explainLostRequest } from '#core/protocol-kit/results/requests.ts'
 import type { Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
-import { interrupts } from '../finding/finding.ts'
+import { getStoppedMessages, interrupts } from '../finding/finding.ts'
 import { describeCause, describeLastCopy, describeStoppedMessages } from './causes.ts'
 import { describeWaitForDelayed } from './delay.ts'
 import { describeEnding } from './ending.ts'
@@ -35,19 +36,29 @@ function explainInGeneral(statement: Statement, context: Context): Wording {
   if (what.is === 'lostWrites') return because(fact, describeLastCopy(statement, context))
   if (what.is === 'stepDown' && what.leader !== undefined) return `${fact}, and ${context.names(what.leader)} remains`
 
+  if (isWaitOfModule(statement, context)) return explainHarm(statement, context)
   if (needsNoReason(statement)) return fact
   if (kind === 'tolerated') return explainTolerance(statement, context)
   return isExplainedByFault(statement, context) ? explainHarm(statement, context) : fact
 }
 
-const SELF_EXPLAINING_FACTS: ReadonlySet<Fact['is']> = new Set(['absorbed', 'violation', 'unavailableWrites'])
+const SELF_EXPLAINING_FACTS: ReadonlySet<Fact['is']> = new Set([
+  'absorbed',
+  'stopped',
+  'violation',
+  'unavailableWrites',
+])
 
 const needsNoReason = ({ kind, what, subject, duration }: Statement): boolean =>
   subject.type === 'action' || SELF_EXPLAINING_FACTS.has(what.is) || kind === 'recovered' || duration !== undefined
 
+/** The verdict of `eventually` says only which servers wait. */
+const isWaitOfModule = ({ kind }: Statement, { plan }: Context): boolean =>
+  kind === 'blocked' && offers(plan.protocol, 'derivedDisplay')
+
 function isExplainedByFault({ kind, what }: Statement, context: Context): boolean {
   // The cause may be the changed code, and not a message.
-  if (context.plan.protocol.isChanged) return false
+  if (offers(context.plan.protocol, 'original')) return false
   if (kind !== 'side-effect') return true
   if (context.isRepair) return false
 
@@ -62,8 +73,14 @@ function explainHarm(statement: Statement, context: Context): Wording {
   if (lostRequest !== undefined) return lostRequest
 
   const cause = describeCause(statement, context)
-  if (cause !== undefined) return because(fact, cause)
+  if (cause !== undefined) return isCauseCertain(statement, context) ? because(fact, cause) : `${fact} after ${cause}`
   return (kind === 'delayed' ? explainDelay(statement, context) : undefined) ?? fact
+}
+
+/** The comparison shows that the fault is the cause, but not which of the messages that it has stopped a module needs. */
+function isCauseCertain({ undelivered, request }: Statement, context: Context): boolean {
+  if (request || !offers(context.plan.protocol, 'derivedDisplay')) return true
+  return getStoppedMessages(undelivered, context).every(({ why }) => why === 'dropped')
 }
 
 function explainTolerance(statement: Statement, context: Context): string {

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Micros, NodeId, RunStepReducer } from '#core/engine/protocol.ts'
 import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
@@ -25,7 +26,7 @@ export function buildFigureInput(
     eventCount: timeline.traceCount(moment),
     workload: plan.workload,
     script: plan.script,
-    isChanged: plan.protocol.isChanged,
+    hidesExplanations: !offers(plan.protocol, 'explanations'),
     isSandbox: plan.scenario.sandbox !== undefined,
     hasChart: plan.scenario.stage?.chart,
     selected,

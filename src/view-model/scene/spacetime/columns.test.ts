@@ -29,3 +29,16 @@ test('retries to a crashed coordinator are left out, while the participants stay
     'n3 undefined',
   ])
 })
+
+test('under manual delivery, a timeout and the next arrival at its node have their own columns', async () => {
+  const script = [
+    { atMs: 1, do: 'op', client: 'c1', op: 'propose', value: 'X', to: 'n1' },
+    { atMs: 20, do: 'release', from: 'c1', to: 'n1', type: 'request', sentAtMs: 1 },
+    { atMs: 40, do: 'release', from: 'n1', to: 'n2', type: 'prepare', sentAtMs: 20 },
+    { atMs: 60, do: 'timeout', node: 'n1', timer: 'retry' },
+    { atMs: 70, do: 'timeout', node: 'n1', timer: 'retry' },
+    { atMs: 80, do: 'release', from: 'n2', to: 'n1', type: 'promise', sentAtMs: 40 },
+  ] as const
+  const { columns } = buildTestDiagram(await simulate('paxos', { network: { manual: true }, workload: [], script }))
+  expect(columns.stopAt('n1', 80_000)?.column).toBeGreaterThan(columns.stopAt('n1', 70_000)?.column ?? Infinity)
+})

@@ -1,5 +1,6 @@
 import { groupBy, partitionPoint } from '#lib/lists.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
@@ -126,6 +127,8 @@ export class ColumnLayout {
   private readonly clientThreads = new Map<NodeId, Thread>()
   private readonly types: string[] = []
   private readonly pinnedStops = new Set<LaneStop>()
+  private readonly timeoutStops = new Set<LaneStop>()
+  private isManual: boolean
   private threadCount = 0
   /** No later step may stand before this column. */
   private floor = 0
@@ -138,6 +141,7 @@ export class ColumnLayout {
     this.plan = plan
     this.options = options
     this.isShown = isShown
+    this.isManual = plan.scenario.network?.manual === true
   }
 
   /** Returns where an event is drawn, or `undefined` if its step is hidden. */
@@ -211,6 +215,8 @@ export class ColumnLayout {
   private addFault(event: TraceEventOf<'script'>): void {
     const fault = this.plan.script[event.line]
     if (!event.applied || !fault || isSchedulerMove(this.plan, fault)) return
+    if (fault.do === 'manual') this.isManual = fault.on
+
     const node = getEventNode(event, this.plan.script)
     const pin = this.options.isStepwise ? undefined : getPin(fault, this.plan.script)
     if (node !== undefined && this.isShown(node)) {
@@ -287,6 +293,7 @@ export class ColumnLayout {
     const stop = this.placeStep(node, first, arrival, hasMarks)
     const column = this.columns[stop.column] as Column
     if (arrival) column.hasArrival = true
+    if (first.kind === 'timer') this.timeoutStops.add(stop)
     for (const { id } of events) this.stopsByEvent.set(id, stop)
 
     const inherited = first.kind === 'timer' ? this.chainsByEvent.get(first.cause) : arrival?.chain
@@ -372,9 +379,13 @@ export class ColumnLayout {
   private findArrivalColumn(node: NodeId, { from }: ColumnMessage, hasMarks: boolean): number {
     const previous = this.stopsByLane.get(node)?.at(-1)
     const index = Math.max(getNextColumn(from), previous?.column ?? 0, this.floor, this.columns.length - 2)
+    if (previous?.column !== index) return index
+
     // An overtaken message with an effect gets a column of its own, so that the overtaking is visible.
-    const isOvertaken = hasMarks && previous?.hasMarks && previous.column === index && index > from.column + 1
-    return isOvertaken ? index + 1 : index
+    const isOvertaken = hasMarks && previous.hasMarks && index > from.column + 1
+    // The order of two steps can be the bug that a counterexample shows.
+    const mayBeRace = this.isManual || (offers(this.plan.protocol, 'ownCode') && this.timeoutStops.has(previous))
+    return isOvertaken || mayBeRace ? index + 1 : index
   }
 
   /** Arrivals at different nodes share a column. A timer, a request or a fault starts a new one. */

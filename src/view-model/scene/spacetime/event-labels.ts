@@ -1,7 +1,8 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { LaneLabelSpec } from '#core/engine/protocol/visuals.ts'
-import { isSignificantEvent, isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+import { isSignificantEvent, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
 import { getStatechartEventLabel } from '#core/engine/protocol/labels.ts'
@@ -101,10 +102,15 @@ export function getNoteHeading(event: TraceEvent, plan: RunPlan): string | undef
   return heading && fillLabel(heading, event, plan)
 }
 
+/** A protocol with `laneLabels` has chosen which of its notes get a label. A derived note only repeats the diagram. */
+function isLabeledBySentence({ values }: TraceEventOf<'note'>, { protocol }: RunPlan): boolean {
+  const isDerived = offers(protocol, 'derivedDisplay') && 'predicates' in values
+  return !protocol.laneLabels && !isDerived
+}
+
 /** Returns a few words for an event's symbol. Empty if an arrow or the lane's own label already names the event. */
 export function getEventLabel(event: TraceEvent, source: TraceSource): string {
-  // A protocol with `laneLabels` has chosen which of its notes get a label.
-  if (event.kind === 'note') return source.plan.protocol.laneLabels ? '' : getNoteLabel(event, source)
+  if (event.kind === 'note') return isLabeledBySentence(event, source.plan) ? getNoteLabel(event, source) : ''
   if (event.kind !== 'timer' || isRoutineTimer(event, source)) return ''
   return getStatechartEventLabel(source.plan.protocol, `${event.name}Timeout`)
 }

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { msToMicros, type Message, type NodeId } from '#core/engine/protocol.ts'
 import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -151,7 +152,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'start':
       if (!event.isRestart) return `${name(event.node)} starts.`
       // A recording shows only what a process wrote, so its sentences claim nothing about the process's state.
-      if (plan.protocol.tape) return `${name(event.node)} restarts as a new process.`
+      if (!offers(plan.protocol, 'serverState')) return `${name(event.node)} restarts as a new process.`
       return `${name(event.node)} restarts ${isAfterWipe(event, context) ? 'with an empty disk' : 'from the state on its disk'}.`
     case 'send':
     case 'deliver':
@@ -280,9 +281,9 @@ function narrateScriptEvent(
     case 'pause':
       return `${node} is paused. Its messages and timers wait until it resumes.`
     case 'resume':
-      return plan.protocol.tape
-        ? `${node} resumes.`
-        : `${node} resumes and immediately handles any waiting messages and timers.`
+      return offers(plan.protocol, 'serverState')
+        ? `${node} resumes and immediately handles any waiting messages and timers.`
+        : `${node} resumes.`
     case 'partition': {
       const groups = intervention.sides
         .map((members, i) => {

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { fillTemplate } from '#lib/format-text.ts'
@@ -25,8 +26,8 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
   if (event.late && !(call && returnsImmediately(call, trace)))
     return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
   // A recording shows only what a process wrote, so it cannot show that a request had no effect.
-  const isRecording = Boolean(plan.protocol.tape)
-  const noEffect = isRecording ? '' : ' and has no effect'
+  const isEffectUnknown = !offers(plan.protocol, 'serverState')
+  const noEffect = isEffectUnknown ? '' : ' and has no effect'
   switch (event.outcome) {
     case 'ok': {
       const value = formatResponseValue(event.value)
@@ -46,7 +47,7 @@ export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, tr
     }
     case 'failed':
       if (semantics === 'txn')
-        return isRecording
+        return isEffectUnknown
           ? `${client} gets an error for a transaction.`
           : `${client}’s transaction is rolled back and has no effect.`
       return `${client}’s request ${request} fails${semantics === 'read' ? '' : noEffect}.`

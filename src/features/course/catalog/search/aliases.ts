@@ -51,5 +51,6 @@ export const pageSearchAliases: Readonly<Record<string, string>> = {
   '/teach/present/': 'lectures, slides, syllabus',
   '/teach/grading/': 'grading, gradebook, marking, LMS, autograder',
   '/check/': 'history checker',
+  '/write/': 'own protocol, module, XState, starter',
   '/editor/': 'scenario editor, setup, topology, JSON',
 }

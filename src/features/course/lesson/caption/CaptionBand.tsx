@@ -21,11 +21,12 @@ export function CaptionBand({ afterResult }: CaptionProps) {
   const tool = useUiStore((ui) => ui.tool)
   const sideQuestion = useAdHocQuestion()
   const awaitsCrash = useOpeningCrash()
-  const { why } = useWhyStore()
+  const { why, counterexampleStep } = useWhyStore()
   const step = why && getShownStep(why)
 
   if (tool && !isPreview) return <FaultToolPrompt tool={tool} />
-  if (step) return <StepCaption why={why} step={step} />
+  if (step) return <StepCaption steps={why.steps} step={step} />
+  if (counterexampleStep) return <StepCaption {...counterexampleStep} />
   if (awaitsCrash) return <OpeningCrashPrompt />
   if (stop || sideQuestion || status === 'ended') return <LessonCaption stop={stop} status={status} />
   return <Caption afterResult={afterResult} />

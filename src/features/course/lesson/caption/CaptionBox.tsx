@@ -72,7 +72,7 @@ export function CaptionBox({
         <p className="caption-text" data-result={result} aria-live={result && 'polite'} aria-atomic={result && true}>
           {headline?.name && (
             <strong className="caption-name">
-              <GlossaryText text={headline.name} />
+              <GlossaryText text={headline.name} isTerm />
               <span className="sr-only">: </span>
             </strong>
           )}

@@ -1,15 +1,17 @@
 import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
-import { usePlayerState } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayerState } from '#ui/state/usePlayer.ts'
 import { splitAtGlossaryTerms } from './terms.ts'
 import { glossary } from './glossary.ts'
 import { Prose } from '#ui/components/Prose.tsx'
 import './terms.css'
 
 /** Text whose glossary terms show a definition on hover, tap or focus. Renders plain text during playback. */
-export function GlossaryText({ text }: { text: string }) {
+export function GlossaryText({ text, isTerm = false }: { text: string; isTerm?: boolean }) {
   const { status } = usePlayerState()
+  // A module's “token” or “commit” may mean something else.
+  const mayHaveOwnTerms = useOffers('derivedDisplay') && !isTerm
   const formatted = withNbspAroundOperators(text)
-  if (status === 'playing') return <Prose text={formatted} />
+  if (status === 'playing' || mayHaveOwnTerms) return <Prose text={formatted} />
   return splitAtGlossaryTerms(formatted).map(({ text: part, term }, index) =>
     term ? (
       <dfn

@@ -1,8 +1,7 @@
-import type { Why } from '#ui/state/why.ts'
-import type { Step } from '#view-model/results/why/steps.ts'
+import type { ListedStep } from '#ui/state/why.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 
-/** The caption while the figure shows a step of Why? */
-export function StepCaption({ why: { steps }, step }: { why: Why; step: Step }) {
+/** The caption while the figure shows a step of Why? or of a counterexample. */
+export function StepCaption({ steps, step }: ListedStep) {
   return <CaptionBox tone="plain" heading={`Step ${steps.indexOf(step) + 1} of ${steps.length}`} text={step.text} />
 }

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { loadResultRules } from '#content/protocol-displays.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getRunKey } from '#ui/state/result-worker.ts'
@@ -11,8 +12,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 export async function openWhy(player: Player, result: Result | undefined): Promise<void> {
   const run = player.run()
   const { protocol, scenario } = run.plan
-  // The rules describe the original algorithm.
-  const rules = protocol.isChanged ? undefined : await loadResultRules(scenario.protocol)
+  const rules = offers(protocol, 'explanations') ? await loadResultRules(scenario.protocol) : undefined
   if (getRunKey(player.run().plan) !== getRunKey(run.plan)) return
 
   const steps = result ? listSteps(result, run, rules) : listCueSteps(run)

@@ -1,7 +1,7 @@
 import { metricsAt } from '#runtime/verdicts.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerState, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
 import { getRunWithFixApplied, findBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import { getMetricLabel, formatNumber } from '#view-model/narration/metrics.ts'
@@ -9,7 +9,7 @@ import { IfEditable } from '#ui/components/IfEditable.tsx'
 
 export function MetricsTable() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)
-  const { protocol } = useWorkspace()
+  const { protocol } = usePlayer().run().plan
   const metrics = usePlayerSelector((player) => Object.entries(metricsAt(player.run(), player.getState().moment)))
   return (
     <>

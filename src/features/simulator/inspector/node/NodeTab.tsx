@@ -10,7 +10,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import {
@@ -33,7 +33,7 @@ const StderrView = lazyComponent<'StderrView', { node: string }>(
 
 /** Shows the node that was selected last, or else the first node: its statechart, and then its variables. */
 export function NodeTab() {
-  const isRecording = useIsRecordingShown()
+  const hasState = useOffers('serverState')
   const select = useUiStore((ui) => ui.select)
   const inspected = useUiStore((ui) => ui.inspectedNode)
   const nodes = usePlayerSelector((player) =>
@@ -61,9 +61,9 @@ export function NodeTab() {
       <div ref={scroller} className="min-h-0 flex-1 overflow-y-scroll text-13 [scrollbar-width:thin]">
         <div className="px-3 text-14">
           {!summary && <p className="py-3">The scenario hides the state of this node.</p>}
-          {summary && (isRecording ? <StderrView node={node} /> : <SimulatedNode summary={summary} area={area} />)}
+          {summary && (hasState ? <SimulatedNode summary={summary} area={area} /> : <StderrView node={node} />)}
           <Collapsible id="everyNode" title="Summary of all nodes">
-            <NodeList hasDetails={!isRecording} />
+            <NodeList hasDetails={hasState} />
           </Collapsible>
         </div>
       </div>
@@ -105,7 +105,8 @@ function CloseButton() {
 
 function SimulatedNode({ summary, area }: { summary: InspectorNodeSummary; area: AreaSize }) {
   const { id, name, isProgram } = summary
-  const hasPseudocode = useWorkspace().origin.program === undefined
+  const hasOwnCode = useOffers('ownCode')
+  const hasPseudocode = useWorkspace().origin.program === undefined && !hasOwnCode
   if (isProgram) return <Variables summary={summary} />
   // The chart's layout waits until the area is measured.
   if (area.width === 0) return null

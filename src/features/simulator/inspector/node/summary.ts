@@ -1,10 +1,11 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { NodeState } from '#core/engine/protocol.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import { formatBareEpoch, getIdLabel } from '#core/engine/protocol/labels.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { formatRoleLabel, describeNodeFaults } from '#view-model/scene/nodes/node-model.ts'
@@ -56,6 +57,9 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
             : `drifts by ${clock.driftPpm} ppm`,
         ]),
   ]
+  const stored = view.disk ?? initialDisk(state, plan, world)
+  const hasKnownFields = view.client || !offers(plan.protocol, 'derivedDisplay')
+  const rows = isProgram ? getProgramRows(state.context, stored) : getStateRows(state.context, stored, hasKnownFields)
   return {
     id,
     name: getNodeName(plan, id),
@@ -71,13 +75,11 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
     ),
     faults: describeNodeFaults(view),
     isProgram,
-    rows: (isProgram ? getProgramRows : getStateRows)(state.context, view.disk ?? initialDisk(state, plan, world)).map(
-      ({ memory, disk, ...row }) => ({
-        ...row,
-        memory: withNodeDisplayNames(memory, plan),
-        ...(disk !== undefined && { disk: withNodeDisplayNames(disk, plan) }),
-      }),
-    ),
+    rows: rows.map(({ memory, disk, ...row }) => ({
+      ...row,
+      memory: withNodeDisplayNames(memory, plan),
+      ...(disk !== undefined && { disk: withNodeDisplayNames(disk, plan) }),
+    })),
   }
 }
 
@@ -106,7 +108,7 @@ function initialDisk({ id, role }: NodeState, plan: RunPlan, { config }: WorldSn
 }
 
 /** Returns the persistent fields (memory and disk values) first, then the volatile fields. */
-function getStateRows(context: unknown, disk: unknown): readonly NodeStateFieldRow[] {
+function getStateRows(context: unknown, disk: unknown, hasKnownFields: boolean): readonly NodeStateFieldRow[] {
   if (!isRecord(context)) return []
   const { disk: inMemory, ...volatile } = context
   const stored = isRecord(disk) ? disk : {}
@@ -122,10 +124,10 @@ function getStateRows(context: unknown, disk: unknown): readonly NodeStateFieldR
     }
   })
   const volatileRows = Object.entries(volatile)
-    .filter(([name]) => !hiddenFields.has(name) && !(name in persistent))
+    .filter(([name]) => !(hasKnownFields && hiddenFields.has(name)) && !(name in persistent))
     .map(([name, value]) => ({
       name,
-      memory: perMemberFields.has(name) ? formatPerMember(value, context) : formatStateValue(value),
+      memory: hasKnownFields && perMemberFields.has(name) ? formatPerMember(value, context) : formatStateValue(value),
       differs: false,
     }))
   return [...persistentRows, ...volatileRows]
@@ -194,4 +196,4 @@ const formatCount = (count: number) => countWithNoun(count, 'entry', 'entries')
 const truncate = (text: string) => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)
 
 const formatEpoch = (epoch: number, detail: string | undefined, plan: RunPlan): string =>
-  detail === undefined ? `term ${epoch}` : withNodeDisplayNames(detail, plan)
+  detail === undefined ? formatBareEpoch(plan.protocol, epoch) : withNodeDisplayNames(detail, plan)

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { offers } from '#core/engine/capabilities.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { getKnobName } from '#view-model/scene/text/intervention-labels.ts'
 import { findChangedSetting } from '#runtime/fault-search/setting-under-test.ts'
@@ -30,24 +31,26 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
       ? 'A change applies from the start of the run.'
       : 'A change applies from now on, unless the setting says otherwise.'
   const hint = getEditRules(player)?.set ? 'For this goal, a change applies from the start of the run.' : timingHint
-  const noRulesHint = plan.protocol.isChanged
+  const noRulesHint = offers(plan.protocol, 'original')
     ? 'Changed code has no switches. To remove a safety rule, edit the code.'
     : 'This algorithm has no safety rules that can be switched off.'
   const emptyHint = part === 'rules' ? noRulesHint : knobs.length === 0 && 'This algorithm has no settings.'
   return (
     <>
       <p className="mb-2 text-13 text-muted">{hasLiveSettings ? hint : emptyHint}</p>
-      {part === 'settings' && plan.protocol.isChanged && (
+      {part === 'settings' && offers(plan.protocol, 'original') && (
         <p className="mb-2 text-13 text-muted">The descriptions say how the original algorithm uses each setting.</p>
       )}
       {part === 'settings' && <ProtocolConfigWarnings plan={plan} config={config} servers={servers} />}
       <SettingRows isShown={(_, group) => group === part} renderExtra={renderExplore} />
-      {part === 'rules' && !plan.protocol.isChanged && rules.every(({ id }) => config.rules[id] !== false) && (
-        <>
-          <p className="mt-4 text-14">All safety rules are on. Can the protocol still fail?</p>
-          <ExploreButton />
-        </>
-      )}
+      {part === 'rules' &&
+        offers(plan.protocol, 'explanations') &&
+        rules.every(({ id }) => config.rules[id] !== false) && (
+          <>
+            <p className="mt-4 text-14">All safety rules are on. Can the protocol still fail?</p>
+            <ExploreButton />
+          </>
+        )}
     </>
   )
 }

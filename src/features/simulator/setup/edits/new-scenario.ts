@@ -20,7 +20,8 @@ function getRoleField(protocol: Protocol, index: number): { readonly role?: stri
   return index === 0 || role === undefined ? {} : { role }
 }
 
-const getProtocolFields = ({ id, source }: Protocol) => (source ? toProgramFields(source.text) : { protocol: id })
+const getProtocolFields = ({ id, source, module }: Protocol) =>
+  source ? toProgramFields(source.text) : { protocol: id, ...(module && { module: module.text }) }
 
 const STARTER_REQUESTS_UNTIL_MS = 200
 

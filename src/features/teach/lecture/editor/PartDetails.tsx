@@ -20,7 +20,7 @@ import type { WorkspaceOpener, Workspace } from '#ui/state/workspace.ts'
 import { preloadPartInfo } from '../part-info.ts'
 import { openLecturePart } from '../part-workspace.ts'
 import { IfEditable } from '#ui/components/IfEditable.tsx'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 
 interface PartDetailsProps {
   readonly item: PartItem
@@ -59,7 +59,7 @@ export function PartDetails({ item, title, onCollapse }: PartDetailsProps) {
         onChange={setNote}
       />
       <div className="mt-3 flex flex-wrap items-center justify-between gap-2">
-        {!part.slide && !(workspace && isRecordingShown(workspace.player)) && (
+        {!part.slide && (!workspace || runOffers(workspace.player, 'editing')) && (
           <Button variant="link" className="text-14" onClick={() => void editOnStage(item, title, opener)}>
             Edit in the simulator
           </Button>

@@ -13,7 +13,7 @@ import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { type Workspace, openPresetScenario } from '#ui/state/workspace.ts'
 import { showOpenError } from '#features/share/link/link-checks.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { codingChallenges } from '#content/challenges/registry.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
@@ -173,7 +173,7 @@ function Card({ card: { id, title, question, minutes = 0, picture = id } }: { ca
 function OpenWorkspacePicker() {
   const workspace = useWorkspace()
   // The course's list has no recordings.
-  if (!hasUserChanges(workspace) && !isRecordingShown(workspace.player)) return null
+  if (!hasUserChanges(workspace) && runOffers(workspace.player, 'editing')) return null
   const title = getWorkspaceTitle(workspace)
   const add = async () => addLecturePart(await createPart(workspace), title)
   return (

@@ -15,7 +15,7 @@ import { buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } fr
 import { getNodeMenuActions } from './node-actions.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getEditRules, getToolWorld } from '#runtime/player/edit-rules.ts'
-import { isRecordingShown } from '#ui/state/selectors/read-only-recording.ts'
+import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { commands } from '../../commands.ts'
 import { getLinkActions } from './network-actions.ts'
 import { isStateHidden } from '../../hidden-state.ts'
@@ -48,7 +48,7 @@ export function getOfferedActions(
   player: Player,
   at?: Micros,
 ): readonly InterventionMenuAction[] {
-  if (isRecordingShown(player)) return []
+  if (!runOffers(player, 'editing')) return []
 
   const { plan, timeline } = player.run()
   // A hidden target keeps the actions that it had at the start, which reveal no fault.

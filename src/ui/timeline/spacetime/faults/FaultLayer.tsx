@@ -3,7 +3,7 @@ import { createDrop } from '#view-model/drag/faults.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { useIsRecordingShown, usePlayer } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer } from '#ui/state/usePlayer.ts'
 import { FaultHandles, type Handle } from '../../drag/FaultHandles.tsx'
 import { useDragStore } from '../../drag/store.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
@@ -23,7 +23,7 @@ interface FaultLayerProps {
 /** Lets the user break the diagram: with the active tool, or else by dragging a fault or the head of an arrow. */
 export function FaultLayer(props: FaultLayerProps) {
   const player = usePlayer()
-  return useIsRecordingShown() ? null : <EditableLayer key={player.run().plan.scenario.id} {...props} />
+  return useOffers('editing') && <EditableLayer key={player.run().plan.scenario.id} {...props} />
 }
 
 function EditableLayer({ model, preview, coords, size, handles }: FaultLayerProps) {

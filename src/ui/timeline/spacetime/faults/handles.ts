@@ -13,7 +13,7 @@ import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import { spaceHandles } from '#view-model/scene/spacetime/handle-spacing.ts'
 import { locateMessage, type PlacedDiagram } from '#view-model/scene/spacetime/mark-positions.ts'
 import { useMinFontPx } from '#ui/state/selectors/layout.ts'
-import { useIsRecordingShown, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useOffers, usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import type { Handle } from '../../drag/FaultHandles.tsx'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { getArrowsInView, type Drawn, type DrawnArrow } from './drawn.ts'
@@ -31,13 +31,13 @@ interface HandleSource extends PlacedDiagram {
 export function useHandles(source: HandleSource) {
   const { model, coords, highlight, cone, size } = source
   const player = usePlayer()
-  const isRecording = useIsRecordingShown()
+  const isEditable = useOffers('editing')
   const handleSize = useMinFontPx() ? 'slide' : 'page'
   // Playback draws more of the run.
   usePlayerSelector(() => model.step)
 
   // The lanes of a small diagram are too close together for handles.
-  if (isRecording || size === 'strip') return []
+  if (!isEditable || size === 'strip') return []
 
   const messageEnds = highlight.marks.flatMap((mark) =>
     mark.is === 'message' && mark.fate !== 'sent' ? locateMessage(source, mark).slice(-1) : [],

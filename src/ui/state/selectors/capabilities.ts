@@ -1,10 +1,10 @@
+import { offers, type Capability } from '#core/engine/capabilities.ts'
 import { RecordingEditError } from '#core/engine/tape.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { useUiStore, type DrawerId } from '../ui-store.ts'
 
-/** The engine rejects every change to a recording. These helpers keep the page from offering one. */
-
-export const isRecordingShown = (player: Player): boolean => player.run().plan.protocol.tape !== undefined
+export const runOffers = (player: Player, capability: Capability): boolean =>
+  offers(player.run().plan.protocol, capability)
 
 export const getReadOnlyReason = (): string => new RecordingEditError().message
 
@@ -14,4 +14,4 @@ const editingDrawers: ReadonlySet<DrawerId> = new Set(['batch', 'runs', 'compare
 
 /** Returns false if the drawer changes the shown run or derives others from it, and that run is a recording. */
 export const canOpenDrawer = (player: Player, drawer: DrawerId): boolean =>
-  !editingDrawers.has(drawer) || !isRecordingShown(player)
+  !editingDrawers.has(drawer) || runOffers(player, 'editing')

@@ -1,8 +1,8 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
-import { formatValueForError, isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
-import { parseScenario } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '../protocol.ts'
+import { withFileDefaults } from './defaults.ts'
+import { formatValueForError, isRecord, ScenarioError } from './errors.ts'
+import { parseScenario } from './parser.ts'
+import type { Scenario } from './schema.ts'
 
 /** The smallest cluster in which a majority can survive a crash. */
 const DEFAULT_SERVERS = 3

@@ -1,5 +1,5 @@
-import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
+import { createCheckerReducers } from './checker-reducers.ts'
+import { createCheckersAndMetrics } from './registry.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 

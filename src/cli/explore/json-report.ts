@@ -1,0 +1,88 @@
+import { offers } from '#core/engine/capabilities.ts'
+import { getInitialServerIds } from '#core/engine/plan.ts'
+import { createOpening, type Problem } from '#runtime/explore/cases/problem.ts'
+import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
+import { describeEffort } from '#view-model/explore/effort.ts'
+import { toJsonProgress } from './progress-report.ts'
+import { listKnobs, listRulesOff, type Report, type Searched } from './report.ts'
+
+const toJsonCounterexample = ({ verdict, steps, cycleStart, source, blame, isShortest, scenario }: Counterexample) => ({
+  check: verdict.check,
+  why: verdict.why,
+  isShortest,
+  steps,
+  cycleStart,
+  source,
+  blame,
+  counterexample: scenario,
+})
+
+function toJsonCase(problem: Problem) {
+  const { plan, requests } = createOpening(problem)
+  return {
+    protocol: plan.protocol.id,
+    servers: getInitialServerIds(plan.nodes),
+    knobs: Object.fromEntries(listKnobs(plan).map(([name]) => [name, plan.config[name]])),
+    rulesOff: listRulesOff(plan),
+    fromMs: problem.fromMs ?? 0,
+    requests,
+  }
+}
+
+export function toJsonReport(report: Report) {
+  const { outcome, results, inquiry, evidence, findings, violation, counterexample, cases, outcomes } = report
+  const searched = cases[violation?.caseIndex ?? 0]
+  const notGuaranteed = findings.violations.filter(({ isGuaranteed }) => !isGuaranteed)
+
+  return {
+    outcome: outcome === 'holds' && offers(inquiry.protocol, 'original') ? 'no-violation' : outcome,
+    results,
+    why: report.whyIncomplete,
+    tried: describeEffort(evidence),
+    ...(searched ? toJsonSearch(searched, report) : { states: 0, assumptions: [] }),
+    ...(isFromRuns(report) && toJsonRuns(report)),
+    ...(counterexample && toJsonCounterexample(counterexample)),
+    ...(evidence.progress && { progress: toJsonProgress(evidence.progress) }),
+    notGuaranteed: notGuaranteed.map((other) => toJsonCounterexample(other.counterexample)),
+    furtherCases: cases.slice(1).map((further) => ({ outcome: further.report.outcome, ...toJsonExtent(further) })),
+    ...(outcomes && {
+      hasAllOutcomes: outcomes.isComplete,
+      outcomes: outcomes.outcomes.map(({ witness, ...rest }) => ({ ...rest, ...witness })),
+    }),
+  }
+}
+
+const toJsonExtent = ({ problem, report }: Searched) => ({
+  states: report.states,
+  bounds: problem.bounds,
+  case: toJsonCase(problem),
+})
+
+function toJsonSearch(searched: Searched, { outcome, findings }: Report) {
+  const { checked, unchecked, warnings, assumptions } = searched.report
+  const holds = outcome === 'holds'
+  return {
+    search: 'exhaustive',
+    ...toJsonExtent(searched),
+    warnings,
+    checked: (holds ? findings.holding : checked).map(({ id }) => id),
+    unchecked: (holds ? findings.unchecked : unchecked).map(({ id }) => id),
+    assumptions,
+  }
+}
+
+/** Returns true if the answer is from single runs that do not keep to the bounds of a case. */
+function isFromRuns({ cases: [first], violation }: Report): boolean {
+  const source = violation?.counterexample.source
+  return !first || source === 'known' || (source === 'random' && !first.report.dependsOn)
+}
+
+const toJsonRuns = ({ evidence, violation }: Report) => ({
+  search: 'random',
+  bounds: { runs: evidence.knownRuns + evidence.randomRuns },
+  case: undefined,
+  assumptions: [describeEffort(evidence)],
+  violations: violation
+    ? [{ title: violation.counterexample.verdict.title, ...toJsonCounterexample(violation.counterexample) }]
+    : [],
+})

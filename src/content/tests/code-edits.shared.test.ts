@@ -1,0 +1,81 @@
+// @module-tag slow
+import { describe, expect, test } from 'vitest'
+import { changeableProtocolIds } from '#content/changeable-ids.ts'
+import { loadProtocolById } from '#content/protocol-registry.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
+import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadSandboxInquiry } from '#runtime/explore/cases/inquiry-loader.ts'
+import { loadKnownRuns } from '#runtime/explore/cases/known-runs.ts'
+import { completePlan } from '#runtime/explore/plan.ts'
+import { getAnswer } from '#runtime/explore/report/answer.ts'
+import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
+import { editCode, loadWithCode } from '#testing/changed-code.ts'
+import { codeEdits } from '#testing/code-edits.ts'
+import { isSelected } from '#testing/selection.ts'
+
+/**
+ * Tests Explore's answers for changes whose effect is known. `.ci/run` only replays the known runs, for the changes that
+ * remove a safety rule. `SEARCH=all` follows the whole plan for every change, as the soak test does.
+ */
+
+const isFullSearch = process.env['SEARCH'] === 'all'
+
+const blames = { unsafe: 'unsafe', stall: 'blocked', safe: undefined }
+
+async function explore(scenario: Scenario) {
+  const inquiry = await loadSandboxInquiry(scenario)
+  return getAnswer(completePlan(inquiry, isFullSearch ? undefined : 'known-runs'), inquiry)
+}
+
+describe.each(changeableProtocolIds.filter(isSelected))('%s', async (id) => {
+  const sandbox = await loadScenario(id)
+  const plan = createRunPlan(sandbox, await loadProtocolById(id))
+  const changes = codeEdits.filter(({ protocol }) => protocol === id)
+  const ofRules = changes.filter(({ rule }) => rule !== undefined)
+
+  test('has a change for each safety rule that Edit code can reach', () => {
+    const rules = getApplicableRules(plan).map((rule) => rule.id)
+    expect(new Set(ofRules.map(({ rule }) => rule))).toEqual(new Set(rules))
+  })
+
+  test('has the code that each change replaces', async () => {
+    for (const { edits } of changes) await expect(editCode(id, ...edits)).resolves.toBeDefined()
+  })
+
+  test('keeps its guarantees in the known runs', async () => {
+    const runs = await loadKnownRuns(id, plan.config)
+    const verdicts = runs.flatMap((run) => getListedVerdicts(runScenarioHeadless(run, plan.protocol)))
+    const guaranteed = verdicts.filter(({ isNotGuaranteed, isOutsideModel }) => !isNotGuaranteed && !isOutsideModel)
+
+    expect(guaranteed.filter(({ holds }) => holds === false)).toEqual([])
+  })
+
+  test.each(isFullSearch ? changes : ofRules)('$name: $effect', async ({ edits, effect }) => {
+    const { scenario } = await loadWithCode(sandbox, await editCode(id, ...edits))
+    expect((await explore(scenario)).blame).toBe(blames[effect])
+  })
+
+  test.runIf(isFullSearch).each(ofRules)('has a counterexample with the switch $rule off', async ({ rule = '' }) => {
+    expect((await explore({ ...sandbox, rulesOff: [rule] })).outcome).toBe('violated')
+  })
+
+  test.runIf(isFullSearch)('raises no alarm if it is unchanged', async () => {
+    expect((await explore(sandbox)).counterexample?.verdict).toBeUndefined()
+  })
+})
+
+test.each([
+  ['paxos', 'always-42', 'validity'],
+  ['two-phase-commit', 'first-yes-commits', 'validity'],
+  ['two-phase-commit', 'payer-keeps-the-money', 'all-or-nothing'],
+])('%s: %s violates %s', async (id, name, check) => {
+  const { edits } = codeEdits.find((edit) => edit.name === name)!
+  const text = await editCode(id, ...edits)
+  const runs = [await loadScenario(id), (await loadKnownRuns(id))[0]!]
+
+  const changed = await Promise.all(runs.map((run) => loadWithCode(run, text)))
+  const verdicts = changed.flatMap(({ scenario, protocol }) => runScenarioHeadless(scenario, protocol).verdicts)
+  expect(verdicts).toContainEqual(expect.objectContaining({ check, holds: false }))
+})

@@ -1,0 +1,57 @@
+// The inputs and outputs of a call. Every call starts from a snapshot of the memory, so nothing has to be reset.
+
+/** The ids of the inputs, as in `guest.ts`. Higher ones are further objects. */
+export const INPUT = { mono: 0, wall: 1, random: 2, state: 3, before: 4, data: 5 }
+
+const MAX_DEPTH = 40
+
+/** `fetch` is the host's function, and `call` is the call in progress. */
+export const channel = { fetch: undefined, call: undefined }
+
+export const outputs = new Map()
+const objectsById = new Map()
+const idsByObject = new Map()
+let createdCount = 0
+
+/** Returns a frozen value of the host. Its children are fetched when they are read, so a long log costs nothing. */
+export function read(id, prototype) {
+  if (objectsById.has(id)) return objectsById.get(id)
+
+  const [object, children] = channel.fetch(id)
+  for (const [key, childId] of children) {
+    if (childId === null) object[key] = undefined
+    else Object.defineProperty(object, key, { get: () => read(childId) })
+  }
+  if (prototype) Object.setPrototypeOf(object, prototype)
+
+  objectsById.set(id, object)
+  idsByObject.set(object, id)
+  return Object.freeze(object)
+}
+
+export const isPlainObject = (object) => [Object.prototype, null].includes(Object.getPrototypeOf(object))
+
+/** An object of the host returns as its id, because servers and invariants compare objects with `===`. */
+export function encode(value, depth) {
+  const type = typeof value
+  if (value === null || type === 'string' || type === 'boolean' || Number.isFinite(value)) return value
+  if (value === undefined || value === Infinity || value === -Infinity) return [String(value)]
+  if (type !== 'object') return ['invalid', type === 'number' ? String(value) : `a ${type}`]
+  if (idsByObject.has(value)) return ['known', idsByObject.get(value)]
+  if (depth > MAX_DEPTH) throw new TypeError('Data must not contain itself, or be nested so deeply')
+
+  const isArray = Array.isArray(value)
+  if (!isArray && !isPlainObject(value)) return ['invalid', `a ${value.constructor?.name}`]
+
+  const encoded = [isArray ? 'array' : 'object']
+  if (isArray) for (const item of value) encoded.push(encode(item, depth + 1))
+  else for (const key of Object.keys(value)) encoded.push(key, encode(value[key], depth + 1))
+
+  idsByObject.set(value, -++createdCount)
+  return encoded
+}
+
+/** Records an output. A later one with the same key replaces it. */
+export function output(values, key = outputs.size) {
+  outputs.set(key, { values, error: channel.call.traced === undefined ? undefined : new Error() })
+}

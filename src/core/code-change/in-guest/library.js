@@ -1,0 +1,84 @@
+// What a module imports from 'faultline'. It only records the declarations. The host builds the protocol from them.
+import { listWaitingServers, testServers } from '#core/protocol-kit/server-conditions.ts'
+import { defineSpec, message } from '#core/protocol-kit/spec.ts'
+import { INPUT, output, read } from './channel.js'
+import { machines, setupMachine, TrackedNode } from './nodes.js'
+
+const functions = []
+let exported
+
+/** Returns a function that calls `run`, and whose errors have the line of a user's function. */
+function wrapFunction(own, run) {
+  if (typeof own !== 'function') throw new TypeError('The last argument must be a function')
+  return Object.defineProperty(run, 'lineNumber', { value: own.lineNumber })
+}
+
+/** Only a violation needs the fields that the condition has read. */
+function findViolatingReads(condition, servers) {
+  const { holds, reads } = testServers(condition, servers)
+  return holds ? undefined : reads
+}
+
+export const library = {
+  ProtocolNode: TrackedNode,
+  defineSpec,
+  message,
+  setup: (_spec, Node) => setupMachine(Node),
+  always: (id, title, holds) => ({
+    id,
+    title,
+    always: wrapFunction(holds, (servers) => findViolatingReads(holds, servers)),
+  }),
+  eventually: (id, title, holds) => ({
+    id,
+    title,
+    eventually: wrapFunction(holds, (servers) => listWaitingServers(holds, servers)),
+  }),
+  defineProtocol(spec, choice, options) {
+    const indexes = (choice?.machines ?? [choice]).map((machine) => machines.indexOf(machine))
+    if (indexes.includes(-1) || (choice.machines && typeof choice.select !== 'function'))
+      throw new TypeError('The second argument must be a machine from `createMachine`, or `{ machines, select }`')
+
+    const select = choice.select && wrapFunction(choice.select, (boot) => choice.machines.indexOf(choice.select(boot)))
+    return { spec, machines: indexes, select, options }
+  },
+}
+
+/** Replaces each function with a reference, by which the host calls it. */
+function toDeclaration(value, owner) {
+  if (typeof value === 'function') return { $function: functions.push(value.bind(owner)) - 1, line: value.lineNumber }
+  if (typeof value !== 'object' || value === null) return value
+  if (Array.isArray(value)) return value.map((item) => toDeclaration(item))
+
+  const entries = Object.entries(value).filter(([, child]) => child !== undefined)
+  return Object.fromEntries(entries.map(([key, child]) => [key, toDeclaration(child, value)]))
+}
+
+function refuseChange() {
+  throw new TypeError('A step cannot change a value outside the class. Keep a server’s state in fields')
+}
+
+/** A change to a constant would be lost after the call, so it must be an error. */
+function freezeConstant(value, seen) {
+  if (Object(value) !== value || value instanceof RegExp || seen.has(value)) return
+  seen.add(value)
+
+  const isCollection = value instanceof Map || value instanceof Set
+  if (isCollection)
+    for (const name of ['set', 'add', 'delete', 'clear']) Reflect.defineProperty(value, name, { value: refuseChange })
+
+  Object.freeze(value)
+  for (const child of isCollection ? value.values() : Object.values(value)) freezeConstant(child, seen)
+}
+
+/** The last statement of a module calls this. See `module/script.ts`. */
+export function finishModule({ protocol, scenario }, constants) {
+  exported = { protocol: toDeclaration(protocol), scenario }
+  freezeConstant(constants, new Set())
+  Object.freeze(globalThis)
+}
+
+export const moduleCalls = {
+  exports: () => output(['return', exported]),
+  function: ({ index }) => output(['return', functions[index](...read(INPUT.data))]),
+}

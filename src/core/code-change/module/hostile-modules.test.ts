@@ -1,0 +1,162 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { withModule } from '#content/changeable-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { Run } from '#runtime/run.ts'
+import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { CodeChangeError } from '../error.ts'
+
+const TEMPLATE = `import {
+  always, defineProtocol, defineSpec, eventually, message, ProtocolNode, setup,
+} from 'faultline'
+const shared = { list: [], set: new Set() }
+// top
+const spec = defineSpec({
+  messages: { ping: message('PING'), again: message('AGAIN') },
+  // spec
+})
+class Server extends ProtocolNode {
+  self = this.boot.self
+  count = 0
+  // member
+  greet() { this.send('n1', { type: 'ping' }) }
+  receive() {
+    this.count++
+    // action
+  }
+}
+const machine = setup(spec, Server).createMachine({
+  id: 'server',
+  on: { start: { actions: 'greet' }, ping: { actions: 'receive' }, again: { actions: 'receive' } },
+  // chart
+})
+export const protocol = defineProtocol(spec, machine, {
+  id: 'raft',
+  // option
+})`
+
+type Slot = 'top' | 'spec' | 'member' | 'action' | 'chart' | 'option'
+
+const fill = (slot: Slot, code: string) => TEMPLATE.replace(`// ${slot}`, () => code)
+const getLine = (slot: Slot) => TEMPLATE.split('\n').findIndex((line) => line.endsWith(`// ${slot}`)) + 1
+
+async function run(text: string) {
+  const scenario = await withModule(text)
+  return runScenarioHeadless(scenario, await loadProtocolFor(scenario))
+}
+
+async function catchError(text: string): Promise<CodeChangeError> {
+  const error: unknown = await run(text).then(
+    () => 'no error',
+    (thrown: unknown) => thrown,
+  )
+  expect(error).toBeInstanceOf(CodeChangeError)
+  return error as CodeChangeError
+}
+
+const reducer = (members: string) =>
+  `invariants: [{ id: 'a', title: 'A', start: () => 0, step: (state) => ({ state }), ${members} }]`
+
+test.each<[Slot, string, RegExp]>([
+  ['top', "import fs from 'node:fs'", /only `import/],
+  ['top', "export * from 'faultline'", /only `import/],
+  ['top', "const later = () => import('node:fs')", /only `import/],
+  ['top', "import { explore } from 'faultline'", /`explore` cannot be imported/],
+  ['top', 'await 1', /SyntaxError/],
+  ['top', 'process.exit()', /process is not defined/],
+  ['top', 'for (;;) {}', /took too long/],
+  ['top', 'let leader', /state in fields/],
+  ['top', 'export const scenario = { nodes: 1e6 }', /In the scenario: nodes/],
+  ['top', "export const scenario = { protocol: 'paxos' }", /In the scenario: protocol/],
+  ['spec', "settings: { wait: { kind: 'number', default: 'x' } }", /settings.wait/],
+  ['spec', "settings: { wait: { kind: 'number', default: 5, min: 1, max: 1e99, label: '' } }", /wait.max/],
+  ['spec', "messages: { ping: message('P', () => { for (;;) {} }), again: message('A') }", /In a label.*too long/],
+  ['member', 'votes = new Set()', /but not a Set/],
+  ['member', 'first = this.boot.disk.first', /In the fields of n1/],
+  ['action', 'this.cuont = 1', /at n1.*no field or method `cuont`/],
+  ['action', 'shared.list.push(1)', /cannot be changed in place/],
+  ['action', 'if (this.count === shared) return', /Compare values/],
+  ['action', 'shared.set.add(1)', /outside the class/],
+  ['action', 'globalThis.leader = 1', /cannot be changed in place/],
+  ['action', "this.send('n9', { type: 'ping' })", /no node 'n9'/],
+  ['action', "this.send('c1', { type: 'response', id: 'a', outcome: 5 })", /message.outcome/],
+  ['action', "this.startTimer('nap')", /needs a duration/],
+  ['action', "this.note('becameLeader')", /no note/],
+  ['action', "this.emit({ type: 'reply', params: {} })", /'reply' is not supported/],
+  ['action', "'n10'.localeCompare('n2', 'en', { numeric: true })", /locale/],
+  ['chart', "entry: 'gret'", /Did you mean 'greet'/],
+  ['chart', "always: '.nowhere'", /nowhere/],
+  ['chart', 'after: { 5: {} }', /startTimer/],
+  ['chart', "initial: 'a', states: { a: {}, '<b>': {} }", /letters and digits/],
+  ['option', 'byzantine: {}', /`options.byzantine` is not supported/],
+  ['option', 'invariant: []', /Did you mean `invariants`/],
+  ['option', "tolerates: ['fire']", /a fault/],
+  ['option', 'assumes: () => ({ fiffo: true })', /Did you mean `fifo`/],
+  ['option', "view: () => ({ kind: 'king', label: '' })", /In `view`: `result.kind`/],
+  ['option', "view: ({ context }) => { while (context.count) {} return { label: '' } }", /In `view`.*too long/],
+  ['option', 'replica: () => [1]', /In `replica`/],
+  ['option', "invariants: [always('linearizable', 'A', () => true)]", /built-in check/],
+  ['option', "invariants: [always('a', 'A', () => 1)]", /true or false/],
+  ['option', "invariants: [always('a', 'A', ([{ context }]) => !context.cuont)]", /no `cuont`/],
+  ['option', "invariants: [eventually('a', 'A', () => { for (;;) {} })]", /too long/],
+  ['option', "invariants: [always('a', 'A', () => !(JSON.stringify = () => '[]'))]", /could not be read/],
+  ['option', reducer('step: (state) => ({ state, violation: { why: 1 } })'), /result.violation.nodes/],
+])('names the line in the %s of %s', async (slot, code, problem) => {
+  expect(await catchError(fill(slot, code))).toMatchObject({
+    problem: expect.stringMatching(problem),
+    line: getLine(slot),
+  })
+})
+
+test.each<[Slot, string, RegExp]>([
+  ['top', "const big = 'x'.repeat(3e6); Object.kept = big", /too much memory/],
+  ['top', 'throw { toString() { for (;;); } }', /could not be read/],
+  ['top', `const deep = 1${'+1'.repeat(40_000)}; missing`, /./],
+  ['member', "a = Array(200).fill(['x'.repeat(1000)]); b = this.a", /256 KB in total/],
+  ['option', "['__proto__']: {}", /__proto__/],
+  ['action', "this.raise({ type: 'again' })", /took too long/],
+])('stops in the %s: case %#', async (slot, code, problem) => {
+  expect((await catchError(fill(slot, code))).problem).toMatch(problem)
+})
+
+test.each([
+  ['a default export', TEMPLATE.replace('export const protocol =', 'export default')],
+  ['a list of exports', `${TEMPLATE.replace('export const protocol', 'const mine')}\nexport { mine as protocol }`],
+  [
+    'a late import',
+    `${fill('top', 'all.message(name("A"))')}\nimport * as all from 'faultline'; import { message as name } from "faultline"`,
+  ],
+  ['an import in a string', fill('top', "const text = `\nimport fs from 'fs'\nexport const x`; console.log(text)")],
+  ['a file from Windows', `\uFEFF#!/usr/bin/env node\n${TEMPLATE}`.replaceAll('\n', '\r\n')],
+])('accepts %s', async (_name, text) => {
+  expect((await run(text)).world.nodes[0]?.state.context).toMatchObject({ count: 3 })
+})
+
+test('a run fails if a function of its verdicts throws', async () => {
+  const text = fill('option', reducer('findWaiting: () => missing'))
+  await expect(run(text)).rejects.toThrow(`Line ${getLine('option')} of the code: In \`findWaiting\``)
+})
+
+test('an invariant that throws stops the run before that step', async () => {
+  const scenario = await withModule(fill('option', "invariants: [always('a', 'A', ([n1]) => !n1.context.count || x)]"))
+  const { timeline } = Run.create(scenario, await loadProtocolFor(scenario))
+  timeline.advanceTo(1e6)
+
+  expect(timeline.codeError).toMatchObject({ line: getLine('option') })
+})
+
+test('a module cannot pass for a built-in algorithm', async () => {
+  const scenario = await withModule(fill('top', "export const scenario = { id: 'raft', sandbox: 'raft' }"))
+  expect(scenario).toMatchObject({ id: 'module', protocol: 'module', sandbox: 'custom' })
+  expect(await loadProtocolFor(scenario)).toMatchObject({ id: 'module', module: { id: 'raft' } })
+
+  for (const field of ['protocol', 'sandbox'])
+    await expect(loadProtocolFor({ ...scenario, [field]: 'raft' })).rejects.toThrow(/contains a module/)
+})
+
+test('a new version keeps the user’s cluster, unless it exports another', async () => {
+  const previous = { ...(await withModule(TEMPLATE)), nodes: 5 }
+
+  expect(await withModule(fill('option', "title: 'Mine'"), previous)).toMatchObject({ nodes: 5, title: 'Mine' })
+  expect(await withModule(fill('top', 'export const scenario = { nodes: 4 }'), previous)).toMatchObject({ nodes: 4 })
+})

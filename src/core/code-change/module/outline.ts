@@ -1,0 +1,82 @@
+import type { AnyNode, Program } from 'acorn'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+
+/** A node of the syntax tree. `path` has the names of the classes, constants and properties that lead to it. */
+interface Place {
+  readonly node: AnyNode
+  readonly path: readonly string[]
+  readonly isNamed: boolean
+}
+
+export const getLine = (node: AnyNode): number => node.loc?.start.line ?? 1
+
+const isNode = (value: unknown): value is AnyNode => isRecord(value) && typeof value['type'] === 'string'
+
+export function toName(node: AnyNode | null | undefined): string | undefined {
+  if (node?.type === 'Identifier') return node.name
+  return node?.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined
+}
+
+function getName(node: AnyNode): string | undefined {
+  if ('key' in node) return toName(node.key)
+  if ('id' in node) return toName(node.id)
+  return node.type === 'Literal' ? toName(node) : undefined
+}
+
+const UNKNOWN_NAME = /(?:There is no|Child state) [^']*'#?([^']+)'/
+const QUOTED_NAME = /['`]([^'`]+)['`]/
+
+/** More names than this never decide which place is meant. */
+const MAX_PATH = 8
+
+/** Finds the lines of a module's declarations, which have no stack when the host checks them. */
+export class Outline {
+  readonly places: Place[]
+
+  constructor(program: Program) {
+    this.places = [{ node: program, path: [], isNamed: false }]
+
+    for (const { node: parent, path } of this.places) {
+      const children = Object.entries(parent).flatMap(([part, child]) => (part === 'key' ? [] : child))
+      for (const node of children.filter(isNode)) {
+        const name = getName(node)
+        const isNamed = name !== undefined
+        this.places.push({ node, path: isNamed ? [...path, name].slice(-MAX_PATH) : path, isNamed })
+      }
+    }
+  }
+
+  /** Returns the fields or the methods of all classes, in the order of the text. */
+  listMembers(type: 'PropertyDefinition' | 'MethodDefinition') {
+    return this.places
+      .filter(({ node }) => node.type === type)
+      .map(({ node, path }) => ({ name: path.slice(-2).join('.'), identifier: path.at(-1) ?? '', line: getLine(node) }))
+      .toSorted((a, b) => a.line - b.line)
+  }
+
+  /** Returns the line of the only place whose path ends like `keys`, or else the line of its parent. */
+  findLine(keys: readonly unknown[]): number | undefined {
+    const names = keys.filter((key) => typeof key === 'string')
+    if (names.length === 0) return undefined
+
+    let candidates = this.places.filter(({ isNamed }) => isNamed)
+    for (let depth = 1; depth <= names.length; depth++) {
+      candidates = candidates.filter(({ path }) => path.at(-depth) === names.at(-depth))
+
+      const [line, other] = new Set(candidates.map(({ node }) => getLine(node)))
+      if (line !== undefined && other === undefined) return line
+    }
+    return this.findLine(names.slice(0, -1))
+  }
+
+  /** Returns the first line with the name that a problem calls unknown, or else with the first name that it quotes. */
+  findQuoted(problem: string): number | undefined {
+    const [, name] = UNKNOWN_NAME.exec(problem) ?? QUOTED_NAME.exec(problem) ?? []
+    if (name === undefined) return undefined
+
+    // A target such as `#server.idle` has several names.
+    const isNamedSo = ({ path, isNamed }: Place) => isNamed && path.at(-1)?.split(/[#.]/).includes(name)
+    const lines = this.places.filter(isNamedSo).map(({ node }) => getLine(node))
+    return lines.toSorted((a, b) => a - b)[0]
+  }
+}

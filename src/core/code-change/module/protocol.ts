@@ -1,0 +1,146 @@
+/** Runs a module for the library in QuickJS. Its statecharts, the engine and the search stay outside. */
+import { assertOwnCheckIds } from '#core/checkers/own-check-ids.ts'
+import { MODULE_ID } from '#core/engine/program/source.ts'
+import type { Message, NodeBootInfo, NodeKind, NodeState, Protocol } from '#core/engine/protocol.ts'
+import { isRecord } from '#core/engine/scenario/errors.ts'
+import { sanitizeProgramOutput } from '#core/interpreter/error-messages.ts'
+import { programResourceLimits } from '#core/interpreter/limits.ts'
+import { defineProtocol } from '#core/protocol-kit/definition.ts'
+import { checkDefinition } from '#core/protocol-kit/strict/definition.ts'
+import { bootsByState } from '#core/protocol-kit/strict/machine.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { truncate } from '#lib/truncate.ts'
+import { attempt, CodeChangeError } from '../error.ts'
+import { createLineFinder, type GuestCode } from '../guest-node.ts'
+import { Guest, loadGuestVm } from '../guest.ts'
+import { createGuestMachine } from '../machine.ts'
+import { assertRunWithinLimits, Meter } from '../meter.ts'
+import { InvalidOutputError, parseOutput } from '../outputs.ts'
+import { assertReadable, parseScript } from '../parts.ts'
+import { listMachines } from '../statechart.ts'
+import { MAX_LABEL_CHARS } from './data.ts'
+import { createDeclarationsSchema, type Declarations } from './declarations.ts'
+import { withDerivedDisplay } from './display.ts'
+import { createFunctionSchema } from './functions.ts'
+import { Outline } from './outline.ts'
+import { toScript } from './script.ts'
+
+/** Runs the module's top level. Throws a `CodeChangeError`, and so can any step of the protocol. */
+export async function createModuleProtocol(text: string): Promise<Protocol> {
+  assertReadable(text)
+  const program = parseScript(text, [])
+  const outline = new Outline(program)
+
+  const script = toScript(text, program, outline)
+  const guest = new Guest(await loadGuestVm(), { text, script, fields: outline.listMembers('PropertyDefinition') })
+
+  try {
+    return buildProtocol(text, guest, outline)
+  } catch (error) {
+    throw withLine(error as Error, outline)
+  }
+}
+
+function buildProtocol(text: string, guest: Guest, outline: Outline): Protocol {
+  const meter = new Meter()
+  const exported = readExports(guest)
+  const declarations = parseOutput('', exported.protocol, createDeclarationsSchema(createFunctionSchema(guest, meter)))
+  const { spec, options } = declarations
+
+  const machines = createMachines(declarations, {
+    guest,
+    meter,
+    findLine: createLineFinder(outline.listMembers('MethodDefinition')),
+    fields: {},
+    maxStateSize: programResourceLimits.dataLength,
+    messages: Object.fromEntries(Object.keys(spec.messages).map((type) => [type, {}])),
+    timers: spec.timers,
+    notes: Object.keys(spec.sentences),
+  })
+
+  checkDefinition(spec, machines, options)
+  const protocol = defineProtocol(spec as never, machines, options as never)
+  assertOwnCheckIds(protocol)
+
+  return withDerivedDisplay({
+    ...protocol,
+    ...getSafeDisplay(protocol),
+    id: MODULE_ID,
+    roles: Object.fromEntries(Object.entries(protocol.roles).map(([role, kind]) => [role, rememberBoots(kind)])),
+    meter: { fuelUsage: meter.usage, assertRunWithinLimits },
+    module: {
+      text,
+      id: options.id,
+      options: Object.keys(options),
+      scenario: exported.scenario,
+      findLine: (keys) => outline.findLine(keys),
+      computeViews: (node, sent) => computeViews(protocol, meter, node, sent),
+    },
+  })
+}
+
+function readExports(guest: Guest) {
+  return guest.evaluate({ kind: 'exports', describePlace: () => 'In the exports' }, (exported) => {
+    const { protocol, scenario } = isRecord(exported) ? exported : {}
+    if (isRecord(protocol) && 'machines' in protocol) return { protocol, scenario }
+
+    throw new TypeError('`protocol` must be the result of `defineProtocol`.')
+  }).result
+}
+
+function createMachines({ machines: indexes, select }: Declarations, code: GuestCode) {
+  const declared = listMachines(code.guest)
+  const machines = indexes.map((index) => createGuestMachine(getMachine(declared, index), code))
+
+  return { machines, select: (boot: NodeBootInfo) => getMachine(machines, select?.(boot) ?? 0) }
+}
+
+function getMachine<Machine>(machines: readonly Machine[], index: number): Machine {
+  const machine = machines[index]
+  if (!machine) throw new CodeChangeError('Pass only machines from `createMachine` to `defineProtocol`.')
+  return machine
+}
+
+/** Lets a step check the receivers of its messages, as the library does. */
+const rememberBoots = (kind: NodeKind): NodeKind => ({
+  ...kind,
+  start(boot) {
+    const started = kind.start(boot)
+    bootsByState.set(started.context as object, boot)
+    return started
+  },
+})
+
+function computeViews(protocol: Protocol, { usage }: Meter, node: NodeState, sent: readonly Message[]): void {
+  protocol.view(node)
+  protocol.replica(node)
+  protocol.acceptsWrites?.(node)
+  if (node.role !== 'client') for (const operation of protocol.operations) operation.isOffered?.(node)
+
+  const limit = usage.total + programResourceLimits.eventFuel
+  for (const message of sent) {
+    protocol.label(message)
+    if (usage.total > limit) throw new CodeChangeError('The labels of the messages of one event took too long.')
+  }
+}
+
+/** `computeViews` has not seen a state that only Explore has reached, or a message that a user has altered. */
+const getSafeDisplay = (protocol: Protocol): Pick<Protocol, 'view' | 'label'> => ({
+  view: memoizeWeak(
+    (node: NodeState) => attempt(() => protocol.view(node)) ?? { kind: 'other', label: node.leaf.path },
+  ),
+  label: memoizeWeak((message: Message) => {
+    const label = attempt(() => protocol.label(message)) ?? { text: message.type, routine: false }
+    return { ...label, text: truncate(label.text, MAX_LABEL_CHARS) }
+  }),
+})
+
+/** Finds the line of a mistake in a declaration. */
+function withLine(error: Error, outline: Outline): CodeChangeError {
+  if (error instanceof CodeChangeError && error.line !== undefined) return error
+
+  const problem = error instanceof CodeChangeError ? error.problem : sanitizeProgramOutput(error.message)
+  const invalid = [error, error.cause].find((cause) => cause instanceof InvalidOutputError)
+  const line = invalid ? outline.findLine(invalid.keys) : outline.findQuoted(problem)
+  return new CodeChangeError(problem, line)
+}

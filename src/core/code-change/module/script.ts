@@ -1,0 +1,116 @@
+/** Turns a module into a script for QuickJS. Every statement stays on its line. */
+import type { AnyNode, ImportDeclaration, Program } from 'acorn'
+import { findClosestMatch } from '#lib/closest-match.ts'
+import { CodeChangeError } from '../error.ts'
+import { refuse } from '../parts.ts'
+import { toName, type Outline } from './outline.ts'
+
+/** The members of `library` in `in-guest/library.js`. */
+const IMPORTS = ['always', 'defineProtocol', 'defineSpec', 'eventually', 'message', 'ProtocolNode', 'setup']
+
+const ONLY_LIBRARY = "Here, a module can use only `import { … } from 'faultline'`. Copy other code into this file."
+const DEFAULT_EXPORT = '$default'
+
+/** Throws a `CodeChangeError` for what would behave differently than in Node.js. */
+export function toScript(text: string, { body }: Program, outline: Outline): string {
+  const foreign = outline.places.find(({ node }) => loadsOtherCode(node))
+  if (foreign) refuse(foreign.node, ONLY_LIBRARY)
+  assertComparesValues(body, outline)
+
+  const imports = body.flatMap((node) => (node.type === 'ImportDeclaration' ? bindImports(node) : []))
+  const constants = body.flatMap(listDeclaredNames)
+  const exports = new Map(body.flatMap(listExports))
+
+  const protocol = exports.get('protocol') ?? exports.get('default')
+  if (!protocol) throw new CodeChangeError('It exports no protocol. Write `export const protocol = defineProtocol(…)`.')
+
+  const start = `const $library = $beginModule(); ${imports.join(' ')}`
+  const code = body.reduceRight(removeModuleSyntax, text).replace(/^#!/, '//')
+  const end = `$finishModule({ protocol: ${protocol}, scenario: ${exports.get('scenario')} }, [${constants.join()}])`
+  return `${start}${code}\n;${end}`
+}
+
+function loadsOtherCode(node: AnyNode): boolean {
+  if (node.type === 'ImportDeclaration') return node.source.value !== 'faultline'
+  if (node.type === 'MetaProperty') return node.meta.name === 'import'
+  return 'source' in node && Boolean(node.source)
+}
+
+/** A field or a message holds a copy of a constant object, so `===` would never find the two equal. */
+function assertComparesValues(body: readonly AnyNode[], { places }: Outline): void {
+  const objects = new Set(body.flatMap(listObjectConstants))
+  const isObject = (operand: AnyNode) => operand.type === 'Identifier' && objects.has(operand.name)
+
+  for (const { node } of places) {
+    const isEquality = node.type === 'BinaryExpression' && /^[=!]=/.test(node.operator)
+    if (isEquality && (isObject(node.left) || isObject(node.right)))
+      refuse(node, 'Compare values, not objects. Compare a property of the constant, or use `null` in its place.')
+  }
+}
+
+function listObjectConstants(node: AnyNode | null | undefined): readonly string[] {
+  if (node?.type === 'ExportNamedDeclaration') return listObjectConstants(node.declaration)
+  if (node?.type !== 'VariableDeclaration') return []
+
+  return node.declarations
+    .filter(({ init }) => init?.type === 'ObjectExpression' || init?.type === 'ArrayExpression')
+    .flatMap(({ id }) => toName(id) ?? [])
+}
+
+const bindImports = ({ specifiers }: ImportDeclaration): readonly string[] =>
+  specifiers.map((specifier) => {
+    if (specifier.type === 'ImportDefaultSpecifier') refuse(specifier, ONLY_LIBRARY)
+    if (specifier.type === 'ImportNamespaceSpecifier') return `const ${specifier.local.name} = $library;`
+
+    const name = toName(specifier.imported)?.slice(0, 40) ?? ''
+    if (IMPORTS.includes(name)) return `const ${specifier.local.name} = $library.${name};`
+
+    const closest = findClosestMatch(name, IMPORTS)
+    const remedy = closest ? `Did you mean \`${closest}\`?` : `Remove it, and use only ${IMPORTS.join(', ')}.`
+    return refuse(specifier, `\`${name}\` cannot be imported here. ${remedy}`)
+  })
+
+function listDeclaredNames(node: AnyNode | null | undefined): readonly string[] {
+  if (node?.type === 'ExportNamedDeclaration' || node?.type === 'ExportDefaultDeclaration')
+    return listDeclaredNames(node.declaration)
+  if (node?.type === 'ClassDeclaration' || node?.type === 'FunctionDeclaration') return listBoundNames(node.id)
+  if (node?.type !== 'VariableDeclaration') return []
+
+  if (node.kind !== 'const')
+    refuse(node, `Outside a class, write \`const\` instead of \`${node.kind}\`. Keep a server’s state in fields.`)
+  return node.declarations.flatMap(({ id }) => listBoundNames(id))
+}
+
+function listBoundNames(pattern: AnyNode | null | undefined): readonly string[] {
+  if (pattern?.type === 'ObjectPattern') return pattern.properties.flatMap(listBoundNames)
+  if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(listBoundNames)
+  if (pattern?.type === 'Property') return listBoundNames(pattern.value)
+  if (pattern?.type === 'AssignmentPattern') return listBoundNames(pattern.left)
+  if (pattern?.type === 'RestElement') return listBoundNames(pattern.argument)
+  return pattern?.type === 'Identifier' ? [pattern.name] : []
+}
+
+type Export = readonly [exported: string | undefined, local: string | undefined]
+
+function listExports(node: AnyNode): readonly Export[] {
+  if (node.type === 'ExportDefaultDeclaration') return [['default', listDeclaredNames(node)[0] ?? DEFAULT_EXPORT]]
+  if (node.type !== 'ExportNamedDeclaration') return []
+  if (node.declaration) return listDeclaredNames(node).map((name) => [name, name])
+
+  return node.specifiers.map(({ exported, local }) => [toName(exported), toName(local)])
+}
+
+function removeModuleSyntax(text: string, node: AnyNode): string {
+  const replaceUpTo = (end: number, code = '') => {
+    const lineBreaks = text.slice(node.start, end).replaceAll(/[^\n]/g, '')
+    return `${text.slice(0, node.start)};${code}${lineBreaks}${text.slice(end)}`
+  }
+
+  if (node.type === 'ImportDeclaration') return replaceUpTo(node.end)
+  if (node.type === 'ExportNamedDeclaration') return replaceUpTo(node.declaration?.start ?? node.end)
+  if (node.type !== 'ExportDefaultDeclaration') return text
+
+  // An expression's own start would be after its parentheses.
+  const keywordEnd = text.indexOf('default', node.start) + 'default'.length
+  return replaceUpTo(keywordEnd, listDeclaredNames(node).length > 0 ? '' : `const ${DEFAULT_EXPORT} =`)
+}

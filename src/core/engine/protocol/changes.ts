@@ -1,0 +1,61 @@
+/** Says what a step has done to a server, whatever its code is. The predicates have no subject, and give no reasons. */
+import { isSameJsonValue } from '#lib/json-equality.ts'
+import { isRecord } from '../scenario/errors.ts'
+import type { NodeState } from './base-types.ts'
+import { formatField, getFields, listParts } from './fields.ts'
+
+const MAX_VALUE_LENGTH = 32
+
+/** Returns predicates such as `enters the state “held”` and `adds n2 to votes`. The state comes first. */
+export function listChanges(before: NodeState, after: NodeState): readonly string[] {
+  const entered = before.leaf.path === after.leaf.path ? [] : [`enters the state “${after.leaf.path}”`]
+  if (before.context === after.context) return entered
+
+  return [...entered, ...compareFields(getFields(before), getFields(after))]
+}
+
+function compareFields(before: ReadonlyMap<string, unknown>, after: ReadonlyMap<string, unknown>): readonly string[] {
+  const names = new Set([...after.keys(), ...before.keys()])
+  return [...names].flatMap((name) => describeChange(name, before.get(name), after.get(name)) ?? [])
+}
+
+function describeChange(name: string, before: unknown, after: unknown): string | undefined {
+  if (Object.is(before, after) || isSameJsonValue(before, after)) return undefined
+  if (after === undefined) return `clears ${name}`
+
+  const part = describeChangedItem(name, before, after) ?? describeChangedProperty(name, before, after)
+  if (part !== undefined) return part
+
+  const value = formatIfShort(after)
+  return value === undefined ? `changes ${name}` : `sets ${name} to ${value}`
+}
+
+/** Describes a list that has one item more or less. */
+function describeChangedItem(name: string, before: unknown, after: unknown): string | undefined {
+  if (!Array.isArray(before) || !Array.isArray(after) || Math.abs(before.length - after.length) !== 1) return undefined
+
+  const isAdded = after.length > before.length
+  const [shorter, longer] = isAdded ? [before, after] : [after, before]
+  const index = longer.findIndex((item, i) => i === shorter.length || !isSameJsonValue(item, shorter[i]))
+  if (!isSameJsonValue(longer.toSpliced(index, 1), shorter)) return undefined
+
+  const item = formatIfShort(longer[index]) ?? 'an item'
+  return isAdded ? `adds ${item} to ${name}` : `removes ${item} from ${name}`
+}
+
+/** Describes a record in which one property differs. */
+function describeChangedProperty(name: string, before: unknown, after: unknown): string | undefined {
+  if (!isRecord(before) || !isRecord(after)) return undefined
+
+  const changes = compareFields(new Map(listParts(name, before)), new Map(listParts(name, after)))
+  return changes.length === 1 ? changes[0] : undefined
+}
+
+/** A caption would turn the id of a request, such as `c1@60`, into its client's name. */
+const REQUEST_ID = /[\w-]+@\d[\d.]*/g
+
+function formatIfShort(value: unknown): string | undefined {
+  const text = formatField(value, MAX_VALUE_LENGTH)
+  const shown = text.replaceAll(REQUEST_ID, '…')
+  return text.length <= MAX_VALUE_LENGTH && shown !== '…' ? shown : undefined
+}

@@ -1,0 +1,38 @@
+/** Reads a server's fields without knowing what they mean. */
+import { omit } from '#lib/omit.ts'
+import { truncate } from '#lib/truncate.ts'
+import { isRecord } from '../scenario/errors.ts'
+import type { NodeState } from './base-types.ts'
+
+/** Returns the fields by name. Those that are only on the disk are listed one by one, as in `disk.term`. */
+export function getFields({ context }: NodeState): ReadonlyMap<string, unknown> {
+  if (!isRecord(context)) return new Map()
+
+  // `attempts` is the kit's own record of the clients' requests.
+  const { disk, ...inMemory } = omit(context, 'attempts')
+  const onlyOnDisk = isRecord(disk) ? omit(disk, ...Object.keys(inMemory)) : (disk ?? {})
+  return new Map([...Object.entries(inMemory), ...listParts('disk', onlyOnDisk)])
+}
+
+/** Returns the properties of a record under their paths, and any other value as it is. */
+export function listParts(name: string, value: unknown): readonly (readonly [string, unknown])[] {
+  return isRecord(value) ? Object.entries(value).map(([key, part]) => [`${name}.${key}`, part]) : [[name, value]]
+}
+
+/** Formats plain data as in `{x: [1, 2], by: n1}`, with an ellipsis after `maxLength` characters. */
+export const formatField = (value: unknown, maxLength: number): string => truncate(format(value, maxLength), maxLength)
+
+/** Stops once the text is longer than `room`, because the data can be large. */
+function format(value: unknown, room: number): string {
+  if (typeof value !== 'object' || value === null) return value === '' ? '“”' : String(value)
+
+  const isList = Array.isArray(value)
+  let text = ''
+  for (const [key, item] of Object.entries(value)) {
+    if (text.length > room) break
+    if (text !== '') text += ', '
+    if (!isList) text += `${key}: `
+    text += format(item, room - text.length - 1)
+  }
+  return isList ? `[${text}]` : `{${text}}`
+}

@@ -1,0 +1,71 @@
+/** Calls the conditions of `always` and `eventually`. The results are plain data, so this can run in QuickJS too. */
+import type { NodeId, NodeState } from '#core/engine/protocol.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+
+export type Servers<State = unknown> = readonly NodeState<State>[]
+
+export interface FieldRead {
+  readonly server: NodeId
+  readonly name: string
+}
+
+export interface ConditionResult {
+  readonly holds: boolean
+  readonly reads: readonly FieldRead[]
+}
+
+/** Tests a condition on all servers together. */
+export function testServers<State>(
+  holds: (servers: Servers<State>) => boolean,
+  servers: Servers<State>,
+): ConditionResult {
+  const reads: FieldRead[] = []
+  const watched = servers.map((server) => watchServer(server, servers, reads))
+  return { holds: requireBoolean(holds(watched)), reads }
+}
+
+/** Returns the servers for which a condition does not hold. A faulty server waits for nothing. */
+export function listWaitingServers<State>(
+  holds: (server: NodeState<State>, servers: Servers<State>) => boolean,
+  servers: Servers<State>,
+): readonly NodeId[] {
+  const watched = servers.map((server) => watchServer(server, servers, []))
+  const correct = watched.filter(({ up, byzantine }) => up !== 'down' && byzantine === undefined)
+  return correct.filter((server) => !requireBoolean(holds(server, [...watched]))).map(({ id }) => id)
+}
+
+function requireBoolean(result: unknown): boolean {
+  if (typeof result === 'boolean') return result
+  throw new TypeError(`Its condition returns ${String(result)}. Return true or false.`)
+}
+
+/**
+ * Returns a copy of a server that adds each read of a field to `reads`, and throws if code reads an unknown name. Without
+ * types, a misspelled name would read as `undefined`, and the condition would hold for no reason.
+ */
+function watchServer<State>(server: NodeState<State>, servers: Servers<State>, reads: FieldRead[]): NodeState<State> {
+  const context = watchReads({ ...toUnfrozen(server.context as object) }, (name, isKnown) => {
+    // Servers with different roles have different fields.
+    const isField = isKnown || servers.some((other) => Object.keys(other.context as object).includes(name))
+    if (!isField) throw new TypeError(`A server has no \`${name}\`. Declare it as a field of the class.`)
+    reads.push({ server: server.id, name })
+  })
+
+  return watchReads({ ...toUnfrozen(server), context: context as State }, rejectUnknownProperty) as NodeState<State>
+}
+
+/** Copying a frozen object is several times slower than copying an unfrozen one. */
+const toUnfrozen = memoizeWeak((object: object) => ({ ...object }))
+
+function rejectUnknownProperty(name: string, isKnown: boolean): void {
+  if (isKnown || name === 'byzantine') return
+  throw new TypeError(`A server has no \`${name}\`. Its state is \`leaf.path\`, and its fields are in \`context\`.`)
+}
+
+const watchReads = <T extends object>(target: T, onRead: (name: string, isKnown: boolean) => void): T =>
+  new Proxy(target, {
+    get(object, name) {
+      if (typeof name === 'string') onRead(name, name in object || name === 'toJSON')
+      return object[name as keyof T]
+    },
+  })

@@ -1,0 +1,67 @@
+import { withModule } from '#content/changeable-registry.ts'
+import { starters } from '#content/starters.ts'
+import { MODULE_ID } from '#core/engine/program/source.ts'
+import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { closeExplore, openInspector } from '#ui/state/actions/inspector.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { openSandbox } from '#features/algorithms/sandbox/workspaces.ts'
+import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
+import { askForConsent } from './consent.tsx'
+import { toCodeProblem, useRejectedCode } from './problem.ts'
+import { approveCode, getCodeId, getDraftItem, listAppliedCode, NOT_RUNNING, rememberAppliedCode } from './storage.ts'
+
+/** Opens the page `/write/`: the starter `slug`, or else the user's latest module, or else the first starter. */
+export function openModulePage(slug: string | null): Promise<Workspace> {
+  const named = starters.find((starter) => starter.slug === slug)
+  const [latest] = listAppliedCode(MODULE_ID)
+  if (!named && latest?.module) return openModule(latest.module, latest.title)
+
+  return runModule((named ?? starters[0])?.text ?? '')
+}
+
+/** A file may be someone else's, so it needs consent as a link does. */
+export async function openModuleFile(file: File): Promise<Workspace> {
+  const text = (await file.text()).replaceAll(/\r\n?/g, '\n')
+  const limit = untrustedInputLimits.algorithmChars
+  if (text.length > limit)
+    throw new FileOpenError(`“${file.name}” cannot be opened. A module must have at most ${limit} characters.`)
+
+  await askForConsent({ protocol: MODULE_ID, module: text })
+  return openModule(text, file.name)
+}
+
+/** Opens a user's module. If it does not load, the editor shows its text and the error beside idle servers. */
+export async function openModule(text: string, name: string): Promise<Workspace> {
+  const workspace = await runModule(text).catch((error: unknown) => {
+    useRejectedCode.setState({ text, problem: toCodeProblem(error) })
+
+    const module = createEmptyModule(`${name.slice(0, 40)} ${NOT_RUNNING}`)
+    getDraftItem(getCodeId({ protocol: MODULE_ID, module })).write(text)
+    return runModule(module)
+  })
+
+  rememberAppliedCode(workspace.origin)
+  return workspace
+}
+
+async function runModule(text: string): Promise<Workspace> {
+  const scenario = await withModule(text)
+  approveCode(getCodeId(scenario))
+  const workspace = await openSandbox(scenario)
+
+  closeExplore()
+  openInspector('algorithm')
+  return workspace
+}
+
+const createEmptyModule = (title: string): string => `\
+import { defineProtocol, defineSpec, ProtocolNode, setup } from 'faultline'
+
+const spec = defineSpec({ messages: {} })
+
+class Server extends ProtocolNode {}
+
+const machine = setup(spec, Server).createMachine({ id: 'server', initial: 'idle', states: { idle: {} } })
+
+export const protocol = defineProtocol(spec, machine, { id: 'empty', title: ${JSON.stringify(title)} })
+`

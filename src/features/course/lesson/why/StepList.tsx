@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react'
+import { copyToClipboard } from '#ui/browser/clipboard.ts'
+import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Step } from '#view-model/results/why/steps.ts'
+import './step-list.css'
+
+interface StepListProps<Item> {
+  readonly steps: readonly Item[]
+  /** The step that the figure shows. */
+  readonly shown: Item | undefined
+  /** The step that does the harm. */
+  readonly harmful: Item | undefined
+  readonly onChoose: (step: Item, index: number) => void
+  readonly renderDetails?: (step: Item) => ReactNode
+}
+
+const scrollIntoView = (element: HTMLElement | null) => {
+  element?.scrollIntoView({ block: 'nearest' })
+}
+
+/** The numbered steps of Why? and of a counterexample. */
+export function StepList<Item extends Step>({ steps, shown, harmful, onChoose, renderDetails }: StepListProps<Item>) {
+  return (
+    <ol className="why-steps">
+      {steps.map((step, index) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the steps never move
+        <li key={index} ref={step === shown ? scrollIntoView : null} data-harmful={step === harmful || undefined}>
+          <button type="button" aria-current={step === shown && 'step'} onClick={() => onChoose(step, index)}>
+            <b>{index + 1}</b>{' '}
+            <span>
+              <Prose text={withNbspAroundOperators(step.text)} /> {renderDetails?.(step)}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+export function CopyStepsButton({ getText }: { getText: () => string }) {
+  const copy = async () => {
+    const isCopied = await copyToClipboard(getText())
+    const text = isCopied ? 'Copied.' : 'The browser did not allow copying. Select the text instead.'
+    useUiStore.getState().showToast({ text })
+  }
+  return (
+    <Button variant="link" onClick={() => void copy()}>
+      Copy
+    </Button>
+  )
+}

@@ -1,0 +1,112 @@
+import { Fragment, useEffect, useState } from 'react'
+import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { Prose } from '#ui/components/Prose.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { showCounterexampleStep, useIsWhyOpen } from '#ui/state/why.ts'
+import { explainCounterexample, formatExplanation } from '#view-model/counterexample/explanation.ts'
+import type { ExplainedStep, Explanation } from '#view-model/counterexample/explanation.ts'
+import { CopyStepsButton, StepList } from '#features/course/lesson/why/StepList.tsx'
+import { findStepAtPlayhead, goToStep, isPlayingStep } from './witness-runs.ts'
+import './counterexample.css'
+
+interface CounterexampleStepsProps {
+  readonly counterexample: Counterexample
+  /** False if the algorithm does not guarantee the property. */
+  readonly isFailure: boolean
+}
+
+/** The violation of a counterexample, and the steps that lead to it. */
+export function CounterexampleSteps(props: CounterexampleStepsProps) {
+  const explanation = useExplanation(props.counterexample)
+  return explanation && <ExplainedSteps {...props} explanation={explanation} />
+}
+
+function useExplanation({ scenario, verdict, steps, cycleStart }: Counterexample): Explanation | undefined {
+  const player = usePlayer()
+  const onError = useThrowToBoundary()
+  const [loaded, setLoaded] = useState<{ readonly key: string; readonly explanation: Explanation }>()
+
+  // Each report of a running search brings a new copy of the counterexample.
+  const key = JSON.stringify({ scenario, verdict, steps, cycleStart })
+  useEffect(() => {
+    let isCurrent = true
+    explainCounterexample(JSON.parse(key), player.run().plan.protocol).then(
+      (explanation) => isCurrent && setLoaded({ key, explanation }),
+      (error: unknown) => isCurrent && onError(error),
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [key, player, onError])
+
+  return loaded?.key === key ? loaded.explanation : undefined
+}
+
+function ExplainedSteps({
+  counterexample,
+  isFailure,
+  explanation,
+}: CounterexampleStepsProps & { explanation: Explanation }) {
+  const { steps, conclusion, remark } = explanation
+  const player = usePlayer()
+  const [chosen, setChosen] = useState<ExplainedStep>()
+  const shown = usePlayerSelector(() => findStepAtPlayhead(player, counterexample, steps))
+  const decisive = steps.find(({ excerpts }) => excerpts)
+
+  const restsOnChosen = usePlayerSelector(() => shown === chosen && player.getState().at === chosen?.at)
+  const playsDecisive = usePlayerSelector(() => decisive && shown === decisive && isPlayingStep(player, decisive))
+  useStepInFigure(steps, restsOnChosen || playsDecisive ? shown : undefined)
+
+  const choose = (step: ExplainedStep) => {
+    goToStep(player, counterexample, step)
+    setChosen(step)
+  }
+  return (
+    <div className="counterexample">
+      <p className={`font-semibold ${isFailure ? 'text-lost' : ''}`}>
+        <Prose text={conclusion} />
+      </p>
+      <div className="counterexample-actions">
+        {decisive && (
+          <Button variant="link" onClick={() => choose(decisive)}>
+            Go to {decisive.name}
+          </Button>
+        )}
+        <CopyStepsButton getText={() => [counterexample.verdict.title, ...formatExplanation(explanation)].join('\n')} />
+      </div>
+      <StepList steps={steps} shown={shown} harmful={decisive} onChoose={choose} renderDetails={renderContrast} />
+      {remark && <p className="explore-note">{remark}</p>}
+    </div>
+  )
+}
+
+/** Gives the caption and the figure's marks to a step, unless Why? has them. */
+function useStepInFigure(steps: readonly ExplainedStep[], step: ExplainedStep | undefined): void {
+  const player = usePlayer()
+  const isWhyOpen = useIsWhyOpen()
+  useEffect(
+    () => (step && !isWhyOpen ? showCounterexampleStep(player, { steps, step }) : undefined),
+    [player, steps, step, isWhyOpen],
+  )
+}
+
+const renderContrast = ({ contrast, excerpts = [] }: ExplainedStep) => (
+  <>
+    {contrast && (
+      <strong>
+        <Prose text={contrast} />
+      </strong>
+    )}
+    {excerpts.map(({ title, lines }) => (
+      <Fragment key={title}>
+        <small>{title}</small>
+        {lines.map(({ sign, text }, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- the lines never move
+          <code key={index} translate="no" data-sign={sign}>{`${sign} ${text}`}</code>
+        ))}
+      </Fragment>
+    ))}
+  </>
+)

@@ -1,0 +1,32 @@
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { CaseFamily } from './cases/further-cases.ts'
+import type { Problem } from './cases/problem.ts'
+import type { Counterexample } from './report/guarantee-report.ts'
+
+/** A question for Explore, with everything that its searches need. The plan skips a stage whose field is missing. */
+export interface Inquiry {
+  /** The user's cluster, settings and requests. */
+  readonly scenario: Scenario
+  readonly protocol: Protocol
+  /** The built-in protocol, if the scenario changes its code or turns a rule off. */
+  readonly original?: Protocol | undefined
+
+  /** The violations in the run on screen. */
+  readonly ownViolations?: readonly Counterexample[] | undefined
+  /** The protocol's known counterexamples and limits, with the user's code or rules. */
+  readonly knownRuns?: readonly Scenario[]
+  /** The clusters and settings to which random runs add faults. */
+  readonly setups?: readonly Scenario[]
+  /** The case that the user has asked about. Undefined if only runs can decide, as with leases. */
+  readonly first?: Problem | undefined
+  /** The cases that the further ones enlarge, beginning with `first`. */
+  readonly families?: readonly CaseFamily[] | undefined
+
+  /** True if the user has chosen a bound, a limit or a moment. A run beyond those does not overrule the answer. */
+  readonly isBounded: boolean
+  /** The limit of the first case. */
+  readonly maxStates?: number | undefined
+  /** The only properties to check, whether or not the settings guarantee them. */
+  readonly checks?: readonly string[] | undefined
+}

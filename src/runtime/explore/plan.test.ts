@@ -1,0 +1,79 @@
+// @module-tag slow
+import { expect, test } from 'vitest'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
+import { describeOtherSize } from '#view-model/explore/effort.ts'
+import { describeAnswer } from '#view-model/explore/headline.ts'
+import { loadInquiry } from './cases/inquiry-loader.ts'
+import type { Inquiry } from './inquiry.ts'
+import { completePlan } from './plan.ts'
+import { getAnswer } from './report/answer.ts'
+import type { StageName } from './report/evidence.ts'
+import { findRunViolations } from './report/run-end.ts'
+
+const HARMLESS: Replacement = ['n >= promised', 'promised <= n']
+const TWO_ARE_ENOUGH: Replacement = ['majorityOf(length)', '2']
+
+/** Returns an inquiry into changed Paxos without exhaustive cases. */
+async function loadChange(edit: Replacement, changes: Partial<Scenario> = {}, choices = {}): Promise<Inquiry> {
+  const { scenario } = await loadWithCode(
+    { ...(await loadScenario('paxos-3')), ...changes },
+    await editCode('paxos', edit),
+  )
+  return loadInquiry({ scenario, isBounded: false, ...choices })
+}
+
+const ask = (inquiry: Inquiry, lastStage?: StageName) => getAnswer(completePlan(inquiry, lastStage), inquiry)
+
+test('random runs find a flaw that needs more servers, and the answer names their number', async () => {
+  const inquiry = await loadChange(TWO_ARE_ENOUGH)
+  const { blame, counterexample, evidence } = ask({ ...inquiry, knownRuns: [] })
+
+  expect([blame, evidence.progress]).toEqual(['unsafe', undefined])
+  expect(describeOtherSize(counterexample!, inquiry.scenario)).toMatch(/[45] servers instead of your 3/)
+})
+
+test('runs keep to the size that the user has chosen, and a bound turns them off', async () => {
+  const { knownRuns = [], setups = [] } = await loadChange(TWO_ARE_ENOUGH, {}, { servers: 3 })
+  expect(new Set([...knownRuns, ...setups].map(({ nodes }) => toNodeSpecs('n', nodes).length))).toEqual(new Set([3]))
+
+  const bounded = await loadChange(TWO_ARE_ENOUGH, {}, { isBounded: true })
+  expect([bounded.knownRuns, bounded.setups]).toEqual([undefined, undefined])
+})
+
+test('a run of the check of progress is checked for safety too', async () => {
+  const inquiry = await loadChange(['majorityOf(length)', '1'])
+  expect(ask({ ...inquiry, knownRuns: [], setups: [] }).blame).toBe('unsafe')
+})
+
+test('a change is not blamed for a stall that the original has too', async () => {
+  const inquiry = await loadChange(HARMLESS, { knobs: { clientTimeoutMs: 1 } }, { isBounded: true })
+  expect(ask(inquiry).blame).toBe('original')
+})
+
+test('a change is not blamed for a run outside the system model', async () => {
+  const inquiry = await loadChange(HARMLESS, {
+    workload: [
+      { op: 'propose', value: 'red' },
+      { atMs: 220, op: 'propose', value: 'blue', to: 'n3' },
+    ],
+    script: [
+      { atMs: 0, do: 'cut', from: 'n1', to: 'n3' },
+      { atMs: 200, do: 'wipe', node: 'n2' },
+      { atMs: 205, do: 'restart', node: 'n2' },
+    ],
+  })
+  const ownViolations = findRunViolations(inquiry.scenario, inquiry.protocol)
+  expect(ask({ ...inquiry, ownViolations }, 'known-runs').blame).toBe('model')
+})
+
+test.each([
+  ['searching', 'Searching for a counterexample…'],
+  ['cancelled', 'No answer: the search was cancelled'],
+] as const)('a plan that is %s does not say that a change has no violation', async (status, text) => {
+  const inquiry = await loadChange(HARMLESS)
+  const circumstances = { status, hasFirstAnswer: true, error: undefined, blocking: undefined }
+  expect(describeAnswer(ask(inquiry, 'own-run'), inquiry.protocol, circumstances)).toEqual({ text })
+})

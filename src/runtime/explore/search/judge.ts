@@ -1,0 +1,156 @@
+import type { Verdict } from '#core/checkers/verdict.ts'
+import { offers } from '#core/engine/capabilities.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import { ProtocolError } from '#core/engine/protocol/error.ts'
+import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
+import { omit, pick } from '#lib/omit.ts'
+import { isCausedBySetting } from '#runtime/fault-search/attribution.ts'
+import { ddmin } from '#runtime/fault-search/ddmin.ts'
+import { createStepDeadline } from '#runtime/fault-search/search.ts'
+import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
+import { shrinkScenario } from '#runtime/fault-search/shrink.ts'
+import { FUEL_PER_CPU_SECOND, TrialRunner } from '#runtime/fault-search/trial-runner.ts'
+import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Inquiry } from '../inquiry.ts'
+import { toRunViolations, type Blame, type Counterexample, type GuaranteeReport } from '../report/guarantee-report.ts'
+
+type Subject = Pick<Inquiry, 'scenario' | 'protocol' | 'original' | 'first' | 'checks'>
+type Source = NonNullable<Counterexample['source']>
+
+const SHRINK_STEPS = 80_000
+const SHRINK_FUEL = 3 * FUEL_PER_CPU_SECOND
+
+/**
+ * Decides whether a run counts against an algorithm, whichever search has made the run. It must violate a guarantee inside
+ * the system model, and the original must pass the same script.
+ */
+export class Judge {
+  readonly runner: TrialRunner
+  private readonly subject: Subject
+
+  constructor(subject: Subject) {
+    this.subject = subject
+    this.runner = new TrialRunner(subject.protocol)
+  }
+
+  /** Returns the first of the `suspects` that counts. Safety comes before progress, and a cause before its effects. */
+  confirm(run: Scenario, suspects: readonly Verdict[], source: Source): Counterexample | undefined {
+    const checks = suspects.filter((verdict) => this.isClaimed(run, verdict)).map(({ check }) => check)
+    if (checks.length === 0) return undefined
+
+    // The quick check of a search does not wait for a recovery, which can still save a write.
+    const confirmed = listViolated(run, this.subject.protocol).filter(({ check }) => checks.includes(check))
+    const inOrder = confirmed.toSorted((a, b) => this.rank(a) - this.rank(b) || (a.at ?? 0) - (b.at ?? 0))
+    const verdict = inOrder.find((candidate) => !this.findExcuse(run, candidate))
+
+    const [violation] = toRunViolations(run, verdict ? [verdict] : [], source)
+    return violation && this.withBlame(violation)
+  }
+
+  /** Returns a violation of safety in a run of the check of progress. */
+  findUnsafe(run: Scenario, suspects = this.runner.findViolations(run, 'all') ?? []): Counterexample | undefined {
+    const shown = pick(this.subject.scenario, ['id', 'title', 'question', 'sandbox', 'stage'])
+    const unsafe = suspects.filter(this.isAboutSafety)
+    return this.confirm({ ...omit(run, 'checks'), ...shown }, unsafe, 'random')
+  }
+
+  /** Adds what the violation of a guarantee says about a change of the code, if there is one. */
+  withBlame(violation: Counterexample): Counterexample {
+    const { scenario, verdict } = violation
+    if (!offers(this.subject.protocol, 'original') || verdict.isNotGuaranteed) return violation
+
+    const harm = this.isAboutSafety(verdict) ? 'unsafe' : 'blocked'
+    return { ...violation, blame: this.findExcuse(scenario, verdict) ?? harm }
+  }
+
+  review(report: GuaranteeReport): GuaranteeReport {
+    return report.counterexample ? { ...report, counterexample: this.withBlame(report.counterexample) } : report
+  }
+
+  /** Removes the faults, requests and settings that a run's violation does not need. */
+  shrink(violation: Counterexample): Counterexample {
+    const { scenario, verdict, source = 'random' } = violation
+    const { protocol, scenario: original } = this.subject
+    const isOver = createStepDeadline(this.runner, SHRINK_STEPS, SHRINK_FUEL)
+
+    const simpler: Scenario[] = []
+    const reproduces = (run: Scenario) => {
+      if (isOver() || !isSameJsonValue(run.rulesOff ?? [], scenario.rulesOff ?? [])) return false
+
+      const isReproduced = this.reproduces(run, verdict)
+      if (isReproduced) simpler.push(run)
+      return isReproduced
+    }
+    const simplest =
+      source === 'known'
+        ? removeUnneededFaults(scenario, reproduces)
+        : shrinkScenario(scenario, { protocol, original, reproduces })
+
+    for (const run of [simplest, ...simpler.toReversed()]) {
+      const shrunk = this.confirm(run, [verdict], source)
+      if (shrunk && shrunk.blame === violation.blame) return shrunk
+    }
+    return violation
+  }
+
+  private reproduces(run: Scenario, verdict: Verdict): boolean {
+    const isSame = (other: Verdict) => this.rank(other) === this.rank(verdict) && this.isClaimed(run, other)
+    try {
+      return this.runner.findViolations(run, verdict)?.some(isSame) ?? false
+    } catch (error) {
+      if (error instanceof ProtocolError) return false
+      throw error
+    }
+  }
+
+  /** Returns true if the algorithm claims that this cannot happen, or if only a rule that is off lets it happen. */
+  private isClaimed(run: Scenario, { check, isNotGuaranteed, isOutsideModel }: Verdict): boolean {
+    const { first, checks = first?.guaranteeIds } = this.subject
+    if (isOutsideModel) return false
+    if (checks) return checks.includes(check)
+    if (!isNotGuaranteed) return true
+
+    const rule = run.rulesOff?.at(-1)
+    if (rule === undefined || this.runner.isInvariant(check)) return false
+    return isCausedBySetting(this.runner, run, check, disabledRuleUnderTest(rule))
+  }
+
+  private findExcuse(run: Scenario, { check, isOutsideModel }: Verdict): Blame | undefined {
+    const { original } = this.subject
+    if (isOutsideModel) return 'model'
+    if (!original) return undefined
+
+    const isFailure = (other: Verdict) => other.check === check || (this.isAboutSafety(other) && !other.isNotGuaranteed)
+    return listViolated(omit(run, 'codeChange', 'rulesOff'), original).some(isFailure) ? 'original' : undefined
+  }
+
+  private rank(verdict: Verdict): number {
+    if (!this.isAboutSafety(verdict)) return 2
+    return this.runner.isInvariant(verdict.check) ? 0 : 1
+  }
+
+  /** Returns false if the violation is only that something has not happened yet. */
+  readonly isAboutSafety = ({ check, isOverdue }: Verdict): boolean => {
+    const { invariants } = this.subject.protocol
+    const isLiveness = invariants.some(({ id, findWaiting }) => id === check && findWaiting)
+    return !isOverdue && !isLiveness && !PROGRESS_CHECKS.includes(check)
+  }
+}
+
+const PROGRESS_CHECKS: readonly string[] = ['replicas-converge', 'enough-answered', 'somebody-leads', 'falls-silent']
+
+function listViolated(run: Scenario, protocol: Protocol): readonly Verdict[] {
+  const verdicts = ignoreScenarioError(() => getListedVerdicts(runScenarioHeadless(run, protocol))) ?? []
+  return verdicts.filter(({ holds }) => holds === false)
+}
+
+/** A known run keeps its times and requests, which were chosen to be easy to read. */
+function removeUnneededFaults(run: Scenario, reproduces: (run: Scenario) => boolean): Scenario {
+  const withSteps = (kept: Scenario['script']): Scenario => ({
+    ...run,
+    script: run.script.filter((entry) => entry.do === 'manual' || entry.do === 'op' || kept.includes(entry)),
+  })
+  return withSteps(ddmin(run.script, (kept) => reproduces(withSteps(kept))))
+}

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadKnownRuns } from '#runtime/explore/cases/known-runs.ts'
+import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
+import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
+import { codeEdits, type CodeEdit } from '#testing/code-edits.ts'
+import { explainCounterexample, formatExplanation, type Explanation } from './explanation.ts'
+
+/** Explains the first known run that violates a guarantee with a change. */
+async function explain(protocolId: string, change: (known: Scenario) => Scenario | Promise<Scenario>) {
+  for (const known of await loadKnownRuns(protocolId)) {
+    const scenario = await change(known)
+    const protocol = await loadProtocolFor(scenario)
+    const verdict = getListedVerdicts(runScenarioHeadless(scenario, protocol))
+      .filter(({ holds }) => holds === false)
+      .toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0))[0]
+    if (verdict) return explainCounterexample({ scenario, verdict }, protocol)
+  }
+  throw new Error('No known run violates a guarantee.')
+}
+
+async function explainEdit(name: string, ...others: readonly Replacement[]) {
+  const { protocol, edits } = codeEdits.find((edit) => edit.name === name) as CodeEdit
+  const text = await editCode(protocol, ...edits, ...others)
+  return explain(protocol, async (known) => (await loadWithCode(known, text)).scenario)
+}
+
+const findMarked = ({ steps }: Explanation) => steps.find(({ excerpts }) => excerpts)
+
+test.each(['figure-8', 'stale-promise', 'forgotten-vote'])('the list for %s is a written answer', async (name) => {
+  const lines = formatExplanation(await explainEdit(name))
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`golden/${name}.txt`)
+})
+
+test('a harmless difference before and after the step that matters is neither marked nor shown', async () => {
+  const harmless: Replacement = [/onPrepare\(.*\{\n/, '$&this.startTimer("retry", 5000)\n']
+  expect(findMarked(await explainEdit('stale-promise', harmless))).toMatchObject({
+    contrast: 'The original ignores the message.',
+    excerpts: [{ title: 'Changed in Paxos.onPromise' }],
+  })
+})
+
+test('of two rules that are off, the one that matters is named where it takes effect', async () => {
+  const rulesOff = ['apply-once', 'vote-is-durable']
+  expect(findMarked(await explain('raft', (known) => ({ ...known, rulesOff })))).toMatchObject({
+    text: expect.stringContaining('restarts'),
+    contrast: expect.stringContaining('votedFor'),
+    excerpts: [{ title: 'Rule off: Write currentTerm and votedFor to disk before replying' }],
+  })
+})
+
+test('an unchanged algorithm has steps, but no mark', async () => {
+  const explanation = await explain('raft', (known) => ({ ...known, knobs: { ...known.knobs, readMode: 'local' } }))
+  expect(explanation.steps.length).toBeGreaterThan(2)
+  expect(findMarked(explanation)).toBeUndefined()
+})

@@ -1,0 +1,103 @@
+// @module-tag slow
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { withModule } from '#content/changeable-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { toOperationRequests } from '#runtime/traffic/operation-requests.ts'
+import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { findFalseClaims } from './testing/claim-checks.ts'
+import { formatMarks, getFirstMarks } from './testing/format-marks.ts'
+import { actAtRandom } from './testing/random-faults.ts'
+import { SandboxUser } from './testing/sandbox-faults.ts'
+import { listSteps } from './why/steps.ts'
+
+const SEEDS = Number(process.env['SEEDS'] ?? 1)
+const starters = ['token-ring', 'ricart-agrawala', 'chang-roberts', 'reliable-broadcast', 'primary-backup']
+
+async function open(starter: string, edit = (text: string) => text): Promise<SandboxUser> {
+  const scenario = await withModule(edit(readFileSync(`docs/examples/${starter}.mjs`, 'utf8')))
+  const protocol = await loadProtocolFor(scenario)
+  const player = createPlayer({ run: Run.create(scenario, protocol), at: 0 })
+  return new SandboxUser(player, { requests: toOperationRequests(protocol.operations) }, undefined)
+}
+
+function listCaptions({ player }: SandboxUser): readonly string[] {
+  const { timeline } = player.run()
+  return timeline.trace.filter(({ kind }) => kind === 'note').map((note) => narrateEvent(note, timeline))
+}
+
+function describeResult(user: SandboxUser): readonly string[] {
+  const run = user.player.run()
+  const details = user.answer.results
+    .slice(-1)
+    .flatMap((result) => [
+      ...getFirstMarks(result).map((mark) => `  Mark: ${formatMarks([mark], run.plan)}`),
+      ...listSteps(result, run, undefined).map(({ text }) => `  Why: ${text}`),
+    ])
+  return [...user.describe(), ...details]
+}
+
+const getLastResult = ({ answer }: SandboxUser) => answer.results.at(-1)
+
+// In primary-backup, the partition must show a split brain, and the heal a lost write.
+test.for(starters)('the captions and results of the starter %s', async (starter) => {
+  const user = (await open(starter)).wait(10)
+  const blocks = [
+    listCaptions(user).slice(0, 8),
+    describeResult(user.cutOff(['n2'])),
+    describeResult(user.wait(15).act({ do: 'heal' })),
+    describeResult((await open(starter)).wait(1).act({ do: 'crash', node: 'n1' })),
+  ]
+
+  const transcript = blocks.map((lines) => `${lines.join('\n')}\n`).join('\n')
+  await expect(transcript).toMatchFileSnapshot(`golden/modules/${starter}.txt`)
+})
+
+test.for(starters)('the results of random faults are true of the starter %s', async (starter) => {
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const rng = createKeyedRng(seed)
+    const start = (await open(starter)).wait(rng.integer('start', 5, 200) / 10)
+    for (const user of actAtRandom(start, rng)) expect(findFalseClaims(user), `Seed ${seed}`).toEqual([])
+  }
+})
+
+test('killing the holder blocks a token ring that declares no liveness guarantee', async () => {
+  const user = await open('token-ring', (text) => text.replace(/^ *eventually\(.*\n/m, ''))
+
+  expect(getLastResult(user.wait(1).act({ do: 'crash', node: 'n1' }))?.text).toBe(
+    'Blocked: no server enters the state “holding” any more, because S1 crashed in the state “holding”.',
+  )
+})
+
+test('a guarantee does not get the result of a built-in one with the same id', async () => {
+  const user = await open('token-ring', (text) => text.replace('one-holder', 'one-coordinator'))
+
+  expect(getLastResult(user.wait(3).act({ do: 'wipe', node: 'n1' }))?.kind).toBe('violation')
+})
+
+test('a sentence cannot take the name of one of the simulator’s', async () => {
+  const addSentence = (text: string) => text.replace('timers:', "sentences: { outOfDisk: 'Full.' }, timers:")
+
+  await expect(open('token-ring', addSentence)).rejects.toThrow('Give your sentence another name.')
+})
+
+test('a command without a transition gets a caption', async () => {
+  const user = (await open('ricart-agrawala')).wait(0.5)
+  user.player.intervene({ do: 'op', node: 'n3', op: 'enter' })
+
+  expect(listCaptions(user.wait(1))).toContain('S3 ignores the command “enter” in the state “wanted”.')
+})
+
+test('states look different without a view', async () => {
+  const { player } = (await open('ricart-agrawala', (text) => text.replace(/^ *view:.*\n/m, ''))).wait(6)
+  const views = player.world().nodes.map(({ state }) => player.run().plan.protocol.view(state))
+
+  expect(views.map(({ label, tint }) => [label, tint])).toEqual([
+    ['released', undefined],
+    ['held', 'filled'],
+    ['wanted', 'dashed'],
+  ])
+})
