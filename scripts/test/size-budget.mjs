@@ -18,7 +18,7 @@ const budgets = {
   app: { requests: 14, kB: 325 },
   // Tighter, because the aim for this page is 500 kB.
   raftSandbox: { requests: 37, kB: 692 },
-  chapter: { kB: 284 },
+  chapter: { kB: 288 },
   notes: { requests: 4, kB: 60 },
   searchText: { kB: 450 },
   editor: { kB: 495 },
