@@ -36,7 +36,7 @@ class Member extends ProtocolNode {
   }
 
   defer({ from }) {
-    this.deferred = [...this.deferred, from].sort()
+    this.deferred = this.members.filter((id) => id === from || this.deferred.includes(id))
   }
 
   countReply({ from }) {

@@ -28,7 +28,7 @@ export function listChangedLines(originalText: string, text: string, entryPoints
   }))
 }
 
-/** It compares only names. Every step uses the statechart, and ends with `durableState`. */
+/** Compares only names. Every step uses the statechart, and ends with `durableState`. */
 function findUsedParts(parts: readonly CodePart[], { methods, isBoot }: EntryPoints) {
   const listNames = (kind: CodePart['kind']) =>
     parts.filter((part) => part.kind === kind).map(({ identifier }) => identifier)

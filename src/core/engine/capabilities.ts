@@ -1,4 +1,4 @@
-/** What a run offers depends on where its servers' behavior comes from. Other code asks for a capability, never for the kind. */
+/** The capabilities of each kind of run. Other code asks for a capability, never for the kind. */
 import type { Protocol } from './protocol.ts'
 
 type RunKind = 'built-in' | 'changed' | 'module' | 'program' | 'recording'

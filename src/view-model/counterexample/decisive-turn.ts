@@ -13,11 +13,13 @@ import { getDiskAfter, listSends, listTimerEffects, type Reaction, type Replay, 
 export interface Difference {
   readonly turn: Turn
   readonly original: Reaction
+  /** The original's state before the turn, if an earlier difference has made it another than the node's. */
+  readonly originalBefore?: Turn['before']
 }
 
 export interface Decisive {
   readonly cause: Difference
-  /** The same as `cause`, unless that changes only the node's disk. */
+  /** Equals `cause`, unless that changes only the node's disk. */
   readonly effect: Difference
   /** False if one run does not decide the check, as for a livelock. `cause` is then only the first difference. */
   readonly isProven: boolean
@@ -78,10 +80,11 @@ function findEffect(cause: Difference, { turns }: Replay, original: Original): D
 
   for (const turn of turns.filter(({ trigger }) => trigger.node === node && trigger.id > id)) {
     disk = getDiskAfter(reaction, disk)
-    reaction = original.react({ ...turn, before: reaction.after, disk })
+    const originalBefore: Turn['before'] = reaction.after
+    reaction = original.react({ ...turn, before: originalBefore, disk })
     if (!reaction) return undefined
 
-    const difference = { turn, original: reaction }
+    const difference = { turn, original: reaction, originalBefore }
     if (differsVisibly(difference) || (turn.boot && differsOnDisk(difference))) return difference
   }
   return undefined

@@ -8,7 +8,7 @@ import { groupBy } from '#lib/lists.ts'
 
 type Trigger = TraceEventOf<'deliver' | 'timer' | 'call' | 'start'>
 
-/** What a node does with an event. */
+/** A node's handling of an event. */
 export interface Reaction {
   readonly after: NodeState
   readonly effects: readonly EngineEffect[]
@@ -19,7 +19,7 @@ export interface Turn extends DispatchedEvent {
   readonly trigger: Trigger
   /** The node's last turn, even if the node has crashed since. */
   readonly previous: Turn | undefined
-  /** What the node had written to its disk before this turn. */
+  /** The node's disk before this turn. */
   readonly disk: unknown
   /** Set if the node starts in this turn. */
   readonly boot: NodeBootInfo | undefined

@@ -11,7 +11,7 @@ import { clientValue, flag, list, name, number, object, oneOf, shape } from '../
 const { shortListItems, paragraphChars, headlessNodes } = untrustedInputLimits
 
 export const id = v.pipe(name, v.regex(/^[\p{L}\d][\p{L}\w -]{0,59}$/u, 'a short name of letters, digits and hyphens'))
-export const paragraph = boundedTextSchema(paragraphChars)
+const paragraph = boundedTextSchema(paragraphChars)
 export const nodeIds = boundedListSchema(name, headlessNodes)
 
 export const byName = (item: v.GenericSchema, key: v.GenericSchema<string> = id) =>

@@ -18,7 +18,7 @@ interface FunctionOptions {
 /** Returns the schema of a function that returns `result`. Parsing turns the function into a checked call of QuickJS. */
 export type FunctionSchema = (place: string, result: v.GenericSchema, options?: FunctionOptions) => v.GenericSchema
 
-/** The object that `in-guest/library.js` puts in the place of a function. */
+/** The object with which `in-guest/library.js` replaces a function. */
 interface Reference {
   readonly $function: number
   readonly line: unknown

@@ -8,7 +8,7 @@ interface Place {
   readonly isNamed: boolean
 }
 
-export const getLine = (node: AnyNode): number => node.loc?.start.line ?? 1
+const getLine = (node: AnyNode): number => node.loc?.start.line ?? 1
 
 const isNode = (value: unknown): value is AnyNode => isRecord(value) && typeof value['type'] === 'string'
 
@@ -16,6 +16,20 @@ export function toName(node: AnyNode | null | undefined): string | undefined {
   if (node?.type === 'Identifier') return node.name
   return node?.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined
 }
+
+export function listBoundNames(pattern: AnyNode | null | undefined): readonly string[] {
+  if (pattern?.type === 'ObjectPattern') return pattern.properties.flatMap(listBoundNames)
+  if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(listBoundNames)
+  if (pattern?.type === 'Property') return listBoundNames(pattern.value)
+  if (pattern?.type === 'AssignmentPattern') return listBoundNames(pattern.left)
+  if (pattern?.type === 'RestElement') return listBoundNames(pattern.argument)
+  return pattern?.type === 'Identifier' ? [pattern.name] : []
+}
+
+export const listChildren = (node: AnyNode): readonly AnyNode[] =>
+  Object.entries(node)
+    .flatMap(([part, child]) => (part === 'key' ? [] : child))
+    .filter(isNode)
 
 function getName(node: AnyNode): string | undefined {
   if ('key' in node) return toName(node.key)
@@ -37,8 +51,7 @@ export class Outline {
     this.places = [{ node: program, path: [], isNamed: false }]
 
     for (const { node: parent, path } of this.places) {
-      const children = Object.entries(parent).flatMap(([part, child]) => (part === 'key' ? [] : child))
-      for (const node of children.filter(isNode)) {
+      for (const node of listChildren(parent)) {
         const name = getName(node)
         const isNamed = name !== undefined
         this.places.push({ node, path: isNamed ? [...path, name].slice(-MAX_PATH) : path, isNamed })

@@ -4,7 +4,7 @@ import type { Counterexample, GuaranteeReport } from './guarantee-report.ts'
 
 export type StageName = 'own-run' | 'known-runs' | 'random-runs' | 'first-case' | 'further-cases' | 'progress'
 
-/** What the plan has tried and found so far. It is plain data, which a worker can send. */
+/** The plan's searches and findings so far, as plain data that a worker can send. */
 export interface Evidence {
   /** The stage that is running. Undefined once the plan has ended. */
   readonly stage?: StageName

@@ -59,7 +59,7 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
   ]
   const stored = view.disk ?? initialDisk(state, plan, world)
   const hasKnownFields = view.client || !offers(plan.protocol, 'derivedDisplay')
-  const rows = isProgram ? getProgramRows(state.context, stored) : getStateRows(state.context, stored, hasKnownFields)
+  const rows = isProgram ? getProgramRows(state.context) : getStateRows(state.context, stored, hasKnownFields)
   return {
     id,
     name: getNodeName(plan, id),
