@@ -98,6 +98,7 @@ const editsByProtocol: Readonly<Record<string, readonly Edit[]>> = {
       '{ accepted: null, ...this.boot.disk, promised: 0 }',
     ]),
     unsafe('half-of-the-acceptors', ['majorityOf(length)', 'Math.ceil(length / 2)']),
+    unsafe('repeated-promise', ['this.promises.some((other) => other.from === from)', 'false']),
     safe('no-rejections', ["this.send(from, { type: 'refuse', n, promised })", '']),
   ],
   'multi-paxos': [
@@ -113,6 +114,10 @@ const editsByProtocol: Readonly<Record<string, readonly Edit[]>> = {
     unsafe('last-reported', ['entry.ballot > highestBallot', 'true']),
     unsafe('learn-any-ballot', ['entry?.ballot === ballot', 'entry']),
     unsafe('two-acceptances', ['count >= majorityOf(members.length)', 'count >= 2']),
+    unsafe('keep-old-ballot', [
+      'acceptValue(slot, ballot, value) {\n',
+      '$&if (getEntry(this.log, slot)?.value.id === value.id) return\n',
+    ]),
     safe('one-slot-at-a-time', ['return this.config.alpha', 'return 1']),
   ],
   'two-phase-commit': [
@@ -145,6 +150,7 @@ const editsByProtocol: Readonly<Record<string, readonly Edit[]>> = {
       ['head: { on: { request: onUpdate } }', "head: { on: { request: [onUpdate, { actions: 'onQuery' }] } }"],
       ['!isCurrent || !this.hasLease()', '!isCurrent || (this.isTail() && !this.hasLease())'],
     ),
+    unsafe('lease-from-receipt', ['askedAt + msToMicros', 'this.now + msToMicros']),
     safe('longer-lease-margin', ['100 + clockMarginPct', '150 + clockMarginPct']),
   ],
 }

@@ -89,7 +89,7 @@ test('prints its first answer before it tries larger cases', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
   await runExploreCommand(['best-effort-broadcast'])
   expect(log.mock.calls).toEqual([
-    [expect.stringContaining('Larger cases follow below.')],
+    [expect.stringMatching(/^[^✓]*Larger cases follow below\./)],
     [expect.stringMatching(/Tried in all: the executions of \d+ small cases/)],
   ])
 })

@@ -126,9 +126,13 @@ export async function formatEnding(report: Report, printed: Report | undefined):
     ...(isSame ? formatFurtherFindings(report) : await formatReport(report)),
     ...(progress ? ['', ...formatProgress(progress, plan.protocol)] : []),
     '',
+    ...(isSame && isClean(report) ? ['✓ No search found a violation of a guarantee.'] : []),
     violation?.counterexample.source ? describeOrigin(violation.counterexample, plan) : describeEffort(evidence),
   ]
 }
+
+const isClean = ({ outcome, results, findings }: Report): boolean =>
+  outcome === 'holds' && !results && findings.unchecked.length === 0
 
 function formatFurtherFindings({ findings }: Report): readonly string[] {
   const violations = findings.violations
@@ -206,7 +210,8 @@ function formatNoViolation({ outcome, whyIncomplete, cases, evidence, findings, 
 
   const text = `The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
   if (findings.unchecked.length > 0) return `Partial answer. ${text}`
-  return results ? text : `✓ ${text}`
+  if (results) return text
+  return evidence.stage ? `? No final answer yet. ${text}` : `✓ ${text}`
 }
 
 function formatBounds(bounds: Bounds): string {

@@ -83,7 +83,7 @@ export function createCheckerReducers(
     metrics,
     // Memoized, as several checkers need it. Empty if writes are unreadable, so they are not shown as lost.
     durability: memoizeWeak((input) =>
-      offers(protocol, 'serverState') && whyProgramDataUncheckable(input, 'writes') === undefined
+      offers(protocol, 'serverState') && !protocol.hidesData && whyProgramDataUncheckable(input, 'writes') === undefined
         ? durability(input)
         : new Map(),
     ),

@@ -1,6 +1,7 @@
 /** The host's side of a user's class: its field initializers and its methods call QuickJS. */
 import type { Message, NodeBootInfo, NodeEventBase } from '#core/engine/protocol.ts'
 import type { StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
+import { programResourceLimits } from '#core/interpreter/limits.ts'
 import { ProtocolNode } from '#core/protocol-kit/node.ts'
 import type { Spec } from '#core/protocol-kit/spec.ts'
 import { bootsByState, checkDisk, checkReceiver } from '#core/protocol-kit/strict/machine.ts'
@@ -85,13 +86,19 @@ function assertSmallState(state: object, { maxStateSize }: GuestCode, line?: num
     )
 }
 
+/** All servers first boot at once, which the page cannot interrupt. So each gets less fuel in a large cluster. */
+function getBootFuel({ members, previousContext }: NodeBootInfo): number {
+  const share = previousContext === undefined ? Math.min(10, Math.ceil(members.length / 10)) : 1
+  return Math.floor(programResourceLimits.eventFuel / Math.max(1, share))
+}
+
 function runInitializers(declared: DeclaredMachine, boot: NodeBootInfo, code: GuestCode): Fields {
   const schemas = getFieldSchemas(declared, code)
   const describePlace = () => `In the fields of ${boot.self}`
 
   const fields: Fields = {}
   const call = { kind: 'boot', index: declared.index, data: toPlainBoot(boot), describePlace } as const
-  const fuel = code.guest.call(call, ([, field, value]) => {
+  const fuel = code.guest.call({ ...call, fuel: getBootFuel(boot) }, ([, field, value]) => {
     fields[checkField(field, value, schemas)] = value
   })
   code.meter.charge({ type: 'start' }, fuel)

@@ -35,6 +35,7 @@ export class GuestValues {
   readonly #fetched = new Set<number>()
   /** The new objects from QuickJS. Their ids are -1, -2 and so on. */
   readonly #created: object[] = []
+  fetchedBytes = 0
 
   constructor(inputs: readonly unknown[]) {
     this.#given = [...inputs]
@@ -45,7 +46,7 @@ export class GuestValues {
     const value = this.#given[id]
     if (typeof value === 'function') return encodeForQuickJs([value(), []])
 
-    // Encoding costs no fuel, so it must not be repeated.
+    // Encoding is charged only after the call, so it must not be repeated.
     if (!isObject(value) || this.#fetched.has(id)) return encodeForQuickJs(null)
     this.#fetched.add(id)
 
@@ -56,7 +57,10 @@ export class GuestValues {
       children.push([key, child ? this.#getId(child) : null])
       shallow[key] = null
     }
-    return encodeForQuickJs([shallow, children])
+
+    const bytes = encodeForQuickJs([shallow, children])
+    this.fetchedBytes += bytes.length
+    return bytes
   }
 
   #getId(object: object): number {

@@ -19,6 +19,9 @@ const DIAGNOSTIC_FUEL = 200_000
 /** Restoring the snapshot, and reading and keeping the output, cost the host about as much as this. */
 const FUEL_PER_CALL = 5000
 const FUEL_PER_CHARACTER = 20
+/** The host encodes all that a call reads. `FUEL_PER_CALL` covers the usual amount. */
+const FUEL_PER_INPUT_BYTE = 4
+const USUAL_INPUT_BYTES = 4096
 
 const UNREADABLE = 'Its result could not be read.'
 const MUTATION_REMEDY =
@@ -118,7 +121,8 @@ export class Guest {
     const returned = this.#run(this.#snapshot, call, values)
     if (returned === undefined) throw fail(describeHalt(vm), vm.fuel < 0 ? this.#findLoopLine(call) : undefined)
 
-    const fuel = (call.fuel ?? eventFuel) - vm.fuel + FUEL_PER_CALL + FUEL_PER_CHARACTER * returned.length
+    const inputFuel = FUEL_PER_INPUT_BYTE * Math.max(0, values.fetchedBytes - USUAL_INPUT_BYTES)
+    const fuel = (call.fuel ?? eventFuel) - vm.fuel + FUEL_PER_CALL + inputFuel + FUEL_PER_CHARACTER * returned.length
     // Reading the outputs is the host's work, so it must not begin if they are too many.
     if (FUEL_PER_CHARACTER * returned.length > eventFuel) throw fail('It assigns or sends too much data in one event.')
 

@@ -16,7 +16,8 @@ import type { ConditionResult, FieldRead, Servers } from './server-conditions.ts
  * `up: 'down'`, and the state with which it will restart. For a guarantee about the past, such as “a decision never
  * changes”, write an `Invariant` that keeps its own state.
  *
- * A violation lists the servers' states, and the fields that the condition has read.
+ * A violation lists the servers' states, and the fields that the condition has read. If two servers conflict, it lists
+ * only those. To find them, the condition is also called with one or two servers.
  *
  * @param id names the guarantee in verdicts and in a scenario's `expect`
  * @param title states the guarantee
@@ -26,13 +27,13 @@ export const always = <State>(
   id: string,
   title: string,
   holds: (servers: Servers<State>) => boolean,
-): Invariant<Servers<State>, State> => createAlways(id, title, (servers) => testServers(holds, servers))
+): Invariant<Servers<State>, State> => createAlways(id, title, (servers, node) => testServers(holds, servers, node))
 
 /** The bookkeeping of `always`. `test` calls the condition, wherever that runs. */
 export const createAlways = <State>(
   id: string,
   title: string,
-  test: (servers: Servers<State>) => ConditionResult,
+  test: (servers: Servers<State>, node: NodeId) => ConditionResult,
 ): Invariant<Servers<State>, State> => ({
   id,
   title,
@@ -43,11 +44,13 @@ export const createAlways = <State>(
     if (!isServer(after)) return { state: before }
 
     const servers = withServer(before, after)
-    const { holds, reads } = test(servers)
+    const { holds, reads, rival } = test(servers, node)
     if (holds) return { state: servers }
 
-    const why = `“${title}” does not hold after a step of ${node}: ${describeServers(servers, node, reads)}.`
-    return { state: servers, violation: { why, nodes: [node] } }
+    const involved = servers.filter((server) => server.id === node || server.id === rival)
+    const listed = rival === undefined ? servers : involved
+    const why = `“${title}” does not hold after a step of ${node}: ${describeServers(listed, node, reads)}.`
+    return { state: servers, violation: { why, nodes: involved.map((server) => server.id) } }
   },
 })
 
@@ -135,11 +138,14 @@ function describeState({ id, up, leaf }: NodeState): string {
   return leaf.path === '' ? `${id} is up` : `${id} is in the state “${leaf.path}”`
 }
 
-function describeFields({ id, context }: NodeState, reads: readonly FieldRead[]): string {
+function describeFields({ id, up, context }: NodeState, reads: readonly FieldRead[]): string {
   const fields = Object.entries(context as object)
     .filter(([field]) => reads.some(({ server, name }) => server === id && name === field))
+    .filter(([field, value]) => field !== 'self' || value !== id)
     .map(([field, value]) => `${field} = ${truncate(formatValue(value), MAX_VALUE_LENGTH)}`)
-  return fields.length === 0 ? '' : ` (${fields.join(', ')})`
+
+  const prefix = up === 'down' ? 'it would restart with ' : ''
+  return fields.length === 0 ? '' : ` (${prefix}${fields.join(', ')})`
 }
 
 /** Formats plain data as JavaScript. JSON would turn `Infinity` into `null`, and omit `undefined`. */

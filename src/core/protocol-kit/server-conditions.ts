@@ -12,16 +12,33 @@ export interface FieldRead {
 export interface ConditionResult {
   readonly holds: boolean
   readonly reads: readonly FieldRead[]
+  /** The server that conflicts with the one that made the step, such as a second holder. */
+  readonly rival?: NodeId | undefined
 }
 
-/** Tests a condition on all servers together. */
+/** Tests a condition on all servers together, after a step of `node`. */
 export function testServers<State>(
   holds: (servers: Servers<State>) => boolean,
   servers: Servers<State>,
+  node: NodeId,
 ): ConditionResult {
   const reads: FieldRead[] = []
   const watched = servers.map((server) => watchServer(server, servers, reads))
-  return { holds: requireBoolean(holds(watched)), reads }
+  if (requireBoolean(holds([...watched]))) return { holds: true, reads }
+
+  return { holds: false, reads: [...reads], rival: findRival(holds, watched, node) }
+}
+
+/** Two servers conflict if the condition holds for each of them alone, but not for both. */
+function findRival<State>(holds: (servers: Servers<State>) => boolean, servers: Servers<State>, node: NodeId) {
+  const holdsFor = (...ids: readonly NodeId[]) => holds(servers.filter(({ id }) => ids.includes(id)))
+
+  try {
+    return holdsFor(node) ? servers.find(({ id }) => holdsFor(id) && !holdsFor(id, node))?.id : undefined
+  } catch {
+    // The condition needs all servers.
+    return undefined
+  }
 }
 
 /** Returns the servers for which a condition does not hold. A faulty server waits for nothing. */

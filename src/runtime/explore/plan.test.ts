@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
@@ -12,6 +13,7 @@ import { completePlan } from './plan.ts'
 import { getAnswer } from './report/answer.ts'
 import type { StageName } from './report/evidence.ts'
 import { findRunViolations } from './report/run-end.ts'
+import { generateVariedRuns } from './search/random-runs.ts'
 
 const HARMLESS: Replacement = ['n >= promised', 'promised <= n']
 const TWO_ARE_ENOUGH: Replacement = ['majorityOf(length)', '2']
@@ -33,6 +35,20 @@ test('random runs find a flaw that needs more servers, and the answer names thei
 
   expect([blame, evidence.progress]).toEqual(['unsafe', undefined])
   expect(describeOtherSize(counterexample!, inquiry.scenario)).toMatch(/[45] servers instead of your 3/)
+})
+
+test('random runs of changed code have faults, and keep the change', async () => {
+  const inquiry = await loadChange(HARMLESS)
+  const [, second] = generateVariedRuns(inquiry, inquiry.setups!, 0)
+
+  expect(second!.script.some(isFault)).toBe(true)
+  expect(second!.codeChange).toEqual(inquiry.scenario.codeChange)
+})
+
+test('a variation of a known run finds a flaw that needs a duplicate and more servers', async () => {
+  const inquiry = await loadChange(['this.promises.some((other) => other.from === from)', 'false'])
+  const { blame, counterexample } = ask({ ...inquiry, setups: [] }, 'further-cases')
+  expect([blame, counterexample?.source]).toEqual(['unsafe', 'random'])
 })
 
 test('runs keep to the size that the user has chosen, and a bound turns them off', async () => {

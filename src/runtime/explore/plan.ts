@@ -12,6 +12,7 @@ import { Judge } from './search/judge.ts'
 import { generateRunsWithinBounds, generateVariedRuns } from './search/random-runs.ts'
 import { searchRuns, type RunLimits, type RunSearch } from './search/run-search.ts'
 import { DEFAULT_MAX_STATES } from './search/state-store.ts'
+import { generateVariations } from './search/variations.ts'
 
 /** Explore's searches, cheapest first. The page, the command and the library all follow this plan. */
 
@@ -37,6 +38,7 @@ const STAGES: readonly Stage[] = [
   { name: 'random-runs', search: tryFirstRandomRuns },
   { name: 'first-case', search: searchFirstCase, followsViolation: true },
   { name: 'progress', search: tryFirstProgressRuns },
+  { name: 'random-runs', search: varyKnownRuns },
   { name: 'further-cases', search: searchFurtherCases, followsViolation: true },
   { name: 'random-runs', search: tryRemainingRandomRuns },
   { name: 'progress', search: tryProgressRuns },
@@ -44,6 +46,13 @@ const STAGES: readonly Stage[] = [
 
 const SHORT_SEARCH: RunLimits = { maxRuns: 300, maxSteps: 200_000, maxFuel: 2 * FUEL_PER_CPU_SECOND }
 const LONG_SEARCH: RunLimits = { maxRuns: 500, maxSteps: 400_000, maxFuel: 10 * FUEL_PER_CPU_SECOND }
+/** A variation may end with its faults still active, so it says nothing about progress. */
+const VARIATION_SEARCH: RunLimits = {
+  maxRuns: 1000,
+  maxSteps: 300_000,
+  maxFuel: 4 * FUEL_PER_CPU_SECOND,
+  isSafetyOnly: true,
+}
 /** Few enough steps that QuickJS, which is slower, gets through the same runs of a module as the library. */
 const MODULE_SEARCH: RunLimits = { maxRuns: 200, maxSteps: 50_000, maxFuel: 30 * FUEL_PER_CPU_SECOND }
 const FIRST_PROGRESS_RUNS = 25
@@ -119,6 +128,13 @@ function isClearer(found: Counterexample | undefined, { source }: Counterexample
 /** A violation in the user's own run leaves open what else can go wrong, unless it shows that a change is unsafe. */
 const isExplained = ({ violations }: Evidence): boolean =>
   violations.some((violation) => isDecisive(violation) && (violation.source !== 'run' || violation.blame))
+
+function* varyKnownRuns({ knownRuns, original, judge }: Context, evidence: Evidence) {
+  if (!knownRuns || !original) return
+
+  const runs = generateVariations(knownRuns, original)
+  yield addRandomRuns(evidence, searchRuns(judge, runs, 'random', VARIATION_SEARCH))
+}
 
 function* searchFurtherCases({ families, judge }: Context, evidence: Evidence) {
   const cases = [...evidence.cases]

@@ -37,8 +37,10 @@ function listOwnNotes({ turn, original }: Difference, plan: RunPlan): readonly s
 const listOnlyIn = <Item>(items: readonly Item[], others: readonly Item[]): Item[] =>
   items.filter((item) => !others.some((other) => isSameJsonValue(item, other)))
 
+const getOriginalTurn = ({ turn, originalBefore = turn.before }: Difference) => ({ ...turn, before: originalBefore })
+
 function describeReaction(difference: Difference, plan: RunPlan): string {
-  if (ignoresMessage(difference.turn, difference.original)) return 'ignores the message'
+  if (ignoresMessage(getOriginalTurn(difference), difference.original)) return 'ignores the message'
 
   const restored = difference.turn.boot && contrastFields(difference)
   const state =
@@ -61,8 +63,9 @@ function contrastStates(difference: Difference, plan: RunPlan): string | undefin
   return facts ? `${facts}, stays in ${state}` : `stays in ${state}`
 }
 
-function contrastFacts({ turn, original }: Difference, plan: RunPlan): string | undefined {
-  const facts = turn.boot ? undefined : describeFacts(turn, original, plan)
+function contrastFacts(difference: Difference, plan: RunPlan): string | undefined {
+  const { turn, original } = difference
+  const facts = turn.boot ? undefined : describeFacts(getOriginalTurn(difference), original, plan)
   return facts && !describeFacts(turn, turn, plan)?.includes(facts) ? facts : undefined
 }
 
@@ -80,7 +83,7 @@ function contrastFields({ turn, original }: Difference): string | undefined {
 
   const isKept =
     turn.previous && values.every(({ path: [name = ''] }) => isSameJsonValue(earlier.get(name), own.get(name)))
-  return `${isKept ? 'still has' : 'has'} ${formatValues(values)}`
+  return `${isKept ? 'keeps' : 'has'} ${formatValues(values)}`
 }
 
 /** For values that are too long to show. */
@@ -169,5 +172,5 @@ function formatValues(values: readonly DifferentValue[]): string {
   const getDepth = ({ path }: DifferentValue) => path.filter((key) => key !== 'length').length
   const depth = Math.min(...values.map(getDepth))
   const shown = values.filter((value) => getDepth(value) === depth).slice(0, MAX_VALUES)
-  return joinWithAnd(shown.map(({ path, own, actual }) => `${path.join('.')} = ${own} (not ${actual})`))
+  return joinWithAnd(shown.map(({ path, own, actual }) => `${path.join('.')} = ${own} instead of ${actual}`))
 }

@@ -21,7 +21,7 @@ export interface Decisive {
   readonly cause: Difference
   /** Equals `cause`, unless that changes only the node's disk. */
   readonly effect: Difference
-  /** False if one run does not decide the check, as for a livelock. `cause` is then only the first difference. */
+  /** False for a stall, and if one run does not decide the check. `cause` is then only the first difference. */
   readonly isProven: boolean
 }
 
@@ -32,7 +32,8 @@ export function findDecisiveTurn(replay: Replay, original: Original, check: stri
   if (!first) return undefined
 
   const isViolatedFrom = (step: number) => isViolatedAfterTakeover(replay.plan, original, step, check)
-  const isProven = isViolatedFrom(Infinity)
+  // A stall's run is too long to repeat, and the last chance to end a stall says less than its start.
+  const isProven = check !== 'enough-answered' && isViolatedFrom(Infinity)
   const cause = isProven ? findCause(differences, isViolatedFrom) : first
   return cause && { cause, effect: findEffect(cause, replay, original) ?? cause, isProven }
 }

@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { loadKnownRuns } from '#runtime/explore/cases/known-runs.ts'
+import { toStallViolation } from '#runtime/explore/report/answer.ts'
+import { checkProgress } from '#runtime/fault-search/progress.ts'
 import { getListedVerdicts, runScenarioHeadless } from '#runtime/verdicts.ts'
 import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
 import { codeEdits, type CodeEdit } from '#testing/code-edits.ts'
-import { explainCounterexample, formatExplanation, type Explanation } from './explanation.ts'
+import { explainCounterexample, formatExplanation, type Explainable, type Explanation } from './explanation.ts'
 
 /** Explains the first known run that violates a guarantee with a change. */
 async function explain(protocolId: string, change: (known: Scenario) => Scenario | Promise<Scenario>) {
@@ -41,12 +43,31 @@ test('a harmless difference before and after the step that matters is neither ma
   })
 })
 
+test('what the original did in an earlier step is not told as part of the marked step', async () => {
+  const contrast = findMarked(await explainEdit('accept-raises-promise'))?.contrast
+  expect(contrast).toContain('Nack')
+  expect(contrast).not.toMatch(/sets its promise|as chosen/)
+})
+
 test('of two rules that are off, the one that matters is named where it takes effect', async () => {
   const rulesOff = ['apply-once', 'vote-is-durable']
   expect(findMarked(await explain('raft', (known) => ({ ...known, rulesOff })))).toMatchObject({
     text: expect.stringContaining('restarts'),
     contrast: expect.stringContaining('votedFor'),
     excerpts: [{ title: 'Rule off: Write currentTerm and votedFor to disk before replying' }],
+  })
+})
+
+test('a stall is marked at its first difference', async () => {
+  const [known] = await loadKnownRuns('two-phase-commit')
+  const text = await editCode('two-phase-commit', ['return txn === this.voting?.txn', 'return false'])
+  const { scenario } = await loadWithCode(known as Scenario, text)
+  const protocol = await loadProtocolFor(scenario)
+  const stall = toStallViolation(checkProgress(scenario, protocol, { maxRuns: 1 })) as Explainable
+
+  expect(findMarked(await explainCounterexample(stall, protocol))).toMatchObject({
+    name: 'the first difference',
+    text: expect.stringMatching(/T1: Vote yes.* ignores the message/),
   })
 })
 

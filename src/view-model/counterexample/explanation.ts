@@ -22,8 +22,6 @@ export type Explainable = Pick<Counterexample, 'scenario' | 'verdict'> &
   Partial<Pick<Counterexample, 'steps' | 'cycleStart'>>
 
 export interface ExplainedStep extends Step {
-  /** A sentence on what the original does instead. */
-  readonly contrast?: string | undefined
   /** Only the marked step has a name, and the code that makes the difference. */
   readonly name?: string
   readonly excerpts?: readonly Excerpt[]

@@ -3,6 +3,7 @@ import type { Verdict } from '#core/checkers/verdict.ts'
 import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import { isSignificantEvent, type TraceEvent } from '#core/engine/trace.ts'
+import { isSameJsonValue } from '#lib/json-equality.ts'
 import type { Decisive } from './decisive-turn.ts'
 import { describeFacts, hasCaptions, ignoresMessage, listToldEvents } from './sentences.ts'
 import { listSends, type Replay, type Turn } from './turns.ts'
@@ -14,7 +15,7 @@ const MIN_CAUSES = 3
 /** A run that has not been shrunk can have any number of faults. The list has the latest. */
 const MAX_FAULTS = 12
 
-const WEIGHTS = { newLeader: 100, request: 30, captioned: 10, silent: 1 }
+const WEIGHTS = { leadership: 100, request: 30, captioned: 10, silent: 1 }
 
 interface Wanted {
   readonly verdict: Verdict
@@ -28,7 +29,8 @@ export function selectTurns(replay: Replay, { verdict, decisive, chosenTimes }: 
   const evidence = findEvidence(verdict, replay)
   const chosen = replay.turns.filter((turn) => chosenTimes.has(turn.at) && !isPlainRequest(turn, replay))
   const restarts = replay.turns.filter(({ boot, previous }) => boot && previous).slice(-MAX_FAULTS)
-  const required = new Set([...marked, ...evidence, ...chosen, ...restarts])
+  const copies = marked.flatMap((turn) => listEarlierCopies(turn, replay))
+  const required = new Set([...marked, ...copies, ...evidence, ...chosen, ...restarts])
 
   const roots = [...marked, ...evidence, ...findLastTurns(verdict, replay)]
   const causes = listCauses(roots, replay).filter((turn) => !required.has(turn))
@@ -38,6 +40,15 @@ export function selectTurns(replay: Replay, { verdict, decisive, chosenTimes }: 
 /** The last chance to write something to disk can be any heartbeat, which explains nothing. */
 const listMarkedTurns = ({ cause, effect }: Decisive, replay: Replay): readonly Turn[] =>
   isEventful(cause.turn, replay) ? [cause.turn, effect.turn] : [effect.turn]
+
+/** A duplicate does harm only because its message has arrived before. */
+function listEarlierCopies({ trigger }: Turn, { turns }: Replay): readonly Turn[] {
+  if (trigger.kind !== 'deliver') return []
+
+  const isCopy = (other: Turn['trigger']) =>
+    other.kind === 'deliver' && isSameJsonValue({ ...other.messageId, copy: 0 }, { ...trigger.messageId, copy: 0 })
+  return turns.filter((turn) => turn.trigger.id < trigger.id && isCopy(turn.trigger))
+}
 
 /** Returns the turn that violates the guarantee, and those that end the requests that show it. */
 function findEvidence({ evidence }: Verdict, { trace, turns, operations }: Replay): readonly Turn[] {
@@ -84,11 +95,12 @@ function listCauses(roots: readonly Turn[], replay: Replay): readonly Turn[] {
   return causes.toSorted((a, b) => a.rank - b.rank).map(({ turn }) => turn)
 }
 
-/** A new leader or a request explains events that happen much later. A turn without a caption explains little. */
+/** A change of leader or a request explains events that happen much later. A turn without a caption explains little. */
 function getWeight(turn: Turn, replay: Replay): number {
   const { trigger, before, after } = turn
   const { protocol, nodes } = replay.plan
-  if (before.leaf !== after.leaf && protocol.view(after).kind === 'leader') return WEIGHTS.newLeader
+  const isOrWasLeader = [before, after].some((state) => protocol.view(state).kind === 'leader')
+  if (before.leaf !== after.leaf && isOrWasLeader) return WEIGHTS.leadership
   if (!isCaptioned(turn, replay)) return WEIGHTS.silent
 
   const isRequest =

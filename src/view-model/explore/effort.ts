@@ -45,7 +45,7 @@ function describeCases(cases: readonly CaseReport[]): string {
 const origins = {
   run: 'This happens in your own run.',
   test: 'This happens in a test of the challenge.',
-  known: 'Faultline found this by replaying the runs in which this algorithm is known to depend on its rules.',
+  known: 'Faultline found this by replaying known counterexamples for this algorithm.',
   random: 'Faultline found this in a random run, and simplified the run.',
 }
 
@@ -56,7 +56,9 @@ export function describeOrigin({ scenario, source, isShortest }: Counterexample,
 
   const plan = createRunPlan(scenario, own.protocol)
   const settings = compareKnobValues(plan, own).flatMap(({ label, a, b }) => (a === b ? [] : `“${label}” is ${a}`))
-  return settings.length === 0 ? origins[source] : `${origins[source]} In this run, ${joinWithAnd(settings)}.`
+  const forcesTimers = plan.script.some((entry) => entry.do === 'timeout')
+  const conditions = forcesTimers ? [...settings, 'the script fires timers early'] : settings
+  return conditions.length === 0 ? origins[source] : `${origins[source]} In this run, ${joinWithAnd(conditions)}.`
 }
 
 /** Returns a sentence if a known or random run has another number of servers than the user's. A case names its own. */

@@ -3,4 +3,6 @@ import type { RunPlan } from '#core/engine/plan.ts'
 
 /** Returns a run's title, such as `Raft, changed` if the algorithm's code is not the original. */
 export const getRunTitle = ({ scenario, protocol }: RunPlan): string =>
-  offers(protocol, 'original') ? `${scenario.title}, changed` : scenario.title
+  offers(protocol, 'original') && !scenario.title.startsWith(protocol.title)
+    ? `${scenario.title}, changed`
+    : scenario.title

@@ -50,11 +50,12 @@ export function omitDisclaimer({ why, whyParts }: Verdict): string {
 
 export function getRunVerdictSummary(run: Run, moment: RunMoment): RunVerdictSummary {
   const summary = computeRunStatus(run.checkInputAt(moment), run, moment)
-  return run.timeline.codeError ? withNothingHolding(summary) : summary
+  const hasFailedCheck = run.plan.protocol.module && summary.undecided.some(({ error }) => error)
+  return run.timeline.codeError || hasFailedCheck ? withNothingHolding(summary) : summary
 }
 
 const withNothingHolding = memoizeWeak((summary: RunVerdictSummary): RunVerdictSummary => {
-  const why = 'The run stops at an error in the code.'
+  const why = 'The code has an error.'
   const unchecked = summary.holding.map((verdict) => ({ ...verdict, holds: null, why }))
   return { ...summary, holding: [], undecided: [...unchecked, ...summary.undecided] }
 })

@@ -78,6 +78,41 @@ test('a guarantee does not get the result of a built-in one with the same id', a
   expect(getLastResult(user.wait(3).act({ do: 'wipe', node: 'n1' }))?.kind).toBe('violation')
 })
 
+test('both holders are marked, and no other server is named', async () => {
+  const user = (await open('token-ring')).wait(3).act({ do: 'wipe', node: 'n1' })
+
+  expect(describeResult(user)).toContain('  Mark: S1 – S2 [conflict]')
+  expect(getLastResult(user)?.text).not.toContain('S3')
+})
+
+test('no write is called lost if the module does not declare `replica`', async () => {
+  const user = await open('primary-backup', (text) =>
+    text.replace(/^\}\)(?=\s+export const scenario)/m, 'replica: undefined })'),
+  )
+
+  expect(
+    user
+      .wait(10)
+      .cutOff(['n2'])
+      .answer.results.map(({ kind }) => kind),
+  ).not.toContain('lost-write')
+  expect(user.player.run().plan.protocol.hidesData).toBe(true)
+})
+
+test.for([
+  ["=== 'holding'", "=== 'holdin'", "Did you mean 'holding'?"],
+  ['isFirst() {\n    return', 'isFirst() {', 'has no `return`'],
+  ['workTimeout', 'work', "no event 'work'"],
+] as const)('the error names the line if %j becomes %j', async ([right, wrong, problem]) => {
+  const text = readFileSync('docs/examples/token-ring.mjs', 'utf8')
+  const line = text.slice(0, text.indexOf(right)).split('\n').length
+
+  await expect(withModule(text.replace(right, wrong))).rejects.toMatchObject({
+    line,
+    problem: expect.stringContaining(problem),
+  })
+})
+
 test('a sentence cannot take the name of one of the simulator’s', async () => {
   const addSentence = (text: string) => text.replace('timers:', "sentences: { outOfDisk: 'Full.' }, timers:")
 

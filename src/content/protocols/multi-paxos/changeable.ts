@@ -87,6 +87,13 @@ const facts: readonly Fact<ReplicaState>[] = [
     return only ? `stores ${formatValue(only.value)} in ${formatSlots(slots)}` : `changes ${formatSlots(slots)}`
   },
   (before, { log }) => {
+    const slots = listChangedSlots(before.log, log).filter((at) => {
+      const [old, entry] = [getEntry(before.log, at), getEntry(log, at)]
+      return entry?.status === 'accepted' && old?.value.id === entry.value.id && old.ballot < entry.ballot
+    })
+    return slots.length > 0 && `records a higher ballot for ${formatSlots(slots)}`
+  },
+  (before, { log }) => {
     const isNewlyChosen = (at: number) => isKnownChosen(log, at) && !isKnownChosen(before.log, at)
     const slots = listChangedSlots(before.log, log).filter(isNewlyChosen)
     return slots.length > 0 && `treats ${formatSlots(slots)} as chosen`
@@ -111,7 +118,8 @@ const agreement: Omit<Invariant<ChunkedList<SlotValue | null>, ReplicaState>, 'i
       if (!first) {
         state = setSparseListItem(state, at, entry.value)
       } else if (first.id !== entry.value.id || formatValue(first) !== formatValue(entry.value)) {
-        const why = `${formatValue(first)} was learned for slot ${at}, but ${id} later learned ${formatValue(entry.value)}.`
+        const origin = formatValue(first) === formatValue(entry.value) ? ' from another request' : ''
+        const why = `${formatValue(first)} was learned for slot ${at}, but ${id} later learned ${formatValue(entry.value)}${origin}.`
         const halves = [
           { node: id, text: `learned ${formatValue(entry.value)}`, detail: `slot ${at} was ${formatValue(first)}` },
         ]

@@ -29,14 +29,37 @@ export function replaceGlobals() {
 }
 
 /** QuickJS has no locales, and compares code points. Only for lower-case letters and digits is that the same order. */
-export function restrictLocaleCompare() {
+export function restrictLocales() {
   const refuse = forbid('The order of a locale', '< to compare strings')
   // oxlint-disable-next-line unbound-method -- it is called with `call`
   const { localeCompare } = String.prototype
 
+  Object.assign(Number.prototype, { toLocaleString: forbid('toLocaleString', 'String() or toFixed()') })
   Object.assign(String.prototype, {
     localeCompare(other, ...options) {
       return options.length > 0 || /[^a-z\d .]/.test(this + other) ? refuse() : localeCompare.call(this, other)
     },
   })
+}
+
+const requireConsistent = (compare) => (a, b) => {
+  const order = compare(a, b)
+  if (a === b || Math.sign(order || 0) === -Math.sign(compare(b, a) || 0)) return order
+
+  throw new TypeError(
+    'A sort’s comparison must return opposite signs for (a, b) and (b, a), or 0 for a tie, as `a - b` does',
+  )
+}
+
+/** With an inconsistent comparison, such as `a > b`, each JavaScript engine gives another order. */
+export function restrictSorting() {
+  for (const name of ['sort', 'toSorted']) {
+    const sort = Array.prototype[name]
+
+    Object.assign(Array.prototype, {
+      [name](compare) {
+        return sort.call(this, compare && requireConsistent(compare))
+      },
+    })
+  }
 }

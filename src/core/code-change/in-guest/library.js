@@ -2,6 +2,7 @@
 import { listWaitingServers, testServers } from '#core/protocol-kit/server-conditions.ts'
 import { defineSpec, message } from '#core/protocol-kit/spec.ts'
 import { INPUT, output, read } from './channel.js'
+import { freezeTopLevel } from './constants.js'
 import { machines, setupMachine, TrackedNode } from './nodes.js'
 
 const functions = []
@@ -14,9 +15,9 @@ function wrapFunction(own, run) {
 }
 
 /** Only a violation needs the fields that the condition has read. */
-function findViolatingReads(condition, servers) {
-  const { holds, reads } = testServers(condition, servers)
-  return holds ? undefined : reads
+function findViolation(condition, servers, node) {
+  const { holds, ...violation } = testServers(condition, servers, node)
+  return holds ? undefined : violation
 }
 
 export const library = {
@@ -27,7 +28,7 @@ export const library = {
   always: (id, title, holds) => ({
     id,
     title,
-    always: wrapFunction(holds, (servers) => findViolatingReads(holds, servers)),
+    always: wrapFunction(holds, (servers, node) => findViolation(holds, servers, node)),
   }),
   eventually: (id, title, holds) => ({
     id,
@@ -54,28 +55,10 @@ function toDeclaration(value, owner) {
   return Object.fromEntries(entries.map(([key, child]) => [key, toDeclaration(child, value)]))
 }
 
-function refuseChange() {
-  throw new TypeError('A step cannot change a value outside the class. Keep a server’s state in fields')
-}
-
-/** A change to a constant would be lost after the call, so it must be an error. */
-function freezeConstant(value, seen) {
-  if (Object(value) !== value || value instanceof RegExp || seen.has(value)) return
-  seen.add(value)
-
-  const isCollection = value instanceof Map || value instanceof Set
-  if (isCollection)
-    for (const name of ['set', 'add', 'delete', 'clear']) Reflect.defineProperty(value, name, { value: refuseChange })
-
-  Object.freeze(value)
-  for (const child of isCollection ? value.values() : Object.values(value)) freezeConstant(child, seen)
-}
-
 /** The last statement of a module calls this. See `module/script.ts`. */
 export function finishModule({ protocol, scenario }, constants) {
   exported = { protocol: toDeclaration(protocol), scenario }
-  freezeConstant(constants, new Set())
-  Object.freeze(globalThis)
+  freezeTopLevel(constants)
 }
 
 export const moduleCalls = {

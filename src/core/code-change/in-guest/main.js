@@ -1,6 +1,7 @@
 // This folder runs inside QuickJS, with a user's code. It is not trusted: the host checks everything that it returns.
 import { channel, encode, outputs } from './channel.js'
-import { replaceGlobals, restrictLocaleCompare } from './globals.js'
+import { assertVariablesUnchanged, watchVariable } from './constants.js'
+import { replaceGlobals, restrictLocales, restrictSorting } from './globals.js'
 import { finishModule, library, moduleCalls } from './library.js'
 import { describeBoot, nodeCalls, setupMachine, TrackedNode } from './nodes.js'
 
@@ -14,6 +15,7 @@ function runCall(text) {
     const perform = nodeCalls[call.kind] ?? moduleCalls[call.kind]
     channel.call = call
     perform(call)
+    assertVariablesUnchanged()
 
     const results = [...outputs.values()]
     if (call.traced !== undefined) return describeError(results[call.traced].error)
@@ -27,7 +29,9 @@ function runCall(text) {
 function beginModule() {
   delete globalThis.ProtocolNode
   delete globalThis.setup
-  restrictLocaleCompare()
+  globalThis.$watchVariable = watchVariable
+  restrictLocales()
+  restrictSorting()
   return library
 }
 

@@ -113,7 +113,8 @@ export const violation = shape(
   { entries: shortListSchema(label), isCycle: flag, halves: shortListSchema(half) },
 )
 
-export const fieldReads = boundedListSchema(shape({ server: name, name }))
+const fieldReads = boundedListSchema(shape({ server: name, name }))
+export const conditionViolation = shape({ reads: fieldReads }, { rival: v.optional(name) })
 
 /** An entry is often a copy of the server's own record, so it may have further keys. */
 export const replicaEntries = list(

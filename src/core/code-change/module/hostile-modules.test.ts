@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { explore } from '#runtime/library/explore.ts'
 import { Run } from '#runtime/run.ts'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { CodeChangeError } from '../error.ts'
@@ -84,6 +85,13 @@ test.each<[Slot, string, RegExp]>([
   ['action', "this.note('becameLeader')", /no note/],
   ['action', "this.emit({ type: 'reply', params: {} })", /'reply' is not supported/],
   ['action', "'n10'.localeCompare('n2', 'en', { numeric: true })", /locale/],
+  ['action', 'Array.of(2, 1).sort((a, b) => a > b)', /opposite signs/],
+  ['action', 'this.count.toLocaleString()', /not available/],
+  ['member', 'static #count = 0', /private field/],
+  ['option', 'view: (() => { let n = 0; return () => ({ label: ++n }) })()', /cannot change `n`/],
+  ['option', 'view: (() => { const seen = new Set(); return () => seen.add(1) })()', /outside the class/],
+  ['option', 'dedicatedNodes: () => missing', /In `dedicatedNodes`/],
+  ['option', reducer('findWaiting: () => missing'), /In `findWaiting`/],
   ['chart', "entry: 'gret'", /Did you mean 'greet'/],
   ['chart', "always: '.nowhere'", /nowhere/],
   ['chart', 'after: { 5: {} }', /startTimer/],
@@ -127,14 +135,18 @@ test.each([
     `${fill('top', 'all.message(name("A"))')}\nimport * as all from 'faultline'; import { message as name } from "faultline"`,
   ],
   ['an import in a string', fill('top', "const text = `\nimport fs from 'fs'\nexport const x`; console.log(text)")],
+  [
+    'a closure within a call',
+    fill('option', 'view() { let n = 0; [2, 1].sort((a, b) => a - b).forEach(() => n++); return { label: n } }'),
+  ],
   ['a file from Windows', `\uFEFF#!/usr/bin/env node\n${TEMPLATE}`.replaceAll('\n', '\r\n')],
 ])('accepts %s', async (_name, text) => {
   expect((await run(text)).world.nodes[0]?.state.context).toMatchObject({ count: 3 })
 })
 
 test('a run fails if a function of its verdicts throws', async () => {
-  const text = fill('option', reducer('findWaiting: () => missing'))
-  await expect(run(text)).rejects.toThrow(`Line ${getLine('option')} of the code: In \`findWaiting\``)
+  const text = fill('option', reducer('whyUndecided: () => missing'))
+  await expect(run(text)).rejects.toThrow(`Line ${getLine('option')} of the code: In \`whyUndecided\``)
 })
 
 test('an invariant that throws stops the run before that step', async () => {
@@ -159,4 +171,12 @@ test('a new version keeps the user’s cluster, unless it exports another', asyn
 
   expect(await withModule(fill('option', "title: 'Mine'"), previous)).toMatchObject({ nodes: 5, title: 'Mine' })
   expect(await withModule(fill('top', 'export const scenario = { nodes: 4 }'), previous)).toMatchObject({ nodes: 4 })
+})
+
+test.each([
+  ['sure-entries-agree', 'n1.context.count < 2', 'violated'],
+  ['one-leader-per-term', 'n1.context.count < 9', 'holds'],
+])('Explore checks a module’s own invariant with the id %s', async (id, condition, outcome) => {
+  const scenario = await withModule(fill('option', `invariants: [always('${id}', 'A', ([n1]) => ${condition})]`))
+  expect(explore(await loadProtocolFor(scenario), scenario)).toMatchObject({ outcome })
 })

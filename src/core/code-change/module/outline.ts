@@ -38,7 +38,18 @@ function getName(node: AnyNode): string | undefined {
 }
 
 const UNKNOWN_NAME = /(?:There is no|Child state) [^']*'#?([^']+)'/
-const QUOTED_NAME = /['`]([^'`]+)['`]/
+const QUOTED_NAME = /['`"]([^'`"]+)['`"]/
+const STATE_PATH = /(?:The state|state node) '([^']+)'/
+
+/** Returns true if a place is in the state that a problem is about. A timer or a method may have the same name. */
+function isInStateOf(problem: string, { path }: Place): boolean {
+  const [machine, ...states] = STATE_PATH.exec(problem)?.[1]?.split('.') ?? []
+  const state = states.at(-1)
+  if (state) return path.includes('states') && path.includes(state)
+
+  const isAboutRoot = machine !== undefined || problem.includes('root node')
+  return isAboutRoot && path.includes('on') && !path.includes('states') && !path.at(-1)?.startsWith('.')
+}
 
 /** More names than this never decide which place is meant. */
 const MAX_PATH = 8
@@ -89,7 +100,10 @@ export class Outline {
 
     // A target such as `#server.idle` has several names.
     const isNamedSo = ({ path, isNamed }: Place) => isNamed && path.at(-1)?.split(/[#.]/).includes(name)
-    const lines = this.places.filter(isNamedSo).map(({ node }) => getLine(node))
+    const named = this.places.filter(isNamedSo)
+    const inState = named.filter((place) => isInStateOf(problem, place))
+
+    const lines = (inState.length > 0 ? inState : named).map(({ node }) => getLine(node))
     return lines.toSorted((a, b) => a - b)[0]
   }
 }

@@ -24,6 +24,7 @@ import { withDerivedDisplay } from './display.ts'
 import { createFunctionSchema } from './functions.ts'
 import { Outline } from './outline.ts'
 import { toScript } from './script.ts'
+import { assertGuardsReturn, assertKnownStates } from './silent-mistakes.ts'
 
 /** Runs the module's top level. Throws a `CodeChangeError`, and so can any step of the protocol. */
 export async function createModuleProtocol(text: string): Promise<Protocol> {
@@ -58,6 +59,10 @@ function buildProtocol(text: string, guest: Guest, outline: Outline): Protocol {
     notes: Object.keys(spec.sentences),
   })
 
+  const statecharts = listMachines(guest).map(({ config }) => config)
+  assertKnownStates(outline, statecharts)
+  assertGuardsReturn(outline)
+
   checkDefinition(spec, machines, options)
   const protocol = defineProtocol(spec as never, machines, options as never)
   assertOwnCheckIds(protocol)
@@ -65,6 +70,7 @@ function buildProtocol(text: string, guest: Guest, outline: Outline): Protocol {
   return withDerivedDisplay({
     ...protocol,
     ...getSafeDisplay(protocol),
+    ...getSetupCheck(protocol),
     id: MODULE_ID,
     roles: Object.fromEntries(Object.entries(protocol.roles).map(([role, kind]) => [role, rememberBoots(kind)])),
     meter: { fuelUsage: meter.usage, assertRunWithinLimits },
@@ -108,6 +114,18 @@ const rememberBoots = (kind: NodeKind): NodeKind => ({
     const started = kind.start(boot)
     bootsByState.set(started.context as object, boot)
     return started
+  },
+})
+
+/** The page calls these functions of the settings only later, when it cannot report a mistake in them. */
+const getSetupCheck = (protocol: Protocol): Pick<Protocol, 'validateSetup'> => ({
+  validateSetup(config, servers) {
+    const problem = protocol.validateSetup?.(config, servers)
+    if (problem) return problem
+
+    protocol.syncPeriodMs?.(config)
+    protocol.dedicatedNodes?.(config, servers)
+    return undefined
   },
 })
 

@@ -6,10 +6,10 @@ import type { RunSetup } from '#core/engine/protocol/settings.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import { textSchema as text } from '#core/engine/scenario/schema-primitives.ts'
 import { createAlways, createEventually } from '#core/protocol-kit/always.ts'
-import type { FieldRead, Servers } from '#core/protocol-kit/server-conditions.ts'
+import type { ConditionResult, Servers } from '#core/protocol-kit/server-conditions.ts'
 import { omit } from '#lib/omit.ts'
 import { flag, number, shape } from '../schemas.ts'
-import { disclaimer, fieldReads, id, nodeIds, only, sentence, violation } from './data.ts'
+import { conditionViolation, disclaimer, id, nodeIds, only, sentence, violation } from './data.ts'
 import { memoizeByValue, orNothing, type Call, type FunctionSchema } from './functions.ts'
 
 /** Explore lists an invariant that throws this as not checked. */
@@ -37,14 +37,14 @@ export function withPlainSetup(call: Call) {
 
 /** `always` or `eventually`, as `in-guest/library.js` declares it. */
 interface Condition extends Pick<Invariant<unknown>, 'id' | 'title'> {
-  readonly always?: (servers: Servers) => readonly FieldRead[] | undefined
+  readonly always?: (servers: Servers, node: NodeId) => Omit<ConditionResult, 'holds'> | undefined
   readonly eventually?: (servers: Servers) => readonly NodeId[]
 }
 
 function createCondition({ always, eventually, ...own }: Condition): Invariant<unknown> {
-  function test(servers: Servers) {
-    const reads = always?.(servers)
-    return { holds: !reads, reads: reads ?? [] }
+  function test(servers: Servers, node: NodeId) {
+    const found = always?.(servers, node)
+    return { holds: !found, reads: [], ...found }
   }
 
   const invariant: Invariant<unknown> = eventually
@@ -59,6 +59,21 @@ function createCondition({ always, eventually, ...own }: Condition): Invariant<u
       before === after && event.type !== 'start' ? { state } : invariant.step(state, event, before, after, config),
   }
 }
+
+/** Calls `findWaiting` on each new state of a run, so that a mistake in it stops the run and not the page. */
+const withCheckedWaits = (invariant: Invariant<unknown>): Invariant<unknown> => ({
+  ...invariant,
+  start(...args) {
+    const state = invariant.start(...args)
+    invariant.findWaiting?.(state)
+    return state
+  },
+  step(state, event, ...rest) {
+    const result = invariant.step(state, event, ...rest)
+    if (result.state !== state && !event.isExplored) invariant.findWaiting?.(result.state)
+    return result
+  },
+})
 
 const getReducerEntries = (fn: FunctionSchema, owner: string, stepResult: v.GenericSchema) => ({
   id,
@@ -93,9 +108,12 @@ export function createInvariantSchema(fn: FunctionSchema): v.GenericSchema {
   )
 
   return v.lazy((input) => {
-    if (isRecord(input) && 'always' in input) return condition('always', v.optional(fieldReads))
+    if (isRecord(input) && 'always' in input) return condition('always', v.optional(conditionViolation))
     if (isRecord(input) && 'eventually' in input) return condition('eventually', nodeIds)
-    return reducer
+    return v.pipe(
+      reducer,
+      v.transform((declared) => withCheckedWaits(declared as Invariant<unknown>)),
+    )
   })
 }
 

@@ -3,7 +3,8 @@ import type { AnyNode, ImportDeclaration, Program } from 'acorn'
 import { findClosestMatch } from '#lib/closest-match.ts'
 import { CodeChangeError } from '../error.ts'
 import { refuse } from '../parts.ts'
-import { toName, type Outline } from './outline.ts'
+import { watchClosures } from './closures.ts'
+import { listBoundNames, toName, type Outline } from './outline.ts'
 
 /** The members of `library` in `in-guest/library.js`. */
 const IMPORTS = ['always', 'defineProtocol', 'defineSpec', 'eventually', 'message', 'ProtocolNode', 'setup']
@@ -16,6 +17,7 @@ export function toScript(text: string, { body }: Program, outline: Outline): str
   const foreign = outline.places.find(({ node }) => loadsOtherCode(node))
   if (foreign) refuse(foreign.node, ONLY_LIBRARY)
   assertComparesValues(body, outline)
+  assertNoPrivateFields(outline)
 
   const imports = body.flatMap((node) => (node.type === 'ImportDeclaration' ? bindImports(node) : []))
   const constants = body.flatMap(listDeclaredNames)
@@ -25,7 +27,7 @@ export function toScript(text: string, { body }: Program, outline: Outline): str
   if (!protocol) throw new CodeChangeError('It exports no protocol. Write `export const protocol = defineProtocol(…)`.')
 
   const start = `const $library = $beginModule(); ${imports.join(' ')}`
-  const code = body.reduceRight(removeModuleSyntax, text).replace(/^#!/, '//')
+  const code = body.reduceRight(rewriteStatement, text).replace(/^#!/, '//')
   const end = `$finishModule({ protocol: ${protocol}, scenario: ${exports.get('scenario')} }, [${constants.join()}])`
   return `${start}${code}\n;${end}`
 }
@@ -34,6 +36,12 @@ function loadsOtherCode(node: AnyNode): boolean {
   if (node.type === 'ImportDeclaration') return node.source.value !== 'faultline'
   if (node.type === 'MetaProperty') return node.meta.name === 'import'
   return 'source' in node && Boolean(node.source)
+}
+
+/** Freezing an object does not protect its private fields. */
+function assertNoPrivateFields({ places }: Outline): void {
+  const field = places.find(({ node }) => node.type === 'PropertyDefinition' && node.key.type === 'PrivateIdentifier')
+  if (field) refuse(field.node, 'A private field is not supported here. Remove the `#` from its name.')
 }
 
 /** A field or a message holds a copy of a constant object, so `===` would never find the two equal. */
@@ -81,15 +89,6 @@ function listDeclaredNames(node: AnyNode | null | undefined): readonly string[] 
   return node.declarations.flatMap(({ id }) => listBoundNames(id))
 }
 
-function listBoundNames(pattern: AnyNode | null | undefined): readonly string[] {
-  if (pattern?.type === 'ObjectPattern') return pattern.properties.flatMap(listBoundNames)
-  if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(listBoundNames)
-  if (pattern?.type === 'Property') return listBoundNames(pattern.value)
-  if (pattern?.type === 'AssignmentPattern') return listBoundNames(pattern.left)
-  if (pattern?.type === 'RestElement') return listBoundNames(pattern.argument)
-  return pattern?.type === 'Identifier' ? [pattern.name] : []
-}
-
 type Export = readonly [exported: string | undefined, local: string | undefined]
 
 function listExports(node: AnyNode): readonly Export[] {
@@ -99,6 +98,8 @@ function listExports(node: AnyNode): readonly Export[] {
 
   return node.specifiers.map(({ exported, local }) => [toName(exported), toName(local)])
 }
+
+const rewriteStatement = (text: string, node: AnyNode) => removeModuleSyntax(watchClosures(text, node), node)
 
 function removeModuleSyntax(text: string, node: AnyNode): string {
   const replaceUpTo = (end: number, code = '') => {

@@ -15,7 +15,7 @@ import { applyCode } from './apply.ts'
 import { ChangesToTry } from './ChangesToTry.tsx'
 import { foldingExtension, foldOtherFunctions } from './folding.ts'
 import { ModuleBar } from './ModuleBar.tsx'
-import { toCodeProblem, useRejectedCode, useRunProblem, type CodeProblem } from './problem.ts'
+import { toCodeProblem, useCheckError, useRejectedCode, useRunProblem, type CodeProblem } from './problem.ts'
 import { searchExtension } from './search.ts'
 import { getCodeId, getDraftItem } from './storage.ts'
 import './change.css'
@@ -83,6 +83,7 @@ function Editor({ code }: { code: Code }) {
 
   const applyProblem = useRejectedCode((rejected) => (rejected.text === text ? rejected.problem : undefined))
   const runProblem = useRunProblem()
+  const checkError = useCheckError()
   const problem = isDraft ? applyProblem : runProblem
 
   const apply = async () => {
@@ -103,7 +104,7 @@ function Editor({ code }: { code: Code }) {
       {original === undefined ? <ModuleBar text={text} /> : <ChangesToTry original={original} />}
       <div ref={host} translate="no" className="code-panel-text" />
       <p role="alert" className="code-panel-problem">
-        {problem?.message}
+        {problem?.message ?? (!isDraft && checkError)}
       </p>
       <div className="code-panel-footer">
         {running === original && <Button onClick={closeCodeEditor}>Show pseudocode</Button>}

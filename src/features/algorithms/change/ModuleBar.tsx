@@ -1,13 +1,15 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { starters } from '#content/starters.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { FileInput } from '#ui/components/FilePickerButton.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
+import { MenuButton } from '#ui/components/MenuButton.tsx'
 import { usePlayer } from '#ui/state/usePlayer.ts'
+import type { ModuleMenuProps } from './ModuleMenu.tsx'
 
-const ModuleMenu = lazyComponent<'ModuleMenu', MenuProps>(() => import('./ModuleMenu.tsx'), 'ModuleMenu')
+const ModuleMenu = lazyComponent<'ModuleMenu', ModuleMenuProps>(() => import('./ModuleMenu.tsx'), 'ModuleMenu')
 
 const DOWNLOAD_WARNING =
   'On the command line, --protocol runs this file with your permissions. If you did not write it, read it first.'
@@ -15,6 +17,7 @@ const DOWNLOAD_WARNING =
 /** The row above a module's code. `text` is what the editor has, which may not be applied yet. */
 export function ModuleBar({ text }: { text: string }) {
   const { title, module } = usePlayer().run().plan.protocol
+  const fileInput = useRef<HTMLInputElement>(null)
 
   const [downloaded, setDownloaded] = useState<string>()
   const download = () => {
@@ -26,7 +29,8 @@ export function ModuleBar({ text }: { text: string }) {
     <>
       <div className="code-bar">
         <p>{describeText(text, module?.text)}</p>
-        <MenuButton Menu={ModuleMenu}>
+        <FileInput ref={fileInput} label="Module file" />
+        <MenuButton Menu={ModuleMenu} menuProps={{ onPickFile: () => fileInput.current?.click() }}>
           Open
           <Icon name="chevron" size={16} />
         </MenuButton>

@@ -11,8 +11,12 @@ import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.t
 import { openModule, openModulePage } from './modules.ts'
 import { listAppliedCode } from './storage.ts'
 
+export interface ModuleMenuProps extends MenuProps {
+  readonly onPickFile: () => void
+}
+
 /** Lists the starters and the user's modules. Each keeps the text that was typed while it was open. */
-export function ModuleMenu(props: MenuProps) {
+export function ModuleMenu({ onPickFile, ...props }: ModuleMenuProps) {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
   const own = listAppliedCode(MODULE_ID)
@@ -26,6 +30,7 @@ export function ModuleMenu(props: MenuProps) {
 
   return (
     <PopoverMenu label="Open" {...props}>
+      <DropdownMenuItem title="Open a file…" onAction={onPickFile} />
       <DropdownMenuGroup title="Starters">
         {starters.map(({ slug, name }) => (
           <DropdownMenuItem key={slug} title={name} onAction={() => open(() => openModulePage(slug))} />

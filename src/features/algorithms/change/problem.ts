@@ -2,6 +2,9 @@ import { create } from 'zustand'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Run } from '#runtime/run.ts'
+import { verdictsAt } from '#runtime/verdicts.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 
@@ -27,3 +30,23 @@ export const useRunProblem = (): CodeProblem | undefined =>
     const { plan, timeline } = player.run()
     return timeline.codeError && toCodeProblem(timeline.codeError, plan)
   })
+
+/** Returns a mistake in a module's verdicts or metrics at the playhead. Such a mistake does not stop the run. */
+export const useCheckError = (): string | undefined =>
+  usePlayerSelector((player) => {
+    const run = player.run()
+    if (!run.plan.protocol.module) return undefined
+
+    const { moment } = player.getState()
+    return verdictsAt(run, moment).find(({ error }) => error)?.error ?? findMetricError(run, moment)
+  })
+
+function findMetricError(run: Run, moment: RunMoment): string | undefined {
+  const input = run.checkInputAt(moment)
+  try {
+    for (const metric of run.suite.metrics) metric.value(input.stateOf(metric), input.at)
+    return undefined
+  } catch (error) {
+    return toCodeProblem(error).message
+  }
+}

@@ -8,7 +8,7 @@ import { describeAnswer } from '#view-model/explore/headline.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { Details } from './Details.tsx'
 import { FirstCase } from './FirstCase.tsx'
-import { ProgressAnswer } from './ProgressAnswer.tsx'
+import { ChangeStallRow, ProgressAnswer } from './ProgressAnswer.tsx'
 import { Properties } from './Properties.tsx'
 import { useExploration } from './store.ts'
 import { useRunViolations } from './useRunViolations.ts'
@@ -41,7 +41,6 @@ export function Answer() {
   const { plan } = usePlayer().run()
   const isChanged = useOffers('original')
   const { text, outcome, detail } = headline
-  const { progress } = answer.evidence
   const own = useExploration(({ question }) => question?.sandbox)
   const otherSize = own && answer.counterexample && describeOtherSize(answer.counterexample, own)
 
@@ -63,12 +62,19 @@ export function Answer() {
       </div>
       {isFromRun && properties}
       {!foldsFirstCase && <FirstCase />}
-      {progress?.outcome !== 'none-found' && answer.blame !== 'unsafe' && <ProgressAnswer report={progress} />}
+      <Progress answer={answer} />
       {!isFromRun && properties}
       <Effort answer={answer} hasBar={isChanged || !hasFirstAnswer} />
       <Details answer={answer}>{foldsFirstCase && <FirstCase />}</Details>
     </>
   )
+}
+
+function Progress({ answer: { evidence, blame } }: { answer: PlanAnswer }) {
+  const { progress, stall } = evidence
+  if (progress?.outcome === 'none-found' || blame === 'unsafe') return null
+
+  return stall?.blame === 'blocked' ? <ChangeStallRow stall={stall} /> : <ProgressAnswer report={progress} />
 }
 
 /** Says what the plan is doing, and then what it has tried. A decisive counterexample says where it was found instead. */

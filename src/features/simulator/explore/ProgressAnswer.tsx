@@ -2,6 +2,8 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import { getProgressSpec, STALL_TITLE } from '#core/engine/protocol/progress.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { pick } from '#lib/omit.ts'
+import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
 import type { ProgressReport, StallReport } from '#runtime/fault-search/progress.ts'
 import { getSpoilerSafetyRules } from '#runtime/player/spoilers.ts'
 import { reserveWorker } from '#ui/browser/workers.ts'
@@ -10,7 +12,8 @@ import { usePlayer } from '#ui/state/usePlayer.ts'
 import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#view-model/explore/progress.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import { useCounterexampleOpener } from '#features/simulator/fault-search/FaultSearchSection.tsx'
-import { WitnessRow } from './WitnessRow.tsx'
+import { useExploration } from './store.ts'
+import { CounterexampleRow, WitnessRow } from './WitnessRow.tsx'
 
 interface ProgressCheck {
   readonly report?: ProgressReport | undefined
@@ -45,6 +48,19 @@ export function ProgressAnswer({ report, note }: ProgressCheck) {
 
   const text = report ? describeProgress(report) : note
   return text && <p className="explore-note">{withNodeDisplayNames(text, plan)}</p>
+}
+
+/** A stall that the original does not have. It plays in the user's sandbox, like the other counterexamples of a change. */
+export function ChangeStallRow({ stall }: { stall: Counterexample }) {
+  const own = useExploration(({ question }) => question?.sandbox)
+  const scenario = { ...stall.scenario, ...(own && pick(own, ['id', 'title', 'question', 'sandbox', 'stage'])) }
+  return (
+    <ul aria-label="Progress" className="explore-properties">
+      <CounterexampleRow counterexample={{ ...stall, scenario }} isAlwaysOpen>
+        Faultline found this in random runs. {PROGRESS_ASSUMPTIONS.join(' ')}
+      </CounterexampleRow>
+    </ul>
+  )
 }
 
 function StallRow({ report }: { report: StallReport }) {

@@ -124,7 +124,7 @@ export function Inspector() {
 const CHECKS_MARKS = {
   violated: { sign: '✗', title: 'A property is violated', color: 'text-lost' },
   notGuaranteed: { sign: '!', title: 'A property that is not guaranteed is violated', color: 'text-ink' },
-  waiting: { sign: '?', title: 'A guarantee is undecided while a fault lasts', color: 'text-ink' },
+  waiting: { sign: '?', title: 'A guarantee is still undecided', color: 'text-ink' },
   holding: { sign: '✓', title: 'No property is violated', color: 'text-committed' },
 }
 

@@ -69,13 +69,16 @@ export function listChecks({ plan, at, requests }: Opening, wanted?: readonly st
   const isUntested = ({ id }: Checker) => !hasReads && HISTORY_CHECKS.has(id)
 
   const toInvariant = (checker: Checker) => {
+    const own = plan.protocol.invariants.find(({ id }) => id === checker.id)
+    if (own) return own
+
     if (isUntested(checker)) return createUntestedInvariant(checker)
     if (HISTORY_CHECKS.has(checker.id)) return createHistoryInvariant(checker, opening, findViolated)
     if (checker.id === DURABILITY_CHECK) return createDurabilityInvariant(checker, plan.protocol)
     if (RESPONSE_CHECKS.has(checker.id)) return createResponseInvariant(checker, opening)
     if (checker.id === 'no-duplicate-effects') return createDuplicatesInvariant(checker, suite)
     if (checker.id === 'sure-entries-agree') return createCommitsInvariant(checker, plan.protocol)
-    return plan.protocol.invariants.find(({ id }) => id === checker.id)
+    return undefined
   }
 
   const checkers = createCheckersAndMetrics(suite)

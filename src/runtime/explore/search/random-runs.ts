@@ -3,7 +3,7 @@ import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng
 import type { Protocol } from '#core/engine/protocol.ts'
 import { budgetNames, type BudgetName } from '#core/engine/protocol/exploration.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { pick } from '#lib/omit.ts'
+import { omit, pick } from '#lib/omit.ts'
 import { buildBaseline } from '#runtime/fault-search/baseline.ts'
 import { generateRoundRuns, generateRounds, varyWorkload } from '#runtime/fault-search/round-generator.ts'
 import { randomNetwork } from '#runtime/fault-search/scenario-generator.ts'
@@ -36,10 +36,10 @@ export function* generateVariedRuns(inquiry: Inquiry, setups: readonly Scenario[
     const rng = createKeyedRng(seed).scope(round)
     const runner = rng.chance('harsh', 0.6) ? withHarshFaults : withAnyFault
     const setup = setups[round % setups.length] as Scenario
-    const varied = original ? vary(setup, original, rng) : { ...setup, seed: setup.seed + round }
+    const varied = original ? vary(omit(setup, 'codeChange'), original, rng) : { ...setup, seed: setup.seed + round }
 
     for (const run of generateRoundRuns(runner, varied, rng, RUNS_PER_ROUND)) {
-      yield original ? run : withRequestsOf(setup, run)
+      yield original ? { ...run, ...pick(setup, ['codeChange']) } : withRequestsOf(setup, run)
     }
   }
 }

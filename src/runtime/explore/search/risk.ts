@@ -1,6 +1,7 @@
 import { getInitialServerIds } from '#core/engine/plan.ts'
 import type { Invariant, NodeState, Protocol } from '#core/engine/protocol.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { isOwnProtocol } from '../cases/problem.ts'
 import type { Model, State } from './model.ts'
 import { VIOLATED } from './monitor.ts'
 
@@ -17,7 +18,9 @@ export class Risks {
   constructor(model: Model) {
     this.model = model
     this.hasSeenRisk = model.problem.spec.risk === undefined
-    this.hasSeenRival = !model.monitor.invariants.some(({ id }) => id === ELECTION_SAFETY_CHECK)
+    // A user's invariant may have the same id, and another meaning.
+    this.hasSeenRival =
+      isOwnProtocol(model.problem) || !model.monitor.invariants.some(({ id }) => id === ELECTION_SAFETY_CHECK)
   }
 
   observe(state: State): void {

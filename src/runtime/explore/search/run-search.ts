@@ -10,6 +10,7 @@ export interface RunLimits {
   readonly maxRuns: number
   readonly maxSteps: number
   readonly maxFuel: number
+  readonly isSafetyOnly?: true
 }
 
 export interface RunSearch {
@@ -30,7 +31,7 @@ export function searchRuns(
   judge: Judge,
   candidates: Iterable<Scenario>,
   source: 'known' | 'random',
-  { maxRuns, maxSteps, maxFuel }: RunLimits,
+  { maxRuns, maxSteps, maxFuel, isSafetyOnly }: RunLimits,
 ): RunSearch {
   const isOver = createStepDeadline(judge.runner, maxSteps, maxFuel)
   const sizes = new Set<number>()
@@ -48,7 +49,8 @@ export function searchRuns(
       runs++
       sizes.add(toNodeSpecs('n', run.nodes).length)
 
-      const violation = judge.confirm(run, blocked ? suspects.filter(judge.isAboutSafety) : suspects, source)
+      const relevant = isSafetyOnly || blocked ? suspects.filter(judge.isAboutSafety) : suspects
+      const violation = judge.confirm(run, relevant, source)
       if (violation && isDecisive(violation)) return { runs, sizes, found: [judge.shrink(violation)] }
       blocked ??= violation
     } catch (error) {

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -87,20 +88,23 @@ export function getOverallGuaranteeStatus(
   const { violated, notGuaranteed, undecided, holding } = getRunVerdictSummary(player.run(), moment)
   if (violated.length > 0) return 'violated'
   if (notGuaranteed.some(isViolated)) return 'notGuaranteed'
-  if (isWaitingDuringFault([...undecided, ...notGuaranteed], player)) return 'waiting'
+  if (mayWaitForever([...undecided, ...notGuaranteed], player)) return 'waiting'
   return holding.length > 0 ? 'holding' : undefined
 }
 
 /**
  * Returns true if a liveness property is open, or a write is in danger, while a server is stopped or a link loses
- * messages. Neither is a violation, because a repair could still end the wait or bring the write back.
+ * messages. Neither is a violation, because a repair could still end the wait or bring the write back. A user's
+ * own code needs no fault to wait forever.
  */
-function isWaitingDuringFault(verdicts: readonly ReadableVerdict[], player: Player): boolean {
-  const { invariants } = player.run().plan.protocol
+function mayWaitForever(verdicts: readonly ReadableVerdict[], player: Player): boolean {
+  const { protocol } = player.run().plan
+  const { invariants } = protocol
   const isLiveness = (check: string) => invariants.some(({ id, findWaiting }) => id === check && findWaiting)
   const isOpen = ({ check, evidence }: ReadableVerdict) =>
     isLiveness(check) || (check === DURABILITY_CHECK && evidence.operations !== undefined)
   if (!verdicts.some((verdict) => verdict.holds === null && !verdict.isVacuous && isOpen(verdict))) return false
+  if (offers(protocol, 'ownCode')) return true
 
   const { nodes, sides, links } = player.world()
   const hasStoppedServer = nodes.some(({ client, state }) => !client && state.up !== 'up')

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { Finding } from '#core/engine/protocol/results.ts'
 import { getRoleChanges, type RoleChange } from '#core/engine/run/role-history.ts'
@@ -46,6 +47,9 @@ function getTakeovers(side: Observation, since = side.from): readonly Takeover[]
 
     const former = findFormer(start, tenures.slice(0, index))
     if (!former) return []
+
+    // A module may hold an election although nothing has failed.
+    if (former.start.node === start.node && offers(side.source.plan.protocol, 'derivedDisplay')) return []
 
     const wasWiped = side.actions.some(({ entry, at }) => entry.do === 'wipe' && at === former.end?.at)
     const isBack = former.start.node === start.node && former.end && isInterruption(former.end, side) && !wasWiped

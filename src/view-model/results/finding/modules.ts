@@ -28,7 +28,7 @@ export function completeForModule(findings: readonly Finding[], context: Context
 function completeViolation(finding: Finding, context: Context): Finding {
   const { kind, what, nodes, events = [], isAnyway = false } = finding
   if (what.is !== 'violation') return finding
-  if (kind !== 'blocked') return { ...finding, events: [...events, ...listSameEntries(finding, context)] }
+  if (kind !== 'blocked') return { ...finding, events: [...events, ...listStateEntries(finding, context)] }
 
   // A wait is reported when the run becomes idle, so each further fault seems to begin it again.
   const usual = getVerdict(context.baseline, what.check, context.baseline.to)
@@ -37,13 +37,15 @@ function completeViolation(finding: Finding, context: Context): Finding {
   return { ...finding, undelivered, isAnyway: isAnyway || waitsAnyway }
 }
 
-/** If a server violates a guarantee by entering a state, returns the events at which the others in it have entered it. */
-function listSameEntries({ nodes, at }: Finding, { run }: Context): readonly number[] {
+/** Returns the events at which the violators have entered their states, and the others the state that a violator enters. */
+function listStateEntries({ nodes, at }: Finding, { run }: Context): readonly number[] {
   const entries = run.source.timeline.trace.filter((event): event is Entry => event.kind === 'state' && event.at <= at)
   const state = entries.findLast((entry) => entry.at === at && nodes.includes(entry.node))?.to
 
-  const servers = run.serversAt(at).filter(({ up, leaf }) => up !== 'down' && leaf.path === state)
-  return servers.flatMap(({ id }) => entries.findLast(({ node, to }) => node === id && to === state)?.id ?? [])
+  return run
+    .serversAt(at)
+    .filter(({ id, up, leaf }) => up !== 'down' && (leaf.path === state || nodes.includes(id)))
+    .flatMap(({ id, leaf }) => entries.findLast(({ node, to }) => node === id && to === leaf.path)?.id ?? [])
 }
 
 // Waits

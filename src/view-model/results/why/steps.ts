@@ -21,6 +21,8 @@ export interface Step {
   /** The engine step after which the figure shows it. */
   readonly step: number
   readonly text: string
+  /** In a counterexample, a sentence on what the original does instead. */
+  readonly contrast?: string | undefined
   /** Its node or message. The step at which the result shows has the result's marks. */
   readonly marks: readonly Mark[]
 }

@@ -79,10 +79,12 @@ export function formatRequest({ op, key, value, to }: Request, plan: RunPlan): s
   const isKeyless = key === undefined && operation?.semantics === 'write' && !operation.takes.includes('key')
   const standard = isKeyless ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
   if (standard !== undefined) return standard
-  const label = (operation?.label ?? op).toLowerCase()
+  const label = (operation?.label ?? op).split(' ').map(lowerUnlessAcronym).join(' ')
   const what = [keyName, ...(value === undefined ? [] : [formatOpValue(value)])].filter(Boolean).join(' ')
   return what === '' ? label : `${label} ${what}`
 }
+
+const lowerUnlessAcronym = (word: string): string => (/^[A-Z]{2,}$/.test(word) ? word : word.toLowerCase())
 
 /** Formats a request without the key of an append or add: `append 2` instead of `append 2 to x`. */
 export function formatShortRequest(op: Request, plan: RunPlan): string {
