@@ -71,7 +71,8 @@ export function describeChange(
   return { text, detail: 'That does not prove that the change is safe.' }
 }
 
-function describeAlgorithm(answer: Answer, protocol: Protocol, { blocking, hasFirstAnswer }: Circumstances): Headline {
+function describeAlgorithm(answer: Answer, protocol: Protocol, circumstances: Circumstances): Headline {
+  const { blocking, hasFirstAnswer, status } = circumstances
   const { findings, evidence, counterexample, violation } = answer
   const first = evidence.cases[0]?.report
   const isBlocked = (blocking ?? evidence.stall) !== undefined
@@ -80,6 +81,10 @@ function describeAlgorithm(answer: Answer, protocol: Protocol, { blocking, hasFi
   const whyCutShort = first?.isFinished ? undefined : first?.whyIncomplete
 
   if (!results) {
+    // A user's algorithm often fails only in a later search.
+    const isProvisional = offers(protocol, 'ownCode') && status !== 'done'
+    if (isProvisional) return { text: 'No violation found so far', detail: whyCutShort }
+
     const holds = findings.holding.length > 0 && findings.unchecked.length === 0
     return { text: verdict, outcome: holds ? 'holds' : undefined, detail: whyCutShort }
   }

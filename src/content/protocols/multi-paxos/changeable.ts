@@ -88,7 +88,8 @@ const facts: readonly Fact<ReplicaState>[] = [
   },
   (before, { log }) => {
     const slots = listChangedSlots(before.log, log).filter((at) => {
-      const [old, entry] = [getEntry(before.log, at), getEntry(log, at)]
+      const old = getEntry(before.log, at)
+      const entry = getEntry(log, at)
       return entry?.status === 'accepted' && old?.value.id === entry.value.id && old.ballot < entry.ballot
     })
     return slots.length > 0 && `records a higher ballot for ${formatSlots(slots)}`

@@ -3,7 +3,6 @@ import { sortInterventionsByTime } from '#core/engine/plan.ts'
 import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { majorityOf } from '#core/protocol-kit/quorum.ts'
 import { uniqueBy } from '#lib/lists.ts'
 import { omit } from '#lib/omit.ts'
 import { buildBaseline, type Baseline } from '#runtime/fault-search/baseline.ts'
@@ -114,6 +113,8 @@ function restartServer(seed: Seed, rng: KeyedRng): Scenario {
 
 /** Returns the faults that decide which servers a leader reaches. `order` has all servers, and begins with the leader. */
 type Reach = (atMs: number, order: readonly string[], hopMs: number) => readonly Intervention[]
+
+const majorityOf = (servers: number): number => Math.floor(servers / 2) + 1
 
 const separateFirst = (count: number, atMs: number, order: readonly string[]): Intervention => ({
   atMs,
