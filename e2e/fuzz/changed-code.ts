@@ -76,10 +76,10 @@ function mutateLine(lines: readonly string[], rng: FuzzRng): LineEdit {
   return [index, line.slice(0, match.index) + replacement + line.slice(match.index + match[0].length)]
 }
 
-/** A message loop uses up the fuel of a whole run. The page does that in slices, but here it would only cost time. */
+/** A module’s message loop uses up the fuel of a whole run. The page does that in slices, but here it would only cost time. */
 function withLessFuel(protocol: Protocol): Protocol {
   const { meter } = protocol
-  if (!meter) return protocol
+  if (!meter || !protocol.module) return protocol
 
   const assertRunWithinLimits = (usage: CodeUsage) => meter.assertRunWithinLimits({ ...usage, fuel: 20 * usage.fuel })
   return { ...protocol, meter: { ...meter, assertRunWithinLimits } }
