@@ -160,7 +160,7 @@ function describeCrash(summary: RunSummary, end: Micros) {
       [read.returnedAt, 'Ben reads x = 1. Ana’s write has survived the crash.'],
       [rejoined?.at ?? 0, `S1 has restarted. It receives the higher term ${term} and remains a follower.`],
     ] satisfies readonly Caption[],
-    principle: `S1 is killed after Ana’s write is acknowledged. ${name} becomes the leader of term ${term} after ${seconds} s, most of which is its election timeout. Ben then reads Ana’s value, and S1 rejoins as a follower. Click ${name} and choose “Show state” to follow the election in etcd’s log.`,
+    principle: `S1 is killed after Ana’s write is acknowledged. ${name} becomes the leader of term ${term} after ${seconds} s, most of which is its election timeout. Ben then reads Ana’s value, and S1 rejoins as a follower. Select ${name} to follow the election in etcd’s log.`,
   }
 }
 

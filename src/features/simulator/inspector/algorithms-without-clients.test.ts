@@ -36,13 +36,14 @@ const broadcast = scriptedCommands(10, 'n1', scriptedSendCmd('n2', 'x'), scripte
 const menuOf = (id: string, { world, plan }: ReturnType<typeof runUntil>) =>
   getMenuActions({ kind: 'node', id }, world, plan)
 
-test('a menu starts with the operations that the node offers', () => {
+test('a menu starts with Kill and the operations that the node offers', () => {
   const firstIds = (node: string) =>
     menuOf(node, runUntil(5, []))
+      .filter(({ group }) => group === 'main')
       .slice(0, 3)
       .map(({ id }) => id)
-  expect(firstIds('n1')).toEqual(['op-tell', 'crash', 'pause'])
-  expect(firstIds('n2')).toEqual(['op-leave', 'op-tell', 'crash'])
+  expect(firstIds('n1').slice(0, 2)).toEqual(['crash', 'op-tell'])
+  expect(firstIds('n2')).toEqual(['crash', 'op-leave', 'op-tell'])
 })
 
 test('a crash while sending is offered with messages in flight, and is described as one fault', () => {

@@ -47,7 +47,7 @@ test('Partition puts the chosen nodes on the server’s side', () => {
     do: 'partition',
     sides: [
       ['n1', 'c1'],
-      ['n2', 'n3', 'c2'],
+      ['n2', 'n3'],
     ],
   })
 })

@@ -13,6 +13,7 @@ import {
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
 import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
 import { advanceTestRunToMs } from '../testing/run.ts'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 
@@ -113,6 +114,7 @@ test('pauseWithMessageInFlight always stops with a message in flight, even durin
 })
 
 test('playback resumes after a tool, even if the user has switched to another one', () => {
+  useUiStore.setState({ tool: null })
   const player = createPlayer({ run, at: 0 })
   player.play()
   toggleFaultTool(player, 'kill')
