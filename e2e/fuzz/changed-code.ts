@@ -1,8 +1,6 @@
 import { loadCode, withCode, withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
-import type { CodeUsage } from '#core/engine/program/source.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
@@ -76,15 +74,6 @@ function mutateLine(lines: readonly string[], rng: FuzzRng): LineEdit {
   return [index, line.slice(0, match.index) + replacement + line.slice(match.index + match[0].length)]
 }
 
-/** A module’s message loop uses up the fuel of a whole run. The page does that in slices, but here it would only cost time. */
-function withLessFuel(protocol: Protocol): Protocol {
-  const { meter } = protocol
-  if (!meter || !protocol.module) return protocol
-
-  const assertRunWithinLimits = (usage: CodeUsage) => meter.assertRunWithinLimits({ ...usage, fuel: 20 * usage.fuel })
-  return { ...protocol, meter: { ...meter, assertRunWithinLimits } }
-}
-
 /** Changes a few lines of an algorithm, and shows its sandbox with a restart. */
 const createEntryPoint = (
   linesByName: ReadonlyMap<string, readonly string[]>,
@@ -108,7 +97,7 @@ const createEntryPoint = (
     ] as const
     const scenario = { ...(await toScenario(protocol, text)), script, endMs: 1500 }
 
-    const run = Run.create(scenario, withLessFuel(await loadProtocolFor(scenario)))
+    const run = Run.create(scenario, await loadProtocolFor(scenario))
     await renderRunHeadless(createPlayer({ run, at: 0 }), yieldTask)
     return 'opened'
   },
