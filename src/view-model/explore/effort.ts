@@ -32,7 +32,9 @@ export function describeEffort({ knownRuns, randomRuns, sizes, cases, progress }
 
 function describeSizes(sizes: readonly number[]): string {
   const largest = countWithNoun(Math.max(...sizes), 'server')
-  return sizes.length === 1 ? largest : `${Math.min(...sizes)} to ${largest}`
+  const smallest = Math.min(...sizes)
+  const isRange = sizes.length > 1 && sizes.every((size, i) => size === smallest + i)
+  return isRange ? `${smallest} to ${largest}` : joinWithAnd([...sizes.slice(0, -1).map(String), largest])
 }
 
 function describeCases(cases: readonly CaseReport[]): string {
