@@ -2,7 +2,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { startStaticHost, createUpdatedBuild, type StaticHost } from './static-host.ts'
 import { stopActionButton, stopForm } from './pages/demo.ts'
 import { markVisited, notice, openDrawer, waitUntilReady } from './pages/app-shell.ts'
-import { clickNoticeButton } from './pages/share.ts'
+import { clickNoticeButton, waitForAutosave } from './pages/share.ts'
 import { expandSection } from './pages/inspector.ts'
 import { expectDown, killNode } from './pages/stage.ts'
 import { nextEvent, getPlayheadMs } from './pages/playback.ts'
@@ -22,20 +22,21 @@ test.describe('when the app is updated while open', () => {
   })
   test.afterEach(() => host.close())
 
-  /** Waits until the chunk that autosave needs has loaded, shortly after startup. */
+  /** Waits until the page has requested the chunk that autosave needs, and until that chunk's imports have loaded too. */
   async function waitForAutosaveChunk(page: Page): Promise<void> {
-    const isLoaded = () =>
-      page.evaluate(() =>
-        performance.getEntriesByType('resource').some(({ name }) => /\/serializer-[^/]+\.js$/.test(name)),
-      )
-    await expect.poll(isLoaded).toBe(true)
+    const chunk = await page.waitForFunction(
+      () => performance.getEntriesByType('resource').find(({ name }) => /\/serializer-[^/]+\.js$/.test(name))?.name,
+      undefined,
+      { polling: 100 },
+    )
+    await page.evaluate(`import(${JSON.stringify(await chunk.jsonValue())}).then(() => true)`)
   }
 
   test('asks for a reload, which keeps recent edits and a draft stop', async ({ page }) => {
     await expandSection(page, 'Setup', 'Pause points')
     await stopActionButton(page, 'Add a pause point here').click()
     await stopForm(page).getByLabel('Caption').fill('Nobody has noticed.')
-    await waitForAutosaveChunk(page)
+    await waitForAutosave(page)
     host.serve(createUpdatedBuild())
     await nextEvent(page, 3)
     await killNode(page, 'S2')

@@ -64,7 +64,8 @@ function reportLoadErrors() {
   })
 
   function onFailure() {
-    if (location.protocol === 'file:') return
+    // Several files fail together. A late one must not replace the answer to Try again.
+    if (location.protocol === 'file:' || notice.isConnected) return
     document.documentElement.dataset['loadError'] = 'download'
     show('Part of this page could not be downloaded. You may be offline, or Faultline may have been updated.')
   }

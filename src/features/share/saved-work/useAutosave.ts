@@ -7,7 +7,11 @@ import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { generateId, type AutosaveRecord } from './records.ts'
 import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
-import { hasPausePointDrafts, getPausePointDrafts } from '#features/teach/pause-points/store.ts'
+import {
+  hasPausePointDrafts,
+  getPausePointDrafts,
+  subscribeToPausePointDrafts,
+} from '#features/teach/pause-points/store.ts'
 import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getUrlKey, saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
@@ -195,7 +199,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
   addEventListener('beforeunload', prepareUnload, { signal })
   addEventListener('pagehide', writeOnUnload, { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
-  const unsubscribe = player.subscribe(writeSoon)
+  const subscriptions = [player.subscribe(writeSoon), subscribeToPausePointDrafts(player, writeSoon)]
   if (hasUserChanges(workspace)) writeSoon()
   const preloadTimer = setTimeout(preloadSerializer, PRELOAD_DELAY_MS)
 
@@ -203,7 +207,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     clearTimeout(preloadTimer)
     listeners.abort()
     markPending(false)
-    unsubscribe()
+    for (const unsubscribe of subscriptions) unsubscribe()
     const finish = async () => {
       const record = await tryWrite()
       slotLock.abort()

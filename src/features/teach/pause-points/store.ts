@@ -29,6 +29,12 @@ export const getPausePointDrafts = (player: Player): readonly PausePointDraft[] 
 
 export const hasPausePointDrafts = (player: Player): boolean => getPausePointDrafts(player).length > 0
 
+/** Calls `listener` whenever a form of `player` opens, changes or closes. Returns a function that unsubscribes. */
+export const subscribeToPausePointDrafts = (player: Player, listener: () => void): (() => void) =>
+  useStopEditor.subscribe((state, previous) => {
+    if (selectDrafts(state, player) !== selectDrafts(previous, player)) listener()
+  })
+
 function setDrafts(player: Player, next: readonly PausePointDraft[]): void {
   const drafts = new Map(useStopEditor.getState().drafts)
   if (next.length > 0) drafts.set(player, next)
@@ -87,7 +93,7 @@ export const openPausePointForm = (
 /** Opens the list of pause points in the side panel, even in presentation mode, which normally hides it. */
 export function showPausePointEditor(): void {
   setCollapsibleOpen('stops', true)
-  useUiStore.setState({ drawer: null })
+  useUiStore.getState().openDrawer(null)
   revealInspectorTab('script')
 }
 
