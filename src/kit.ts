@@ -51,6 +51,7 @@ export {
   type ViolatingRequest,
 } from '#core/engine/protocol/settings.ts'
 export type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '#core/engine/protocol/system-model.ts'
+export type { Cluster, MembershipChange, MembershipSpec, MembershipStep } from '#core/engine/protocol/membership.ts'
 export type { AssumptionMonitor } from '#core/engine/protocol/assumption-monitor.ts'
 export {
   DEFAULT_TOLERATED_FAULTS,

@@ -11,6 +11,7 @@ import { withoutNarration } from '#core/engine/scenario/fields.ts'
 import type { CodeChange, Scenario, ScenarioCode } from '#core/engine/scenario/schema.ts'
 import { omit } from '#lib/omit.ts'
 import { changeableProtocolIds } from './changeable-ids.ts'
+import type { ChangeToTry } from './sandbox-kit/change-to-try.ts'
 
 const files = import.meta.glob<Changeable>('./protocols/*/changeable.ts', { import: 'changeable' })
 
@@ -21,6 +22,14 @@ async function loadChangeable(protocolId: string): Promise<Changeable> {
   const expected = `an algorithm whose code can be changed: ${changeableProtocolIds.join(', ')}`
   throw invalidValueError('protocol', protocolId, expected)
 }
+
+const questionFiles = import.meta.glob<readonly ChangeToTry[]>('./protocols/*/changes-to-try.ts', {
+  import: 'changesToTry',
+})
+
+/** Returns the exam questions that change a protocol's code. */
+export const loadChangesToTry = async (protocolId: string): Promise<readonly ChangeToTry[]> =>
+  questionFiles[`./protocols/${protocolId}/changes-to-try.ts`]?.() ?? []
 
 /** Returns the code that a scenario runs, with its change. Throws a `ScenarioError` or an `OutdatedChangeError`. */
 export async function loadCode({ protocol, codeChange, module }: ScenarioCode): Promise<string> {

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { countUnjoinedServers, getMembershipActions, explainBlockedMembershipChange } from './membership.ts'
+import { countUnjoinedServers, getMembershipOffer } from './membership.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 
 /** Opens a Raft sandbox. After the first `wait`, n2 is its leader. */
 async function openRaft(id: string) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-  const getChanges = () => getMembershipActions(player.run().plan, player.world())
+  const getChanges = () => getMembershipOffer(player.run().plan, player.world()).changes
   return {
     player,
     wait: () => {
@@ -21,12 +21,12 @@ async function openRaft(id: string) {
     choose: (kind: string, server: string) =>
       player.intervene(...getChanges().find((change) => change.kind === kind && change.server === server)!.steps),
     unjoined: () => countUnjoinedServers(player.run().plan, player.world()),
-    obstacle: () => explainBlockedMembershipChange(player.run().plan, player.world()),
+    obstacle: () => getMembershipOffer(player.run().plan, player.world()).obstacle,
   }
 }
 
 test('Raft needs a leader for a membership change', async () => {
-  expect((await openRaft('raft')).obstacle()).toBe('noLeader')
+  expect((await openRaft('raft')).obstacle()).toContain('needs a leader')
 })
 
 test('offers to add a server again if the leader lost the change', async () => {
@@ -67,7 +67,7 @@ test('removes no second server while the old configuration needs it', async () =
   const { wait, offered, choose, obstacle } = await openRaft('raft-4')
   wait()
   choose('remove', 'n4')
-  expect(obstacle()).toBe('noMajority')
+  expect(obstacle()).toContain('a majority must keep running')
   wait()
   expect(offered('remove')).toEqual(['n1', 'n3'])
 })

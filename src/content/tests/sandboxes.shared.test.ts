@@ -10,7 +10,7 @@ import { verdictsAt } from '#runtime/verdicts.ts'
 import { playForSeconds } from '#runtime/player/testing/test-player.ts'
 import { algorithmCatalog } from '#content/algorithms.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { getMembershipActions, supportsMembershipChanges } from '#content/sandbox-kit/membership.ts'
+import { getMembershipOffer, supportsMembershipChanges } from '#content/sandbox-kit/membership.ts'
 import { getSandboxProtocolId, getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { getProtocolPath, selectedSandboxSlugs } from '#testing/selection.ts'
@@ -99,7 +99,7 @@ describe.each(selectedSandboxSlugs)('the sandbox %s', (slug) => {
 
   it('adds and removes a server without a violation, if its protocol can', async () => {
     const player = await openPlayer(slug)
-    const getChanges = () => getMembershipActions(player.run().plan, player.world())
+    const getChanges = () => getMembershipOffer(player.run().plan, player.world()).changes
     const kinds = supportsMembershipChanges(player.run().plan) ? ['add', 'remove'] : []
     for (const kind of kinds) {
       playForSeconds(player, 30)

@@ -15,6 +15,7 @@ import type {
 } from './protocol/settings.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './protocol/system-model.ts'
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
+import type { MembershipSpec } from './protocol/membership.ts'
 import type { ProgressSpec } from './protocol/progress.ts'
 import type { ByzantineCapabilities } from './byzantine/types.ts'
 import type { Tape } from './tape.ts'
@@ -68,6 +69,8 @@ export interface ProtocolBehavior {
   dedicatedNodes?(config: Config, servers: readonly NodeId[]): readonly NodeId[]
   /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
   readonly admitsServers?: 'new' | 'all'
+  /** Set if a sandbox can add and remove servers during a run. */
+  readonly membership?: MembershipSpec
   /** The nodes set their wall clocks, so clock skew matters even without one of `wallClockOps`. */
   readonly adjustsClocks?: true
   /** Returns true if clients choose the server themselves and ignore a request's `to`. Default: false. */

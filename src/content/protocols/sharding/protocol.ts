@@ -14,6 +14,7 @@ import { invariants, metrics } from './invariants.ts'
 import { controllerMachine, shardMachine, type Disk, type State } from './nodes.ts'
 import { getShardForKey, schemeIds } from './placement.ts'
 import { countRows, spec, type Row } from './spec.ts'
+import { membership } from './membership.ts'
 
 function view({ leaf, context: { kind, self, disk } }: NodeState<State>): NodeRoleDisplay {
   const { map, rows, unsettled } = disk
@@ -107,6 +108,7 @@ export const protocol = defineProtocol(
     title: 'Sharding',
     idLabels: { states: { changing: 'resharding', settled: 'stable', moving: 'migrating' } },
     leaderTitle: null,
+    membership,
     operations: [
       ...defineWriteAndRead(''),
       {

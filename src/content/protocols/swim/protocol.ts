@@ -15,6 +15,7 @@ import {
   type ProtocolVisual,
 } from '#kit'
 import { countLiveMembers, getDeadPeers, getEntry, listChangedEntries, machine, spec, type State } from './member.ts'
+import { membership } from './membership.ts'
 
 function getNewlyDead(before: NodeState<State>, after: NodeState<State>): readonly NodeId[] {
   if (before.context.changedEntries === after.context.changedEntries) return []
@@ -210,6 +211,7 @@ export const protocol = defineProtocol(spec, machine, {
   title: 'SWIM gossip membership',
   idLabels: { timers: { period: 'protocol period' }, states: { asking: 'probing indirectly' } },
   admitsServers: 'all',
+  membership,
   operations: [
     { op: 'list', label: 'Count members', by: 'client', takes: [], changes: false, template: 'count the members' },
     { op: 'suspect', label: 'Suspect a member', by: 'operator', takes: [], template: 'suspect a random neighbor' },

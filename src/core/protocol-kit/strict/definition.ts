@@ -23,6 +23,7 @@ const isFunctionByOption: {
   diskSchema: true,
   whenDiskIsFull: false,
   admitsServers: false,
+  membership: false,
   adjustsClocks: false,
   clientsPickServer: true,
   clientsSkipRequests: true,

@@ -1,17 +1,18 @@
 import { useState } from 'react'
 import { create } from 'zustand'
 import { withCode } from '#content/changeable-registry.ts'
+import type { ChangeAnswer, ChangeToTry } from '#content/sandbox-kit/change-to-try.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useCodeEditor } from '#ui/state/code-editor.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { tryApplyCode } from './apply.ts'
-import { answerLabels, changesToTry, makeChange, type Answer, type ChangeToTry } from './changes-to-try.ts'
+import { answerLabels, makeChange } from './changes-to-try.ts'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { getCodeId } from './storage.ts'
 
 interface Prediction {
   readonly change: ChangeToTry
-  readonly answer: Answer
+  readonly answer: ChangeAnswer
 }
 
 /** The user's predictions, by the id of the changed code. */
@@ -25,7 +26,7 @@ interface Question {
 }
 
 /** Exam questions that change the algorithm. A change runs when the user has predicted its effect. */
-export function ChangesToTry({ original }: { original: string }) {
+export function ChangesToTry({ original, changes }: { original: string; changes: readonly ChangeToTry[] }) {
   const workspace = useWorkspace()
   const { scenario } = usePlayer().run().plan
   const [question, setQuestion] = useState<Question>()
@@ -40,7 +41,7 @@ export function ChangesToTry({ original }: { original: string }) {
     const parts = await loadDifference(protocol, codeChange)
     setQuestion({ change, text, codeId: getCodeId({ protocol, codeChange }), parts })
   }
-  const predict = ({ change, text, codeId }: Question, answer: Answer) => {
+  const predict = ({ change, text, codeId }: Question, answer: ChangeAnswer) => {
     close()
     usePredictions.setState({ [codeId]: { change, answer } })
     void tryApplyCode(workspace, text)
@@ -50,7 +51,7 @@ export function ChangesToTry({ original }: { original: string }) {
     <>
       <details open={startsOpen} className="changes-to-try">
         <summary>Changes to try</summary>
-        {changesToTry[scenario.protocol]?.map((change) => (
+        {changes.map((change) => (
           <button key={change.title} type="button" onClick={() => void ask(change)}>
             {change.title}
           </button>
@@ -64,7 +65,7 @@ export function ChangesToTry({ original }: { original: string }) {
           buttons={
             <>
               <Button onClick={close}>Cancel</Button>
-              {(Object.keys(answerLabels) as Answer[]).map((answer) => (
+              {(Object.keys(answerLabels) as ChangeAnswer[]).map((answer) => (
                 <Button key={answer} variant="outline" onClick={() => predict(question, answer)}>
                   {answerLabels[answer]}
                 </Button>

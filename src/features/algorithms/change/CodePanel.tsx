@@ -2,7 +2,8 @@ import { openSearchPanel } from '@codemirror/search'
 import { EditorView, keymap } from '@codemirror/view'
 import { Prec } from '@codemirror/state'
 import { useEffect, useRef, useState } from 'react'
-import { loadCode } from '#content/changeable-registry.ts'
+import { loadCode, loadChangesToTry } from '#content/changeable-registry.ts'
+import type { ChangeToTry } from '#content/sandbox-kit/change-to-try.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
@@ -26,11 +27,16 @@ interface Code {
   readonly original: string | undefined
   /** The code that the shown run has. */
   readonly running: string
+  readonly changesToTry: readonly ChangeToTry[]
 }
 
 async function loadEditorCode({ scenario, protocol }: RunPlan): Promise<Code> {
-  const original = protocol.module ? undefined : await loadCode({ protocol: scenario.protocol })
-  return { id: getCodeId(scenario), original, running: await loadCode(scenario) }
+  const [original, running, changesToTry] = await Promise.all([
+    protocol.module ? undefined : loadCode({ protocol: scenario.protocol }),
+    loadCode(scenario),
+    loadChangesToTry(protocol.id),
+  ])
+  return { id: getCodeId(scenario), original, running, changesToTry }
 }
 
 /** The Algorithm tab while the user edits the code, or runs a change or a module. */
@@ -101,7 +107,11 @@ function Editor({ code }: { code: Code }) {
 
   return (
     <>
-      {original === undefined ? <ModuleBar text={text} /> : <ChangesToTry original={original} />}
+      {original === undefined ? (
+        <ModuleBar text={text} />
+      ) : (
+        <ChangesToTry original={original} changes={code.changesToTry} />
+      )}
       <div ref={host} translate="no" className="code-panel-text" />
       <p role="alert" className="code-panel-problem">
         {problem?.message ?? (!isDraft && checkError)}

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadCode } from '#content/changeable-registry.ts'
+import { loadCode, loadChangesToTry } from '#content/changeable-registry.ts'
 import { changeableProtocolIds } from '#content/changeable-ids.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -8,7 +8,7 @@ import { loadSandboxInquiry } from '#runtime/explore/cases/inquiry-loader.ts'
 import { completePlan } from '#runtime/explore/plan.ts'
 import { getAnswer } from '#runtime/explore/report/answer.ts'
 import { loadWithCode } from '#testing/changed-code.ts'
-import { changesToTry, makeChange } from './changes-to-try.ts'
+import { makeChange } from './changes-to-try.ts'
 
 const blames = { unsafe: 'unsafe', stalls: 'blocked', correct: undefined }
 
@@ -19,11 +19,13 @@ async function explore(scenario: Scenario, isUnsafe: boolean) {
   return getAnswer(completePlan(inquiry), inquiry).blame
 }
 
-test('every algorithm whose code can be changed has changes to try', () => {
-  expect(Object.keys(changesToTry).toSorted()).toEqual(changeableProtocolIds.toSorted())
-})
+describe.each(changeableProtocolIds)('%s', async (id) => {
+  const changes = await loadChangesToTry(id)
 
-describe.each(Object.entries(changesToTry))('%s', (id, changes) => {
+  test('has changes to try', () => {
+    expect(changes).not.toEqual([])
+  })
+
   test.each(changes)('$title: $answer', async (change) => {
     const original = await loadCode({ protocol: id })
     for (const [before] of change.replacements) expect(original.split(before)).toHaveLength(2)
@@ -34,7 +36,8 @@ describe.each(Object.entries(changesToTry))('%s', (id, changes) => {
 })
 
 test('a change is also explored with the sandbox’s requests if the user’s run has others', async () => {
-  const text = makeChange(await loadCode({ protocol: 'paxos' }), changesToTry['paxos']![0]!)
+  const [change] = await loadChangesToTry('paxos')
+  const text = makeChange(await loadCode({ protocol: 'paxos' }), change!)
   const { scenario } = await loadWithCode({ ...(await loadScenario('paxos')), workload: [] }, text)
   expect(await explore(scenario, true)).toBe('unsafe')
 })

@@ -1,9 +1,5 @@
 import { Separator } from 'react-aria-components'
-import {
-  supportsMembershipChanges,
-  getMembershipActions,
-  explainBlockedMembershipChange,
-} from '#content/sandbox-kit/membership.ts'
+import { supportsMembershipChanges, getMembershipOffer } from '#content/sandbox-kit/membership.ts'
 import { getFamilyMembers } from '#content/algorithm-groups.ts'
 import { getAlgorithmPath } from '#content/algorithms.ts'
 import { getChapterPath, getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
@@ -105,19 +101,11 @@ export function RelatedItems() {
   )
 }
 
-const obstacleDescriptions = {
-  noLeader: 'Raft needs a leader to add or remove a server',
-  noMajority: 'No server can be removed: a majority must keep running',
-  noController: 'The controller must be running to add or remove a server',
-  noMembershipChange: 'This cluster is too small to lose a server and has no room for a new one',
-}
-
 /** The menu entries that add or remove a server during the run. */
 function MembershipMenuItems() {
   const player = usePlayer()
   const { plan } = player.run()
-  const changes = usePlayerSelector(() => getMembershipActions(player.run().plan, player.world()))
-  const obstacle = usePlayerSelector(() => explainBlockedMembershipChange(player.run().plan, player.world()))
+  const { changes, obstacle } = usePlayerSelector(() => getMembershipOffer(player.run().plan, player.world()))
   const items = changes.map(({ kind, server, steps }) => {
     const name = steps[0]?.do === 'add' ? server.toUpperCase() : getNodeName(plan, server)
     return (
@@ -131,7 +119,7 @@ function MembershipMenuItems() {
   return (
     <>
       {items}
-      {obstacle && <DropdownMenuItem title={obstacleDescriptions[obstacle]} isDisabled />}
+      {obstacle && <DropdownMenuItem title={obstacle} isDisabled />}
     </>
   )
 }
