@@ -1,4 +1,4 @@
-import { afterAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, beforeEach, expect, test, vi, beforeAll } from 'vitest'
 import { getComparedRuns, getRunLabel } from '#features/simulator/runs/compare/compared-runs.ts'
 import { computeFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
 import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
@@ -11,7 +11,9 @@ import { openLinkedWorkspace, openPresetScenario, type Workspace } from '#ui/sta
 import { getPlannedSides } from '#view-model/scene/layout/partition/columns.ts'
 import { createViewLink, createWorkspaceLink } from '#features/share/link/workspace-link.ts'
 
-vi.stubGlobal('matchMedia', () => ({ matches: true }))
+beforeAll(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+})
 const resetUi = () => useUiStore.setState(useUiStore.getInitialState())
 beforeEach(resetUi)
 afterAll(() => {

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { loadScenario } from '#content/scenario-registry.ts'
+import { createPlayer } from '#runtime/player/player.ts'
+import { Run } from '#runtime/run.ts'
+import { editCode, loadWithCode } from '#testing/changed-code.ts'
 import { findAnswer } from './answer.ts'
 import { findRemark, SandboxUser } from './testing/sandbox-faults.ts'
 
@@ -23,6 +27,18 @@ describe('Raft', () => {
     expect(user.wait((at - user.player.getState().at) / user.toMicros(1)).player.world().operations[1]?.outcome).toBe(
       'ok',
     )
+  })
+
+  test('gives changed code none of the original’s reasons', async () => {
+    const text = await editCode('raft', ['lastLogIndex >= log.length', 'log.length <= lastLogIndex'])
+    const { scenario, protocol } = await loadWithCode(await loadScenario('raft'), text)
+    const { sandbox, rules } = await SandboxUser.open('raft')
+    const user = new SandboxUser(createPlayer({ run: Run.create(scenario, protocol), at: 0 }), sandbox, rules)
+
+    const result = getLast(user.wait(25).act({ do: 'crash', node: 'n5' }))
+
+    expect(result?.kind).toBe('tolerated')
+    expect(result?.text).not.toContain('majority')
   })
 
   test('gives the result of a second fault, and says what is still blocked', { tags: 'slow' }, async () => {

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { MODULE_ID } from '#core/engine/program/source.ts'
 import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
-import { getCodeId, listAppliedCode, rememberAppliedCode } from './storage.ts'
+import { getCodeId, listAppliedCode, rememberAppliedCode, approveCode, isCodeApproved } from './storage.ts'
 
 const cluster = await loadScenario('token-ring')
 const toScenario = (module: string, title = 'Ring') => ({ ...cluster, protocol: MODULE_ID, module, title })
@@ -31,4 +31,14 @@ it('skips a damaged entry', () => {
 
 it('does not extend the consent for a change to a module beside it', () => {
   expect(getCodeId({ protocol: 'raft', module: '' })).not.toBe(getCodeId({ protocol: 'raft' }))
+})
+
+it('asks again for other code in the same method', () => {
+  const change = (text: string) =>
+    getCodeId({ protocol: 'raft', codeChange: [{ name: 'Raft.persist', hash: 'abcd', text }] })
+
+  approveCode(change('persist() {}'))
+
+  expect(isCodeApproved(change('persist() {}'))).toBe(true)
+  expect(isCodeApproved(change('persist() { while (true); }'))).toBe(false)
 })

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { afterAll, expect, test, vi } from 'vitest'
+import { afterAll, expect, test, vi, beforeAll } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { getInterventionName } from '#core/checkers/learner-edits.ts'
 import { getPermission } from '#core/checkers/learner-goal.ts'
@@ -26,9 +26,11 @@ import { selectedScenarioIds } from '#testing/selection.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
-vi.stubGlobal('matchMedia', () => ({ matches: true }))
-vi.stubGlobal('requestAnimationFrame', () => 0)
-vi.stubGlobal('document', { documentElement: { removeAttribute: () => undefined }, fonts: {} })
+beforeAll(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  vi.stubGlobal('requestAnimationFrame', () => 0)
+  vi.stubGlobal('document', { documentElement: { removeAttribute: () => undefined }, fonts: {} })
+})
 afterAll(() => {
   vi.unstubAllGlobals()
   useUiStore.setState(useUiStore.getInitialState())

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { afterAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test, vi, beforeAll } from 'vitest'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import { createGoalEditRules } from '#runtime/exercise/goal-edits.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
@@ -11,9 +11,11 @@ import { listMessageOptions } from './message-options.ts'
 import { GoalUser } from './testing/goal-user.ts'
 
 // Manual delivery and the Traitor tab ask for the screen's width, and mark the page as loading.
-vi.stubGlobal('matchMedia', () => ({ matches: true }))
-vi.stubGlobal('requestAnimationFrame', () => 0)
-vi.stubGlobal('document', { documentElement: { removeAttribute: () => undefined }, fonts: {} })
+beforeAll(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  vi.stubGlobal('requestAnimationFrame', () => 0)
+  vi.stubGlobal('document', { documentElement: { removeAttribute: () => undefined }, fonts: {} })
+})
 afterAll(() => {
   vi.unstubAllGlobals()
   useUiStore.setState(useUiStore.getInitialState())
