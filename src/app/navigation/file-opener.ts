@@ -1,5 +1,6 @@
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
 import { navigate, useNavigation } from '#ui/state/navigation.ts'
+import { closeOverlays, setNoticeActions } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '#ui/state/workspace.ts'
 import { openHistoryFiles } from '#features/algorithms/history-checker/store.ts'
@@ -95,7 +96,7 @@ async function openChapter(file: File): Promise<void> {
 }
 
 async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
-  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  closeOverlays()
   if (isLectureFile(content)) return openLectureFile(content, name)
   if (isChallengeFile(content))
     return opener.workspace(async () =>
@@ -118,8 +119,7 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
 /** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */
 async function offerJsonEditor(content: string): Promise<void> {
   const { openJsonEditor } = await import('#features/simulator/setup/drafts.ts')
-  const actions = [{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }]
-  useUiStore.setState(({ notice }) => ({ notice: notice && { ...notice, actions } }))
+  setNoticeActions([{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }])
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {

@@ -8,7 +8,8 @@ import {
   toHrefWithSiteParams,
 } from '#ui/browser/page-url.ts'
 import { useNavigation } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { closeOverlays } from '#ui/state/actions/overlays.ts'
+import { leavePresentation } from '#ui/state/actions/page-mode.ts'
 import {
   beginNavigation,
   claimEntry,
@@ -37,7 +38,7 @@ export function startRouter(): () => void {
 
 async function openPage(page: string): Promise<void> {
   const url = parsePageUrl(page)
-  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  closeOverlays()
   if (isSimulatorPath(url.pathname)) return opener.workspace(() => openOwnRun(url))
 
   const signal = beginNavigation()
@@ -67,7 +68,7 @@ async function openReachedEntry(): Promise<void> {
 
   const signal = beginNavigation()
   const path = readPagePath()
-  useUiStore.setState({ drawer: null, menu: null, isPresenting: false })
+  leavePresentation()
   if (!isSimulatorPath(path) || isAtWorkspaceEntry()) return showPageFromUrl()
 
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)

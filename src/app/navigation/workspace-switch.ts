@@ -3,7 +3,7 @@ import { createLinkVerifier } from '#features/share/link/link-checks.ts'
 import { confirmReplaceWorkspace } from '#features/share/link/notices.ts'
 import { closeExplore } from '#ui/state/actions/inspector.ts'
 import { isSimulatorShown } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { resetForWorkspace } from '#ui/state/actions/page-mode.ts'
 import type { OpenOptions, Workspace } from '#ui/state/workspace.ts'
 import { loadRunPage } from '../run/page-loader.ts'
 import { showPageFromUrl } from './history.ts'
@@ -32,19 +32,11 @@ async function replaceWorkspace(workspace: Workspace, { hasEntry, onShow }: Open
   // Explore stays open while the user resets or resizes a sandbox.
   const { sandbox } = workspace.origin
   const keepsExplore = sandbox !== undefined && sandbox === current?.origin.sandbox && isSimulatorShown()
-  const onboardingStep = workspace.isWelcome ? 'stage' : null
 
   // Render once, so that the page never shows the previous run under the new path.
   flushSync(() => {
     useWorkspaceStore.setState({ workspace, verifyLink: createLinkVerifier(workspace) })
-    useUiStore.setState({
-      selection: null,
-      pseudocodeNode: undefined,
-      menu: null,
-      notice: null,
-      graphMainFor: null,
-      onboardingStep,
-    })
+    resetForWorkspace(workspace)
     if (!keepsExplore) closeExplore()
     showLinkedView(workspace)
     showPageFromUrl()

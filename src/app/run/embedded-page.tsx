@@ -3,6 +3,9 @@ import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
+import { markEmbedded } from '#ui/state/actions/page-mode.ts'
+import { clearSelection, dismissMessages } from '#ui/state/actions/overlays.ts'
+import { showGraphAsMain, showDiagramAsMain } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { openDefaultScenario, type Workspace } from '#ui/state/workspace.ts'
 import { openScenarioFromUrl } from '#features/course/catalog/scenario-url.ts'
@@ -60,7 +63,7 @@ const TextSlideView = lazyComponent<'TextSlideView', { slide: TextSlide }>(
 
 export async function loadEmbeddedPage({ search, hash }: Location): Promise<ReactNode> {
   const params = parseEmbedParams(search)
-  useUiStore.setState({ isEmbedded: true })
+  markEmbedded()
   const workspace = await openInitialWorkspace(params, hash)
   showLinkedView(workspace)
   return <EmbeddedApp initial={workspace} params={params} />
@@ -108,7 +111,8 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
     const host = getEmbedHost(window, params.origin)
     if (!host) return undefined
     return connectEmbedHost(host, workspace, (next) => {
-      useUiStore.setState({ selection: null, menu: null, notice: null, toast: null })
+      clearSelection()
+      dismissMessages()
       showLinkedView({ ...next, view: next.view ?? {} })
       setWorkspace(next)
     })
@@ -140,7 +144,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
   const { player, origin } = useWorkspace()
   const isComparing = useIsComparing()
   const showsGraph = useUiStore((ui) => ui.graphMainFor === player)
-  const swap = () => useUiStore.setState({ graphMainFor: showsGraph ? null : player })
+  const swap = () => (showsGraph ? showDiagramAsMain() : showGraphAsMain(player))
 
   const figure = (
     <>

@@ -8,6 +8,7 @@ import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
 import { attachStageInput } from '#ui/stage/input/stage-input.ts'
 import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
+import { showGraphAsMain } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getDefaultStateTableSize, opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
@@ -108,7 +109,7 @@ function showWorkspace(workspace: Workspace, slot: Element, input: EarlyInput): 
   untilReplaced(player.subscribe(() => showStatus(page, player)))
 
   const showGraph = () => {
-    useUiStore.setState({ graphMainFor: player })
+    showGraphAsMain(player)
     page.setAttribute('data-figure', 'graph')
     // Only the app can show the diagram again.
     page.querySelector('.figure-swap')?.setAttribute('disabled', '')

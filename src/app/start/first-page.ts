@@ -12,6 +12,7 @@ import {
 } from '#ui/browser/page-url.ts'
 import { preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
+import { setOnboardingStep } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { ensureWorkspace, setWorkspace, useWorkspaceStore } from '../navigation/workspace-store.ts'
@@ -116,6 +117,6 @@ async function openRun(path: string, isReload: boolean): Promise<void> {
     return openWorkspaceFromUrl(parsePageUrl(path))
   })
 
-  if (workspace.isWelcome) useUiStore.setState({ onboardingStep: 'stage' })
+  if (workspace.isWelcome) setOnboardingStep('stage')
   useWorkspaceStore.setState({ workspace, verifyLink: isReload ? null : createLinkVerifier(workspace) })
 }

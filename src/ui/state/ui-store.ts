@@ -83,6 +83,8 @@ export type InspectorTab = 'queue' | 'algorithm' | 'state' | 'evidence' | 'node'
 
 export type TimelineViewId = 'lanes' | 'calls' | 'messages' | 'charts'
 
+export type OnboardingStep = 'stage' | 'tools'
+
 export interface Appearance {
   /** The user's color theme, which a presentation does not change. */
   readonly theme: Theme
@@ -130,7 +132,7 @@ interface UiState extends Appearance {
   /** Whether a program editor is next to the stage. The inspector is then hidden by default. */
   readonly hasProgramEditor: boolean
   /** How much of the page a first-time visitor sees: only the stage, the tools too, or everything (`null`). */
-  readonly onboardingStep: 'stage' | 'tools' | null
+  readonly onboardingStep: OnboardingStep | null
   /** The number of recent onboarding gestures that had no effect. Each such gesture replays the hint. */
   readonly missedGestures: number
   /** Whether single-letter shortcuts are enabled. Some voice and keyboard users need them off (WCAG 2.1.4). */
@@ -152,7 +154,10 @@ interface UiState extends Appearance {
 const toSelectionState = (selection: UiSelection | null): Partial<UiState> =>
   selection?.kind === 'node' ? { selection, inspectedNode: selection.id } : { selection }
 
-/** Store for UI state: selection, panels and settings. Never holds simulation state. */
+/**
+ * Store for UI state: selection, panels and settings. Never holds simulation state. Only `ui/state` calls `setState`:
+ * other code uses the store's actions, or those in `actions/`.
+ */
 export const useUiStore = create<UiState>()((set) => ({
   selection: null,
   inspectedNode: undefined,

@@ -1,10 +1,10 @@
 import { use, type ReactNode } from 'react'
-import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '#ui/stage/Stage.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { showGraphAsMain, showDiagramAsMain, showDiagnosticLog } from '#ui/state/actions/figure.ts'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
 import { FiguresContext } from '../run-page.ts'
@@ -56,7 +56,7 @@ export function Figure({ settings, overlay }: FigureProps) {
 
 function Diagram({ isSmall }: { isSmall: boolean }) {
   const { player, origin } = useWorkspace()
-  const swap = () => useUiStore.setState({ graphMainFor: isSmall ? null : player })
+  const swap = () => (isSmall ? showDiagramAsMain() : showGraphAsMain(player))
   return (
     <>
       {isSeparateFigure(origin.stage?.figure) ? <SeparateFigure /> : <MainDiagram isSmall={isSmall} />}

@@ -1,19 +1,18 @@
 import { Button } from '#ui/components/Button.tsx'
+import { presentPage } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { describeOpenDraft, showPausePointEditor } from '#features/teach/pause-points/store.ts'
 
-const present = () => useUiStore.setState({ isPresenting: true, drawer: null, notice: null })
-
 /** Warns about an unfinished pause point first, so that the warning is not projected. */
 export function startPresentation(player: Player): void {
   const text = describeOpenDraft(player)
-  if (!text) return present()
+  if (!text) return presentPage()
 
   const actions = [
     { label: 'Open Setup', onClick: showPausePointEditor },
-    { label: 'Present anyway', onClick: present },
+    { label: 'Present anyway', onClick: presentPage },
   ]
   useUiStore.getState().setNotice({ text, actions })
 }

@@ -5,6 +5,7 @@ import { TargetMenu } from '#ui/stage/menu/TargetMenu.tsx'
 import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { useIsBuildingExecution } from '#ui/state/selectors/layout.ts'
+import { endOnboarding } from '#ui/state/actions/page-mode.ts'
 import { useUiStore, type StageMenuState } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { useIsComparing } from '../run-state.ts'
@@ -25,7 +26,7 @@ export function RunMenu({ menu }: { menu: StageMenuState }) {
   }
 
   const apply = (intervention: UntimedIntervention) => {
-    if (!isExplainedOnHomePage(intervention)) useUiStore.setState({ onboardingStep: null })
+    if (!isExplainedOnHomePage(intervention)) endOnboarding()
 
     if (menu.flight && messageFaults.includes(intervention.do)) menu.flight.apply(intervention)
     else applyUserInterventions(player, intervention)

@@ -11,7 +11,7 @@ import { getShownRunEntry, replaceRunListEntry } from '#runtime/player/run-list.
 import { extendShownRunPastScript, seekToTime } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
 import { matchesPage } from '#ui/browser/page-scale.ts'
-import { closeExplore, openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { closeExplore, openExplore, WIDE_SCREEN_QUERY, closeInspector } from '#ui/state/actions/inspector.ts'
 import { closeCodeEditor } from '#ui/state/code-editor.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
@@ -77,7 +77,7 @@ export async function applyCode({ player, origin }: Workspace, text: string): Pr
 
   if (offers(protocol, 'original')) openExplore()
   // On a narrow screen, the editor covers the run.
-  else if (!matchesPage(WIDE_SCREEN_QUERY)) useUiStore.setState({ isInspectorOpen: false })
+  else if (!matchesPage(WIDE_SCREEN_QUERY)) closeInspector()
 }
 
 /** Like `applyCode`, but shows a failure in a toast. Returns true if the code runs. */

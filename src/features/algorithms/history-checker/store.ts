@@ -7,6 +7,7 @@ import type { TextFile, SkippedHistoryFile } from '#core/history/reader.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import { runLongTask, isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { reserveWorker, type ReservedWorker } from '#ui/browser/workers.ts'
+import { closeOverlays } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type {
   HistoryCheckProgress,
@@ -78,7 +79,7 @@ export async function openHistoryFiles(
     return onError(
       `${file} is ${Math.ceil(size / MiB)} MiB, but the limit is ${maxBytes / MiB} MiB. Convert it to JSON Lines with one history per line, then check it on the command line: npm run -s check -- FILE`,
     )
-  useUiStore.setState({ drawer: null, menu: null, notice: null })
+  closeOverlays()
   const next = reserveWorker('history')
   try {
     const { files, entries, skipped } = await runLongTask(`Reading ${file}…`, async () => {

@@ -8,7 +8,7 @@ import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { ResetButton } from '#ui/stage/tools/UndoButtons.tsx'
-import { openInspector, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { openInspector, WIDE_SCREEN_QUERY, closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useOffers, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAlgorithm, useClusterChoices, type ClusterChoices } from './useAlgorithmSandbox.ts'
@@ -45,7 +45,7 @@ function Controls({ sandbox }: { sandbox: ClusterChoices }) {
       <Button
         className="px-1! text-14"
         aria-expanded={isPanelOpen}
-        onClick={() => (isPanelOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('algorithm'))}
+        onClick={() => (isPanelOpen ? closeInspector() : openInspector('algorithm'))}
       >
         Algorithm
       </Button>

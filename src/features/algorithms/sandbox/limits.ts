@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { closeExplore } from '#ui/state/actions/inspector.ts'
+import { closeExplore, closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { dismissWhy } from '#ui/state/why.ts'
@@ -15,7 +15,8 @@ const useLimitsStore = create<{ readonly player: Player | null }>()(() => ({ pla
 export function openLimits(player: Player): void {
   closeExplore()
   dismissWhy()
-  useUiStore.setState(({ tab }) => ({ isInspectorOpen: false, tab: tab === 'node' ? 'algorithm' : tab }))
+  const { tab } = useUiStore.getState()
+  closeInspector(tab === 'node' ? 'algorithm' : tab)
   useLimitsStore.setState({ player })
 }
 

@@ -15,6 +15,7 @@ import { countServers } from '#runtime/tasks/steps.ts'
 import { toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
 import { playAfterNextEdit } from '#ui/state/actions/interventions.ts'
 import type { FaultTool } from '#ui/state/stage-targets.ts'
+import { cancelInteraction } from '#ui/state/actions/overlays.ts'
 import { useUiStore, type MenuAnchor } from '#ui/state/ui-store.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { describeRestart, describeSetUp, getShownSetup } from './task-changes.ts'
@@ -39,7 +40,7 @@ async function prepareDemonstration(player: Player, sandbox: AlgorithmSandbox, t
 
 /** Replaces the shown run as one undo step, and pauses at `at`. */
 function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Micros): void {
-  useUiStore.setState({ tool: null, menu: null, selection: null })
+  cancelInteraction()
   player.editSetup(scenario)
   attributeEntries(player.run().plan.script, { performedFor: task })
   getTrafficLog(player).adoptShownRun()

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { getProgramCrashes, ProgramLoadError, type ProgramErrorDetails } from '#core/engine/program/user-program.ts'
 import type { Run } from '#runtime/run.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { setHasProgramEditor } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
@@ -36,9 +37,9 @@ export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Wo
   const workspace = useWorkspace()
   const context = getEditingContext(workspace)
   useEffect(() => {
-    useUiStore.setState({ hasProgramEditor: true })
+    setHasProgramEditor(true)
     return () => {
-      useUiStore.setState({ hasProgramEditor: false })
+      setHasProgramEditor(false)
       showEditorPanel(null)
       challengeUrlParam.write(null)
     }

@@ -4,8 +4,9 @@ import { areBrokenAndFixedRuns, getRunWithFixApplied, showVariantSideBySide } fr
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { showDiagnosticLog, useLogOrder } from '#features/simulator/logs/view-state.ts'
+import { useLogOrder } from '#features/simulator/logs/view-state.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { showDiagnosticLog } from '#ui/state/actions/figure.ts'
 
 interface Fix {
   readonly title: string

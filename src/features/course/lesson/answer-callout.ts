@@ -2,7 +2,8 @@ import type { ShownPausePoint } from '#runtime/player/session.ts'
 import { useEffect } from 'react'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { useUiStore, type PredictionResultCallout } from '#ui/state/ui-store.ts'
+import { setCallout } from '#ui/state/actions/figure.ts'
+import { type PredictionResultCallout } from '#ui/state/ui-store.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
@@ -52,8 +53,8 @@ function getCalloutAnchor(event: TraceEvent): PredictionResultCallout['at'] | un
 export function useShowStageCallout(callout: PredictionResultCallout | undefined): void {
   const json = JSON.stringify(callout)
   useEffect(() => {
-    useUiStore.setState({ callout: json === undefined ? null : (JSON.parse(json) as PredictionResultCallout) })
-    return () => useUiStore.setState({ callout: null })
+    setCallout(json === undefined ? null : (JSON.parse(json) as PredictionResultCallout))
+    return () => setCallout(null)
   }, [json])
 }
 

@@ -3,6 +3,7 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { cancelInteraction } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 
 const LEAD_MS = 1
@@ -40,7 +41,8 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
   const waiting = player.session()
   const resumeLesson = () => {
     player.setSession(waiting, true)
-    useUiStore.setState({ tool: null, selection: null, toast: null })
+    cancelInteraction()
+    useUiStore.getState().dismissToast()
   }
 
   let wasWaiting = true

@@ -12,6 +12,7 @@ import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Link } from 'wouter'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { clearMissedGestures, setOnboardingStep } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
@@ -74,7 +75,7 @@ export function WelcomeCaption() {
   }, [step, player])
   useEffect(() => {
     if (misses === 0) return undefined
-    const timer = setTimeout(() => useUiStore.setState({ missedGestures: 0 }), MISS_HINT_MS)
+    const timer = setTimeout(clearMissedGestures, MISS_HINT_MS)
     return () => clearTimeout(timer)
   }, [misses])
 
@@ -105,7 +106,7 @@ export function WelcomeCaption() {
     player.play()
   }
   const experiment = () => {
-    useUiStore.setState({ onboardingStep: 'tools' })
+    setOnboardingStep('tools')
     // Reset to a healthy cluster. Undo restores the faults.
     player.editScript([])
     player.play()

@@ -2,6 +2,8 @@ import { msToMicros } from '#core/engine/protocol.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { PlayerSession } from '#runtime/player/session.ts'
+import { endOnboarding, clearMissedGestures, setOnboardingStep } from '#ui/state/actions/page-mode.ts'
+import { clearSelection } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
 
@@ -29,9 +31,9 @@ export function startOnboarding(player: Player): () => void {
     const growth = player.run().plan.script.length - script.length
     script = player.run().plan.script
     if (growth > 0) skipOnboardingFlag.write('yes')
-    if (beside || (onboardingStep === 'tools' && growth > 0)) return useUiStore.setState({ onboardingStep: null })
+    if (beside || (onboardingStep === 'tools' && growth > 0)) return endOnboarding()
     if (onboardingStep !== 'stage') return
-    if (growth !== 0) useUiStore.setState({ missedGestures: 0 })
+    if (growth !== 0) clearMissedGestures()
     // Resume automatically, because the Play button is not shown yet.
     if (growth !== 0 || (status === 'ended' && at < MAX_UNATTENDED_TIME)) player.play()
   }
@@ -48,10 +50,9 @@ export function startOnboarding(player: Player): () => void {
         if (onboardingStep === null) return
         // Opening a drawer paused the run, and there is no Play button yet.
         if (previous.drawer && !drawer && countEdits() === 0) player.play()
-        if (onboardingStep === 'stage' && previous.menu && !menu) useUiStore.setState({ selection: null })
-        if (isPresenting || isInspectorOpen) useUiStore.setState({ onboardingStep: null })
-        else if (onboardingStep !== 'tools' && (tool || timeView !== 'lanes'))
-          useUiStore.setState({ onboardingStep: 'tools' })
+        if (onboardingStep === 'stage' && previous.menu && !menu) clearSelection()
+        if (isPresenting || isInspectorOpen) endOnboarding()
+        else if (onboardingStep !== 'tools' && (tool || timeView !== 'lanes')) setOnboardingStep('tools')
       },
     ),
   ]

@@ -10,6 +10,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
 import { seekToTime } from '#runtime/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { cancelInteraction } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { pauseOnceAt } from '#features/simulator/fault-search/FaultSearchSection.tsx'
 import { useExploration, type Moment } from './store.ts'
@@ -94,7 +95,7 @@ function showWitness(player: Player, witness: Witness, getTime: (plan: RunPlan) 
   const session = replaces
     ? showRunWithNewSetup(player.session(), run)
     : addRunToSession(player.session(), run, { title: WITNESS_TITLE })
-  useUiStore.setState({ tool: null, menu: null, selection: null })
+  cancelInteraction()
   player.setSession(seekToTime({ ...session, loop: null }, getTime(run.plan)), false)
 }
 

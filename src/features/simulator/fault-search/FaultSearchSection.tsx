@@ -7,6 +7,7 @@ import { buildCounterexampleReport, describeFaultSearchProgress } from '#view-mo
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { navigate } from '#ui/state/navigation.ts'
+import { closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
@@ -136,7 +137,7 @@ export function useCounterexampleOpener() {
     }
 
     const tab = useUiStore.getState().exploring?.previousTab === 'algorithm' ? 'algorithm' : 'evidence'
-    void opener.workspace(load, { onShow: () => useUiStore.setState({ tab, isInspectorOpen: false }) })
+    void opener.workspace(load, { onShow: () => closeInspector(tab) })
   }
 }
 

@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type InspectorTab as TabId } from '#ui/state/ui-store.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
@@ -94,11 +95,7 @@ export function Inspector() {
             </Tab>
           ))}
         </TabList>
-        <Button
-          aria-label="Close"
-          className="inspector-close laptop:hidden"
-          onClick={() => useUiStore.setState({ isInspectorOpen: false })}
-        >
+        <Button aria-label="Close" className="inspector-close laptop:hidden" onClick={() => closeInspector()}>
           <Icon name="close" />
         </Button>
       </div>

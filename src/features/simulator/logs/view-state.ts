@@ -1,5 +1,6 @@
 import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { showDiagnosticLog } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { runOffers } from '#ui/state/selectors/capabilities.ts'
@@ -14,9 +15,6 @@ export function useLogOrder(): LogSortOrder | null {
   const player = usePlayer()
   return useUiStore(({ logs, tool }) => (tool === null ? getLogOrder(player, logs) : null))
 }
-
-export const showDiagnosticLog = (player: Player, order: LogSortOrder | null): void =>
-  useUiStore.setState({ logs: { player, order } })
 
 /** Applies (1) or undoes (-1) the fix of a scenario that shows logs: the causal order. Returns false if nothing changes. */
 export function stepLogOrder(player: Player, direction: 1 | -1): boolean {

@@ -2,7 +2,7 @@ import { countWithNoun } from '#lib/format-text.ts'
 import { useEffect } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { WIDE_SCREEN_QUERY, toggleInspectorTab } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
 import { useIsBuildingExecution, useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
@@ -11,13 +11,7 @@ import { deliverOldestMessage, findOldestDeliverable, listenForDeliveryKeys } fr
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
 import './manual-delivery.css'
 
-function toggleQueueTab(): void {
-  const { tab, isInspectorOpen, isPresenting } = useUiStore.getState()
-  const opens = !isInspectorOpen || tab !== 'queue'
-  useUiStore.setState({ tab: 'queue', isInspectorOpen: opens })
-  // A projector has no room for both the side panel and the state table.
-  if (isPresenting) useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
-}
+const toggleQueueTab = () => toggleInspectorTab('queue')
 
 /** Handles the keys of manual delivery. Shows the protocol's status, and a button that opens a hidden queue. */
 export function ManualDeliveryBar() {

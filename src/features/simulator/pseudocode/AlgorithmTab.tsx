@@ -9,7 +9,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
-import { openExplore, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
+import { openExplore, WIDE_SCREEN_QUERY, showAllNodesInPseudocode } from '#ui/state/actions/inspector.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
@@ -124,11 +124,7 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       {node !== undefined && (
         <p className="pseudocode-filter">
           {`Showing only the steps of ${getNodeName(plan, node)}`}
-          <Button
-            variant="outline"
-            className="bg-bg text-ink"
-            onClick={() => useUiStore.setState({ pseudocodeNode: undefined })}
-          >
+          <Button variant="outline" className="bg-bg text-ink" onClick={showAllNodesInPseudocode}>
             Show all nodes
           </Button>
         </p>

@@ -9,6 +9,7 @@ import { listenForClicker } from '#features/teach/presentation/clicker-keys.ts'
 import { presentationKeyBindings } from '#features/teach/presentation/shortcuts.ts'
 import { toggleTimelineView } from '#ui/timeline/views/TimelineViewSwitch.tsx'
 import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
+import { toggleInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '#ui/stage/tools/active-tool.ts'
 import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
@@ -48,7 +49,7 @@ const letterShortcuts: Readonly<Record<string, Handler>> = {
   t: () => toggleTimelineView('messages'),
   g: () => toggleTimelineView('charts'),
   j: toggleDiagnosticLog,
-  i: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+  i: toggleInspector,
   '?': () => useUiStore.getState().openDrawer('help'),
   e: () => useUiStore.getState().openDrawer('qr'),
   f: () => void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),

@@ -1,6 +1,6 @@
 import { focusWhenShown } from '#ui/browser/focus.ts'
 import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
-import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
+import { revealInspectorTab, closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type InspectorTab } from '#ui/state/ui-store.ts'
 import { showPane } from '#features/challenges/editor/ui-state.ts'
 
@@ -51,6 +51,6 @@ export function focusSimulatorPanel({ needs, tab, find }: SkipLinkTarget): void 
   if (tab) revealInspectorTab(tab)
   if (needs === 'rules') setCollapsibleOpen('rules', true)
   // Outside a presentation, an open inspector may cover the other panels.
-  if (!tab && !isPresenting) useUiStore.setState({ isInspectorOpen: false })
+  if (!tab && !isPresenting) closeInspector()
   focusWhenShown(find)
 }

@@ -2,6 +2,7 @@ import { Checkbox } from '#ui/components/Select.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { showStatechart, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
+import { setStateTableOpen } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { StateTablePanel } from './StateTablePanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -20,7 +21,7 @@ export function StateTab() {
           Statechart
         </Button>
         {fitsBesideFigure && (
-          <Checkbox checked={isOpen} onChange={(isStateTableOpen) => useUiStore.setState({ isStateTableOpen })}>
+          <Checkbox checked={isOpen} onChange={setStateTableOpen}>
             Show beside the figure
           </Checkbox>
         )}

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useIsTableInFigure, useMinFontPx } from '#ui/state/selectors/layout.ts'
+import { setLogInTable } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useHighlight } from '#ui/state/useHighlight.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
@@ -68,8 +69,8 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   const isLogInTable = canReplaceLogs && first !== undefined && (isCrowded || replacesLogsInGraph(first, isAboutTable))
   useEffect(() => {
     if (!isLogInTable) return undefined
-    useUiStore.setState({ isLogInTable })
-    return () => useUiStore.setState({ isLogInTable: false })
+    setLogInTable(isLogInTable)
+    return () => setLogInTable(false)
   }, [isLogInTable])
   return { tables: tables.map((table) => highlightTable(table, highlight, player.run())), selected }
 }

@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { CheckboxGroup } from '#ui/components/CheckboxGroup.tsx'
 import { Checkbox, Select } from '#ui/components/Select.tsx'
 import { tryEdit } from '#ui/state/actions/interventions.ts'
+import { closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
@@ -42,7 +43,7 @@ export function TraitorTurnForm({ traitor }: { traitor: TraitorViewModel }) {
   const chosen = rows.filter(({ isSkipped }) => !isSkipped)
   const play = () => {
     // On a phone, the panel covers the graph.
-    if (!useUiStore.getState().isPresenting) useUiStore.setState({ isInspectorOpen: false })
+    if (!useUiStore.getState().isPresenting) closeInspector()
     player.play()
   }
   return (

@@ -1,4 +1,5 @@
 import type { Lecture } from '#runtime/lecture/schema.ts'
+import { presentSlides } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { WorkspaceOpener } from '#ui/state/workspace.ts'
 
@@ -7,7 +8,8 @@ export function startLecture(lecture: Lecture, opener: WorkspaceOpener, onStart:
   const load = async () => (await import('./part-workspace.ts')).openLectureAtSlide(lecture, 0)
   const onShow = () => {
     onStart()
-    useUiStore.setState({ drawer: null, isPresenting: true, isInspectorOpen: false, toast: null })
+    useUiStore.getState().openDrawer(null)
+    presentSlides()
   }
   return opener.workspace(load, { onShow })
 }

@@ -7,7 +7,7 @@ import { useDropdown } from '#ui/hooks/useDropdown.ts'
 import { useTextSlide } from '#ui/state/lecture-position.ts'
 import { useOffers, useWorkspace } from '#ui/state/usePlayer.ts'
 import { navigate } from '#ui/state/navigation.ts'
-import { openExplore } from '#ui/state/actions/inspector.ts'
+import { openExplore, toggleInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
 import { LIMITS_TITLE, openLimits } from '#features/algorithms/sandbox/limits.ts'
 import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
@@ -65,7 +65,7 @@ const appEntries: readonly MenuEntry[] = [
     title: 'Side panel',
     needsRun: true,
     key: 'I',
-    action: () => useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen })),
+    action: toggleInspector,
   },
   { title: 'Help and settings', key: '?', action: 'help' },
   { title: 'End presentation', action: endPresentation },

@@ -1,4 +1,5 @@
 import { presentationStore, joinWindowToLecture } from './store.ts'
+import { toggleInspectorTab } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 
 export const toggleBlackout = (): void =>
@@ -9,14 +10,7 @@ export const toggleDrawingMode = (): void => presentationStore.setState(({ isDra
 export const toggleSpotlight = (): void =>
   presentationStore.setState(({ isSpotlightOn }) => ({ isSpotlightOn: !isSpotlightOn }))
 
-/** Opens the side panel on the Algorithm tab, or closes it if it shows that tab. */
-export function toggleAlgorithmPanel(): void {
-  const { tab, isInspectorOpen, isPresenting } = useUiStore.getState()
-  const opens = !isInspectorOpen || tab !== 'algorithm'
-  useUiStore.setState({ tab: 'algorithm', isInspectorOpen: opens })
-  // A projector has no room for both the pseudocode and the state table.
-  if (isPresenting) useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
-}
+export const toggleAlgorithmPanel = (): void => toggleInspectorTab('algorithm')
 
 /** Returns a key handler that appends `digit` to the number of the pause to jump to (at most two digits). */
 const typeDigit = (digit: string) => (): void =>

@@ -1,25 +1,23 @@
 import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
 import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { countMissedGesture } from '#ui/state/actions/page-mode.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import { buildCutOff, buildPartitionIntervention, isCutOff } from './interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
 
-const reportMiss = (): void => useUiStore.setState(({ missedGestures }) => ({ missedGestures: missedGestures + 1 }))
-
 /** Adapts the stage's gestures for first-time visitors, so that even a miss gets a visible response. */
 export function adaptGesturesForFirstVisit(app: StageGestureHandlers, player: Player): StageGestureHandlers {
   return {
     ...app,
     isIntro: true,
-    clickBackground: reportMiss,
+    clickBackground: countMissedGesture,
     applyStroke(stroke) {
       const interventions = introStrokeToInterventions(stroke, player.world(), player.run().plan)
       if (interventions.length > 0) applyUserInterventions(player, ...interventions)
-      else reportMiss()
+      else countMissedGesture()
     },
   }
 }

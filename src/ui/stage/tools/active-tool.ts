@@ -2,6 +2,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
+import { selectTool, clearTool } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
 import {
@@ -23,12 +24,12 @@ export function toggleFaultTool(player: Player, tool: FaultTool): void {
   if (!active) wasPlaying = player.getState().status === 'playing'
   if (tool === 'drop' && !hasArrows) pauseWithMessageInFlight(player)
   else player.pause()
-  useUiStore.setState({ tool, menu: null })
+  selectTool(tool)
 }
 
 export function deactivateFaultTool(player: Player): void {
   if (!useUiStore.getState().tool) return
-  useUiStore.setState({ tool: null })
+  clearTool()
   if (wasPlaying) player.play()
 }
 

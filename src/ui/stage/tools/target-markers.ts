@@ -3,6 +3,7 @@ import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { CachedSvgElement } from '../draw/svg/cached-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { getElementStageTarget } from '../input/element-targets.ts'
+import { setToolTargets, clearTool } from '#ui/state/actions/overlays.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
 import { getPageRect } from '#ui/browser/page-scale.ts'
@@ -35,7 +36,7 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
     for (const element of marked) element.setAttribute('data-target', 'true')
     numbers = marked.slice(0, MAX_NUMBERED).map((element, index) => addNumberBadge(element, index + 1, svg))
     for (const element of new Set([...previous, ...marked])) addShownTextToLabel(element)
-    useUiStore.setState({ toolTargets: found.map(([, target]) => target) })
+    setToolTargets(found.map(([, target]) => target))
   }
 
   // Update after each paint: the drawn elements lag behind the world while a crack spreads, and activating the tool may
@@ -47,7 +48,7 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
   const cleanups = [
     player.subscribe(() => {
       // The run is paused while a tool is active, so resuming playback deactivates the tool.
-      if (useUiStore.getState().tool && player.getState().status === 'playing') useUiStore.setState({ tool: null })
+      if (useUiStore.getState().tool && player.getState().status === 'playing') clearTool()
     }),
     useUiStore.subscribe((ui, before) => {
       if (ui.tool === before.tool) return
@@ -60,7 +61,7 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
   return () => {
     cleanups.forEach((cleanup) => cleanup())
     // The tool's targets are gone with the stage.
-    useUiStore.setState({ tool: null })
+    clearTool()
   }
 }
 

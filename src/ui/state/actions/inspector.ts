@@ -38,6 +38,28 @@ export function openInspector(tab: InspectorTab): void {
   }))
 }
 
+/** Closes the side panel where it can be closed. A wide screen goes on showing it, on `tab` if one is given. */
+export const closeInspector = (tab?: InspectorTab): void =>
+  useUiStore.setState((ui) => ({ isInspectorOpen: false, tab: tab ?? ui.tab }))
+
+export const toggleInspector = (): void =>
+  useUiStore.setState(({ isInspectorOpen }) => ({ isInspectorOpen: !isInspectorOpen }))
+
+/** Opens the side panel on `tab`, or closes it if it shows that tab. */
+export function toggleInspectorTab(tab: InspectorTab): void {
+  const ui = useUiStore.getState()
+  const opens = !ui.isInspectorOpen || ui.tab !== tab
+  useUiStore.setState({ tab, isInspectorOpen: opens })
+
+  // A projector has no room for both the side panel and the state table.
+  if (ui.isPresenting) useUiStore.setState({ isStateTableOpen: opens ? false : undefined })
+}
+
+/** Shows the pseudocode with the steps of one node only. */
+export const followInPseudocode = (id: NodeId): void => useUiStore.setState({ tab: 'algorithm', pseudocodeNode: id })
+
+export const showAllNodesInPseudocode = (): void => useUiStore.setState({ pseudocodeNode: undefined })
+
 export function openNodeInInspector(id: NodeId): void {
   useUiStore.getState().select({ kind: 'node', id })
   revealInspectorTab('node')

@@ -3,13 +3,9 @@ import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import { isByzantineTurn } from '#runtime/player/byzantine-turns.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { openInspector } from './inspector.ts'
-import { useUiStore } from '../ui-store.ts'
+import { revealInspectorTab } from './inspector.ts'
 
-export function openTraitorTab(): void {
-  openInspector('traitor')
-  if (useUiStore.getState().isPresenting) useUiStore.setState({ isInspectorOpen: true })
-}
+export const openTraitorTab = (): void => revealInspectorTab('traitor')
 
 /** Opens the Traitor tab whenever playback stops at a traitor's turn. Returns a function that ends this. */
 export const openTraitorTabOnTurn = (player: Player): (() => void) => {

@@ -13,7 +13,7 @@ import { MAX_STEPS_PER_FRAME } from '#view-model/scene/spacetime/diagram-model.t
 import { announceEdit, playAfterNextEdit, tryEdit } from '#ui/state/actions/interventions.ts'
 import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { runOrRetryAsLongTask, tryWithin } from '#ui/state/scheduling/time-slicing.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { clearSelection, clearTool } from '#ui/state/actions/overlays.ts'
 import { useDragStore } from './store.ts'
 import { toPagePx } from '#ui/browser/page-scale.ts'
 
@@ -199,7 +199,7 @@ export function startMove(player: Player, fault: MovableFault): FaultMove {
   player.pause()
   // The selected event may not exist in the changed run.
   useDiagramSelection.setState({ picked: undefined })
-  useUiStore.setState({ selection: null, menu: null })
+  clearSelection()
   return new FaultMove(player, fault)
 }
 
@@ -211,7 +211,7 @@ export function commitMove(player: Player, move: FaultMove, place: Placement): b
     if (entries.length > 0) announceEdit(player, run, move.start.runs.length, entries)
   })
 
-  useUiStore.setState({ tool: null })
+  clearTool()
   if (isDone && isEndlessRun(run.plan)) playAfterNextEdit(player)
   return isDone
 }

@@ -4,6 +4,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { closeTimeline, openTimeline } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
@@ -61,7 +62,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
         <Button
           className="timeline-opener gap-1 text-14"
           aria-expanded={isOpen}
-          onClick={() => useUiStore.setState({ isTimelineOpen: !isOpen, ...(isOpen && { timeView: 'lanes' }) })}
+          onClick={isOpen ? closeTimeline : openTimeline}
         >
           <span className="max-laptop:sr-only">Timeline</span>
           <Icon name="chevron" size={16} className={isOpen ? '' : 'rotate-180'} />

@@ -1,3 +1,4 @@
+import { openTimeline } from '#ui/state/actions/figure.ts'
 import { useUiStore, type TimelineViewId } from '#ui/state/ui-store.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 
@@ -27,7 +28,7 @@ export function TimelineViewSwitch() {
 
 function openView(view: TimelineViewId): void {
   useUiStore.getState().showTimeView(view)
-  if (view === 'lanes') useUiStore.setState({ isTimelineOpen: true })
+  if (view === 'lanes') openTimeline()
 }
 
 /** Opens `view`, or closes it if it is already open. */

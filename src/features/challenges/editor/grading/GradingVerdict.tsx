@@ -5,7 +5,7 @@ import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { GRADING_RUN_COUNT, type GradedRun } from '#runtime/program-tests/grade.ts'
 import { getArrowKeyDirection } from '#ui/browser/arrow-key-direction.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { openInspector } from '#ui/state/actions/inspector.ts'
+import { openInspector, closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { countWithNoun, plural } from '#lib/format-text.ts'
@@ -128,9 +128,7 @@ export function VerdictLayout({ status, headline, children, aside }: VerdictSect
             variant="link"
             className="float-end -my-2 text-14 max-laptop:hidden"
             aria-expanded={isInspectorOpen}
-            onClick={() =>
-              isInspectorOpen ? useUiStore.setState({ isInspectorOpen: false }) : openInspector('evidence')
-            }
+            onClick={() => (isInspectorOpen ? closeInspector() : openInspector('evidence'))}
           >
             {isInspectorOpen ? 'Hide details' : 'Show details'}
           </Button>

@@ -4,7 +4,7 @@ import type { Micros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { clearRunSelection } from '#ui/state/actions/overlays.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '#ui/state/lecture-position.ts'
@@ -56,10 +56,7 @@ export function useShownRun(
   const stage = useStableCallback((next: Workspace) => {
     const position = getLecturePosition(workspace)
     if (position) setLecturePosition(position, next)
-    useUiStore.setState(({ selection }) => ({
-      menu: null,
-      selection: selection?.kind === 'node' ? selection : null,
-    }))
+    clearRunSelection()
     // Every run of someone else's program stays marked as untrusted.
     setWorkspace(
       attachEditingContext(

@@ -13,7 +13,7 @@ import { readPagePath } from '#ui/browser/page-url.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { closeInspector } from '#ui/state/actions/inspector.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { useOpenRun } from '#features/practice/figure/useOpenRun.ts'
 import { findDraft, getDraftId, saveDraft } from './draft-store.ts'
@@ -62,7 +62,7 @@ export function ExecutionControl({ question, execution, answer, isChecked, onCha
     })
   const watch = (played: readonly Step[]) => {
     // On a phone, the queue would still cover the graph.
-    useUiStore.setState({ isInspectorOpen: false })
+    closeInspector()
     openRun(toExecutionScenario(task, played), BACK_LABEL)
   }
   const renderWatchButton = (label: string, played: readonly Step[]) => (

@@ -3,7 +3,7 @@ import { getNodeName } from '#view-model/scene/text/format.ts'
 import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
 import { useAreaSize, type AreaSize } from '#ui/hooks/useAreaSize.ts'
-import { getDefaultTab } from '#ui/state/actions/inspector.ts'
+import { getDefaultTab, closeInspector, followInPseudocode } from '#ui/state/actions/inspector.ts'
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
 import { Select } from '#ui/components/Select.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -92,7 +92,7 @@ function CloseButton() {
   const close = () => {
     const { exploring, openTab } = useUiStore.getState()
     if (exploring) openTab('explore')
-    else useUiStore.setState({ tab: isQueueTab ? 'queue' : getDefaultTab(player), isInspectorOpen: false })
+    else closeInspector(isQueueTab ? 'queue' : getDefaultTab(player))
   }
 
   return (
@@ -114,7 +114,7 @@ function SimulatedNode({ summary, area }: { summary: InspectorNodeSummary; area:
   return (
     <NodeStatechart node={id} area={area}>
       {hasPseudocode && (
-        <Button variant="link" onClick={() => useUiStore.setState({ tab: 'algorithm', pseudocodeNode: id })}>
+        <Button variant="link" onClick={() => followInPseudocode(id)}>
           {`Follow ${name} in the pseudocode`}
         </Button>
       )}

@@ -1,6 +1,7 @@
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
 import { getApplicablePausePoints, getReachedPausePoints, getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { presentSlides } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
 import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
@@ -95,7 +96,7 @@ export function presentFromStart(workspace: Workspace): void {
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
 
   if (isPresentedAlone(workspace)) presentOpenRun(workspace)
-  useUiStore.setState({ isPresenting: true, isInspectorOpen: false, toast: null })
+  presentSlides()
 }
 
 /** Presents the original run if the user has gone back to it from the edited run that they presented alone. */

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react'
 import { createDrop } from '#view-model/drag/faults.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
+import { setHasArrows } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useOffers, usePlayer } from '#ui/state/usePlayer.ts'
 import { FaultHandles, type Handle } from '../../drag/FaultHandles.tsx'
@@ -36,8 +37,8 @@ function EditableLayer({ model, preview, coords, size, handles }: FaultLayerProp
   const hasArrows = size === 'main' && getArrowsInView(getShown()).some(({ arrow }) => createDrop(arrow))
   useEffect(() => {
     if (!hasArrows) return undefined
-    useUiStore.setState({ hasArrows })
-    return () => useUiStore.setState({ hasArrows: false })
+    setHasArrows(hasArrows)
+    return () => setHasArrows(false)
   }, [hasArrows])
 
   return (
