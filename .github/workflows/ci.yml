@@ -30,10 +30,11 @@ jobs:
           - browser --shard=1/3
           - browser --shard=2/3
           - browser --shard=3/3
-        include:
-          - { os: ubuntu-latest, node: 20 }
-          - { os: macos-latest, node: 22 }
-          - { os: windows-latest, node: 22 }
+        # Linux tests the oldest supported version, and the one that builds the releases.
+        node: [20, 24]
+        exclude:
+          - { os: macos-latest, node: 20 }
+          - { os: windows-latest, node: 20 }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
