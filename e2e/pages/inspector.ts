@@ -58,7 +58,7 @@ export const stateTable = (page: Page, title?: string | RegExp): Locator =>
 /** Shows or hides the state table beside the figure, and leaves the State tab, which has the same table. */
 export async function toggleTableBesideFigure(page: Page): Promise<void> {
   await openTab(page, 'State')
-  await inspector(page).getByRole('checkbox', { name: 'Show beside the figure' }).click()
+  await inspector(page).getByRole('checkbox', { name: 'Table beside the figure' }).click()
   await openTab(page, 'Guarantees')
   await tab(page, 'Guarantees').blur()
 }

@@ -18,11 +18,11 @@ export function StateTab() {
     <>
       <div className="-mt-2 flex flex-wrap items-center justify-between gap-x-2">
         <Button variant="link" className="px-0! text-14" onClick={showStatechart}>
-          Statechart
+          Open statechart
         </Button>
         {fitsBesideFigure && (
           <Checkbox checked={isOpen} onChange={setStateTableOpen}>
-            Show beside the figure
+            Table beside the figure
           </Checkbox>
         )}
       </div>

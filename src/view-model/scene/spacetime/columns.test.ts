@@ -4,6 +4,7 @@ import { loadScenario } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { buildTestDiagram, buildTestTimeline } from '../testing/diagram-fixtures.ts'
 import { SpaceTimeDiagramModel } from './diagram-model.ts'
+import { getTimeX } from './coordinates.ts'
 
 async function simulate(id: string, patch: Partial<Scenario> = {}) {
   const scenario = await loadScenario(id)
@@ -41,4 +42,24 @@ test('under manual delivery, a timeout and the next arrival at its node have the
   ] as const
   const { columns } = buildTestDiagram(await simulate('paxos', { network: { manual: true }, workload: [], script }))
   expect(columns.stopAt('n1', 80_000)?.column).toBeGreaterThan(columns.stopAt('n1', 70_000)?.column ?? Infinity)
+})
+
+test('a partition starts to the right of an earlier crash in its column', async () => {
+  const script = [
+    { atMs: 48, do: 'crash', node: 'n1' },
+    { atMs: 53, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
+  ] as const
+  const { columns } = buildTestDiagram(await simulate('paxos', { script }))
+  const coords = {
+    columns,
+    scale: 150,
+    left: 0,
+    right: 900,
+    height: 300,
+    repeatLabelX: 0,
+    lanes: [],
+    laneSpacing: 0,
+    firstLaneY: 0,
+  }
+  expect(getTimeX(coords, 53_000)).toBeGreaterThan(getTimeX(coords, 48_000, 'n1'))
 })

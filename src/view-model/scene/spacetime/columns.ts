@@ -66,6 +66,8 @@ interface PartitionEdge {
   readonly isAfterSteps: boolean
   /** How far into its column it is, if the user has put it there. */
   readonly progress?: number
+  /** How far into its column the earlier faults are. */
+  readonly earlierProgress?: number
 }
 
 export interface ColumnOptions {
@@ -250,7 +252,12 @@ export class ColumnLayout {
     const index = this.findColumnForNow(at)
     const isUsed = this.reach(index, at).at < at
     this.floor = isUsed ? index + 1 : index
-    this.edges.set(at, { column: index, isAfterSteps: isUsed })
+    this.edges.set(at, { column: index, isAfterSteps: isUsed, earlierProgress: this.getLatestProgress(index) })
+  }
+
+  private getLatestProgress(column: number): number {
+    const lastStops = [...this.stopsByLane.values()].map((stops) => stops.at(-1))
+    return Math.max(0, ...lastStops.map((stop) => (stop?.column === column ? stop.progress : 0)))
   }
 
   /** Returns how far the newest column's messages have traveled, within limits that keep a symbol off both edges. */

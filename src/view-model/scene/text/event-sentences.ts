@@ -88,7 +88,9 @@ const formatMs = (ms: number) => (ms >= 1000 ? `${Number((ms / 1000).toFixed(2))
 /** Fills the placeholders of a protocol's explanation, such as `{node}`. One without a value stays visible. */
 export function fillNoteTemplate(template: string, event: TraceEventOf<'note'>): string {
   return template.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => {
-    const value = key === 'node' ? event.node : event.values[key]
+    if (key === 'node') return formatOpValue(event.node)
+
+    const value = Object.hasOwn(event.values, key) ? event.values[key] : undefined
     return value === undefined ? placeholder : formatOpValue(value)
   })
 }
@@ -162,7 +164,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
       return `A message from ${name(event.messageId.from)} to ${name(event.messageId.to)} waits on its link.`
     case 'timer': {
       const timer = getIdLabel(plan.protocol, 'timers', event.name)
-      return `${name(event.node)}’s ${timer} timer ${event.forced ? 'is triggered manually' : 'fires'}.`
+      return `${name(event.node)}’s ${timer} timer ${event.forced ? 'is forced to fire' : 'fires'}.`
     }
     case 'call':
       return narrateRequest(name(event.node), event.op, event.operator, plan)
@@ -208,7 +210,8 @@ function narrateMessage(
   if (event.kind === 'deliver') return `${to} receives ${message} from ${from}.`
   switch (event.why) {
     case 'blocked':
-      return `A network fault blocks ${message} from ${from} to ${to}. ${from} is not notified.`
+      // The fault may be over by the time at which the figure shows the loss.
+      return `A network fault has blocked ${message} from ${from} to ${to}. ${from} is not notified.`
     case 'lost':
       return `${message} from ${from} to ${to} is lost at random.`
     case 'refused':

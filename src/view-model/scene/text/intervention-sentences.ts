@@ -63,7 +63,7 @@ export function narrateIntervention(
       return `${node}’s clock now runs ${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}.`
     }
     case 'timeout':
-      return `${node}’s ${getIdLabel(plan.protocol, 'timers', intervention.timer)} timer is triggered manually.`
+      return `${node}’s ${getIdLabel(plan.protocol, 'timers', intervention.timer)} timer is forced to fire.`
     case 'byzantine':
       return `${node} is Byzantine. Its strategy is now “${getByzantineStrategyLabel(intervention.strategy, plan)}”.`
     case 'send': {

@@ -41,7 +41,7 @@ const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: st
   },
   cut: {
     task: 'Partition the network.',
-    detail: 'Select a point between two nodes’ lines. The partition starts there, and you can drag both of its ends.',
+    detail: 'Select a point between two nodes’ lines. To cut one link or one direction, use Links in a node’s menu.',
   },
   kill: {
     task: 'Select a point on a server’s line to kill it.',

@@ -35,16 +35,19 @@ export function buildResultCaption(
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
 
-  const earlier = `Earlier, at ${formatTime(result.since, player.run().plan)}.`
+  const time = formatTime(result.since, player.run().plan)
   if (hasMovedOn(player, result, answer)) {
     if (isPending) return narrate(player, heading)
     const text = getResultName(result, player) ? result.text : result.sentence
-    return { ...narrate(player, heading, join(earlier, text)), result: { kind: result.kind, line: 'detail' } }
+    return {
+      ...narrate(player, heading, `Earlier, at ${time}. ${text}`),
+      result: { kind: result.kind, line: 'detail' },
+    }
   }
   if (isPending) return toPending(heading, result.text, limit?.text)
 
   const withLimit = { ...result, remarks: result.remarks.concat(limit ?? []) }
-  return toCaption(player, withLimit, join(isPast(player, result) && earlier, heading))
+  return toCaption(player, withLimit, join(heading, isPast(player, result) && `Earlier result, at ${time}.`))
 }
 
 /** Keeps the result of a dragged fault's previous place, so that the text holds still until the new one is known. */

@@ -5,7 +5,7 @@ import { Prose } from '#ui/components/Prose.tsx'
 import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
 import { usePlayerState } from '#ui/state/usePlayer.ts'
 import { chooseStep, closeWhy, getShownStep, type Why } from '#ui/state/why.ts'
-import { isSpoiler, UNSAFE_KINDS, type Result } from '#view-model/results/result.ts'
+import { isSpoiler, UNSAFE_KINDS, type Remark, type Result } from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { getResultName, getShownRemarks } from '../result/headline.ts'
 import { QuestionPrompt } from '../result/Prompts.tsx'
@@ -58,10 +58,11 @@ export function WhyPanel({ why }: { why: Why }) {
 const describeSubject = (result: Result, player: Player): string =>
   `${getResultName(result, player) ?? 'Result'} at ${formatTime(result.since, player.run().plan)}`
 
-/** The steps already name the faults that a result needs. */
+/** Leaves out what the steps already say, which includes the faults that a result needs. */
 function listRemarks({ player, result, steps }: Why): readonly string[] {
   const remarks = result ? getShownRemarks(result, player) : []
-  return remarks.filter(({ kind }) => kind !== 'blame' || steps.length === 0).map(({ text }) => text)
+  const isTold = ({ kind, text }: Remark) => steps.some((step) => kind === 'blame' || step.text === text)
+  return remarks.filter((remark) => !isTold(remark)).map(({ text }) => text)
 }
 
 function formatWhy(why: Why): string {
