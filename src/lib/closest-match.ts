@@ -1,9 +1,13 @@
 /** Returns the name most similar to `text`, ignoring case, or undefined if none is close enough. */
 export function findClosestMatch(text: string, names: readonly string[]): string | undefined {
   const query = text.toLowerCase()
+  const maxDistance = Math.max(1, Math.floor(query.length / 3))
+
+  // The lengths rule out most names, which keeps a very long text from taking seconds.
   const [best] = names
+    .filter((name) => Math.abs(name.length - text.length) <= maxDistance)
     .map((name) => ({ name, distance: editDistance(query, name.toLowerCase()) }))
-    .filter((candidate) => candidate.distance <= Math.max(1, Math.floor(query.length / 3)))
+    .filter((candidate) => candidate.distance <= maxDistance)
     .toSorted((a, b) => a.distance - b.distance)
   return best?.name
 }

@@ -152,7 +152,8 @@ export interface HeadlessRunResult extends RunVerdictsAndMetrics {
   /** The value so far of each duration metric that was unfinished when the run ended, by metric id. */
   readonly censored: Readonly<Record<string, number>>
   /** The ids of the checks and metrics that do not apply to this run, such as those of another algorithm. */
-  readonly inapplicableIds: readonly string[]
+  readonly inapplicableChecks: readonly string[]
+  readonly inapplicableMetrics: readonly string[]
   /** The number of simulation steps. */
   readonly events: number
   readonly checksum: string
@@ -168,8 +169,8 @@ export const isVerdictListed = ({ check, isVacuous }: Verdict, { expect }: Pick<
   !isVacuous || expect.some((expectation) => 'check' in expectation && expectation.check === check)
 
 /** Returns the verdicts that the Guarantees tab shows at the end of the same run. */
-export const getListedVerdicts = ({ verdicts, inapplicableIds, plan }: HeadlessRunResult): readonly Verdict[] =>
-  verdicts.filter((verdict) => !inapplicableIds.includes(verdict.check) && isVerdictListed(verdict, plan.scenario))
+export const getListedVerdicts = ({ verdicts, inapplicableChecks, plan }: HeadlessRunResult): readonly Verdict[] =>
+  verdicts.filter((verdict) => !inapplicableChecks.includes(verdict.check) && isVerdictListed(verdict, plan.scenario))
 
 /** Plans by scenario, so that a batch with many seeds validates its scenario only once. */
 const planCache = new WeakMap<Scenario, RunPlan>()
@@ -208,7 +209,8 @@ export function runScenarioHeadless(
     plan,
     world,
     censored: readCensoredMetrics(checkerSet, input),
-    inapplicableIds: findInapplicableIds(checkerSet, input),
+    inapplicableChecks: findInapplicableIds(checkerSet.checkers, input),
+    inapplicableMetrics: findInapplicableIds(checkerSet.metrics, input),
     events: simulation.steps,
     checksum: simulation.checksum(),
     expectationResults: checkRunExpectations(plan.scenario.expect, result),
@@ -222,8 +224,8 @@ export function assertChecksRan(verdicts: readonly Verdict[]): void {
   }
 }
 
-const findInapplicableIds = ({ checkers, metrics }: CheckersAndMetrics, input: CheckerInput): readonly string[] =>
-  [...checkers, ...metrics].filter(({ appliesTo }) => appliesTo?.(input) === false).map(({ id }) => id)
+const findInapplicableIds = (all: CheckersAndMetrics['checkers' | 'metrics'], input: CheckerInput): readonly string[] =>
+  all.filter(({ appliesTo }) => appliesTo?.(input) === false).map(({ id }) => id)
 
 /** The cost of a fix: a metric's value in the broken and the fixed run, or a description. */
 export type CostOfFix =

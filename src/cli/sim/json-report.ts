@@ -17,7 +17,7 @@ export function buildSimJsonReport(
   const { plan, world } = run
   const goals = plan.protocol.metrics.flatMap(({ id, title = id, goal }) => {
     const value = run.measures[id] ?? 0
-    return goal === undefined || run.inapplicableIds.includes(id)
+    return goal === undefined || run.inapplicableMetrics.includes(id)
       ? []
       : { measure: id, title, goal, value, isReached: value >= goal }
   })

@@ -29,7 +29,7 @@ export function formatSimTextReport(
 ): readonly string[] {
   const { scenario } = run.plan
   const { operations } = report
-  const applies = (id: string) => !run.inapplicableIds.includes(id)
+  const applies = (id: string) => !run.inapplicableMetrics.includes(id)
   const isInvariant = (check: string) => run.plan.protocol.invariants.some(({ id }) => id === check)
   const metrics = Object.entries(report.measures)
     .filter(([name]) => applies(name))

@@ -1,3 +1,5 @@
+import type { UserModule } from '#core/engine/program/source.ts'
+import type { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 
 /** A mistake in a user's module, or change of an algorithm. `line` counts from 1 in the user's text. */
@@ -37,4 +39,13 @@ export function attempt<Result>(compute: () => Result): Result | undefined {
   } catch {
     return undefined
   }
+}
+
+/** Places an error in the scenario that a module exports. */
+export function toScenarioCodeError(
+  { path, message }: ScenarioError,
+  module: Pick<UserModule, 'findLine'>,
+): CodeChangeError {
+  const keys = path.match(/[a-z]\w*/gi) ?? []
+  return new CodeChangeError(`In the scenario: ${message}.`, module.findLine(['scenario', ...keys]))
 }

@@ -62,7 +62,7 @@ export function toBatchRunOutcome(run: HeadlessRunResult): BatchRunOutcome {
   const { plan, checksum, verdicts, measures } = run
   const ids = Object.keys(measures)
   const censored = Object.entries(run.censored).map(([id, lowerBound]) => [ids.indexOf(id), lowerBound] as const)
-  const inapplicable = ids.flatMap((id, i) => (measures[id] !== null && run.inapplicableIds.includes(id) ? i : []))
+  const inapplicable = ids.flatMap((id, i) => (measures[id] !== null && run.inapplicableMetrics.includes(id) ? i : []))
   const listed = getListedVerdicts(run)
   const notGuaranteed = verdicts.flatMap(({ isNotGuaranteed }, i) => (isNotGuaranteed ? i : []))
   return {

@@ -42,7 +42,8 @@ const hasRows = (input: CheckerInput): boolean => getInserts(input).some(({ op }
 /** Finds reused ids and cross-user reads, using only the clients' requests and responses. */
 export const findRowIdAnomalies = memoizeWeak((input: CheckerInput): RowIdAnomalies => {
   const inserts = getInserts(input)
-  const answered = inserts.filter(({ outcome }) => outcome === 'ok').toSorted(byCompletion)
+  // A write to a single register takes no key either, but it gets none in its response.
+  const answered = inserts.filter(({ op, outcome }) => outcome === 'ok' && op.key !== undefined).toSorted(byCompletion)
   const owners = groupBy(answered, ({ op }) => op.key ?? '')
   const reused = [...owners].flatMap(([id, [first, second]]) => (first && second ? [{ id, first, second }] : []))
   const kindOf = createOpKindLookup(input.protocol)

@@ -42,6 +42,9 @@ export function encode(value, depth) {
 
   const isArray = Array.isArray(value)
   if (!isArray && !isPlainObject(value)) return ['invalid', `a ${value.constructor?.name}`]
+  // Its copy would behave differently: `every` and `map` skip the empty slots of `new Array(3)`.
+  if (isArray && Object.keys(value).length !== value.length)
+    return ['invalid', 'an array with empty slots or named properties. Fill it, as in `new Array(3).fill(null)`']
 
   const encoded = [isArray ? 'array' : 'object']
   if (isArray) for (const item of value) encoded.push(encode(item, depth + 1))

@@ -1,6 +1,6 @@
 /** The captions of a module. Each names a step's event, and what the server has changed and sent. */
 import type { EngineEffect, NodeStep, NoteParams, Protocol, SendMessageParams } from '#core/engine/protocol.ts'
-import { listChanges } from '#core/engine/protocol/changes.ts'
+import { listChanges, listChangedFields } from '#core/engine/protocol/changes.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { joinWithAnd } from '#lib/format-text.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
@@ -38,7 +38,7 @@ export function describeModuleStep(protocol: Protocol, step: NodeStep): NotePara
     if (effects.length === 0 && trigger.note !== 'stepOnStart') return describeIgnored(trigger, step)
   }
 
-  const predicates = joinWhatFits(changes, listSends(protocol, effects))
+  const predicates = joinWhatFits(changes, listSends(protocol, effects), () => listChangedFields(before, after))
   if (predicates === '') return undefined
 
   const significance = trigger.isRoutine && before.leaf === after.leaf ? 'routine' : 'significant'
@@ -78,13 +78,28 @@ function findCommonLabel(protocol: Protocol, [first, ...others]: readonly SendMe
   return areEqual ? protocol.label(first.message).text : ''
 }
 
-/** The first change and the messages matter most, because the figure shows them. */
-function joinWhatFits(changes: readonly string[], sends: readonly string[]): string {
-  const kept: string[] = []
-  for (const predicate of [...changes.slice(0, 1), ...sends, ...changes.slice(1)]) {
-    if (kept.length === 0 || joinWithAnd([...kept, predicate]).length <= MAX_PREDICATES_LENGTH) kept.push(predicate)
+/**
+ * The first change and the messages matter most, because the figure shows them. A change that is too long gets only its
+ * field's name. `listFields` returns the names for the last of `changes`, which may begin with the state.
+ */
+function joinWhatFits(
+  changes: readonly string[],
+  sends: readonly string[],
+  listFields: () => readonly string[],
+): string {
+  const kept = new Map<string, string>()
+  const fits = (text: string) =>
+    kept.size === 0 || joinWithAnd([...kept.values(), text]).length <= MAX_PREDICATES_LENGTH
+  const shorten = (predicate: string) => {
+    const field = changes.includes(predicate) && listFields().at(changes.indexOf(predicate) - changes.length)
+    return field ? `changes ${field}` : predicate
   }
 
-  const inOrder = [...changes, ...sends].filter((predicate) => kept.includes(predicate))
+  for (const predicate of [...changes.slice(0, 1), ...sends, ...changes.slice(1)]) {
+    const text = fits(predicate) ? predicate : shorten(predicate)
+    if (fits(text)) kept.set(predicate, text)
+  }
+
+  const inOrder = [...changes, ...sends].map((predicate) => kept.get(predicate)).filter((text) => text !== undefined)
   return truncate(joinWithAnd(inOrder), MAX_PREDICATES_LENGTH)
 }

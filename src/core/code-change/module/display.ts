@@ -6,9 +6,9 @@ import { describeModuleStep, stepTemplates } from './captions.ts'
 type Tint = NodeRoleDisplay['tint']
 
 /** Gives a module captions, and a look for each state. Its own notes and views take precedence. No run changes. */
-export function withDerivedDisplay(protocol: Protocol): Protocol {
+export function withDerivedDisplay(protocol: Protocol, { hasOwnView }: { hasOwnView: boolean }): Protocol {
   assertOwnNoteNames(protocol)
-  const tints = assignTints(protocol)
+  const tints = assignTints(protocol, hasOwnView)
 
   function view(node: NodeState): NodeRoleDisplay {
     const own = protocol.view(node)
@@ -32,13 +32,15 @@ function assertOwnNoteNames({ noteTemplates }: Protocol): void {
 
 const RIMS = ['dashed', 'thick', 'dotted', 'split', 'ticked'] as const
 
-/** The initial state stays plain. The last state is filled, because it is usually the goal. The others differ in their rims. */
-function assignTints({ roles }: Protocol): ReadonlyMap<StatechartLeaf['id'], Tint> {
+/**
+ * The initial state stays plain, and the others differ in their rims. The last state is filled, because it is usually the
+ * goal. A module with its own view may give that look to a `holder` instead.
+ */
+function assignTints({ roles }: Protocol, hasOwnView: boolean): ReadonlyMap<StatechartLeaf['id'], Tint> {
   const [servers] = Object.values(roles)
   const charts = servers?.machines.map((machine) => compileStatechart(machine)) ?? []
   const states = charts.flatMap(({ leaves }) => leaves).filter((leaf) => leaf !== charts[0]?.initial)
 
-  return new Map(
-    states.map(({ id }, index) => [id, index === states.length - 1 ? 'filled' : RIMS[index % RIMS.length]]),
-  )
+  const filled = hasOwnView ? undefined : states.at(-1)
+  return new Map(states.map((state, index) => [state.id, state === filled ? 'filled' : RIMS[index % RIMS.length]]))
 }

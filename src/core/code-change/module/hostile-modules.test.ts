@@ -4,7 +4,7 @@ import { withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { explore } from '#runtime/library/explore.ts'
 import { Run } from '#runtime/run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { runScenarioHeadless, getListedVerdicts } from '#runtime/verdicts.ts'
 import { CodeChangeError } from '../error.ts'
 
 const TEMPLATE = `import {
@@ -67,11 +67,14 @@ test.each<[Slot, string, RegExp]>([
   ['top', 'process.exit()', /process is not defined/],
   ['top', 'for (;;) {}', /took too long/],
   ['top', 'let leader', /state in fields/],
+  ['top', 'for (var seen = 0; false; );', /state in fields/],
+  ['top', 'const none = Object.freeze({}); const isNone = (a) => a === none', /Compare values/],
   ['top', 'export const scenario = { nodes: 1e6 }', /In the scenario: nodes/],
   ['top', "export const scenario = { protocol: 'paxos' }", /In the scenario: protocol/],
   ['spec', "settings: { wait: { kind: 'number', default: 'x' } }", /settings.wait/],
   ['spec', "settings: { wait: { kind: 'number', default: 5, min: 1, max: 1e99, label: '' } }", /wait.max/],
   ['spec', "messages: { ping: message('P', () => { for (;;) {} }), again: message('A') }", /In a label.*too long/],
+  ['member', 'acks = new Array(3)', /empty slots/],
   ['member', 'votes = new Set()', /but not a Set/],
   ['member', 'first = this.boot.disk.first', /In the fields of n1/],
   ['action', 'this.cuont = 1', /at n1.*no field or method `cuont`/],
@@ -155,6 +158,29 @@ test('an invariant that throws stops the run before that step', async () => {
   timeline.advanceTo(1e6)
 
   expect(timeline.codeError).toMatchObject({ line: getLine('option') })
+})
+
+test('a guarantee is listed even if an unused metric has its id', async () => {
+  const result = await run(fill('option', "invariants: [always('availability', 'A', ([n1]) => n1.context.count < 2)]"))
+  expect(getListedVerdicts(result)).toMatchObject([{ check: 'availability', holds: false }])
+})
+
+test('a write to a register is not taken for the insertion of a row', async () => {
+  const operations = `operations: [
+    { op: 'write', by: 'client', takes: ['value'], semantics: 'write' }, { op: 'read', by: 'client', semantics: 'read' }]`
+  const workload = `export const scenario = { nodes: 1, clients: 2, workload: [
+    { client: 'c1', op: 'write', value: 1, atMs: 0 }, { client: 'c2', op: 'write', value: 2, atMs: 100 },
+    { client: 'c1', op: 'read', atMs: 200 }] }`
+  const text = fill('option', operations)
+    .replace('// top', workload)
+    .replace(
+      '// member',
+      "reply({ from, message: { id } }) { this.send(from, { type: 'response', id, outcome: 'ok', value: 2 }) }",
+    )
+    .replace('on: {', "on: { request: { actions: 'reply' },")
+
+  const { measures } = await run(text)
+  expect(measures).toMatchObject({ idsOwnedTwice: 0, crossUserViews: 0 })
 })
 
 test('a module cannot pass for a built-in algorithm', async () => {

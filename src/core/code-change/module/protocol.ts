@@ -67,7 +67,7 @@ function buildProtocol(text: string, guest: Guest, outline: Outline): Protocol {
   const protocol = defineProtocol(spec as never, machines, options as never)
   assertOwnCheckIds(protocol)
 
-  return withDerivedDisplay({
+  const confined: Protocol = {
     ...protocol,
     ...getSafeDisplay(protocol),
     ...getSetupCheck(protocol),
@@ -82,7 +82,8 @@ function buildProtocol(text: string, guest: Guest, outline: Outline): Protocol {
       findLine: (keys) => outline.findLine(keys),
       computeViews: (node, sent) => computeViews(protocol, meter, node, sent),
     },
-  })
+  }
+  return withDerivedDisplay(confined, { hasOwnView: 'view' in options })
 }
 
 function readExports(guest: Guest) {

@@ -6,7 +6,7 @@ import { withoutNarration } from '#core/engine/scenario/fields.ts'
 import { createScenario } from '#core/engine/scenario/own-protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
-import { CodeChangeError } from '../error.ts'
+import { toScenarioCodeError } from '../error.ts'
 
 const MODULE_SANDBOX = 'custom'
 
@@ -46,10 +46,7 @@ export function createModuleScenario(protocol: Protocol): Scenario {
     createRunPlan(scenario, protocol)
     return scenario
   } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error
-
-    const keys = error.path.match(/[a-z]\w*/gi) ?? []
-    throw new CodeChangeError(`In the scenario: ${error.message}.`, findLine(['scenario', ...keys]))
+    throw error instanceof ScenarioError ? toScenarioCodeError(error, { findLine }) : error
   }
 }
 

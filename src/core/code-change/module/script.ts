@@ -4,7 +4,7 @@ import { findClosestMatch } from '#lib/closest-match.ts'
 import { CodeChangeError } from '../error.ts'
 import { refuse } from '../parts.ts'
 import { watchClosures } from './closures.ts'
-import { listBoundNames, toName, type Outline } from './outline.ts'
+import { listBoundNames, toName, type Outline, listChildren } from './outline.ts'
 
 /** The members of `library` in `in-guest/library.js`. */
 const IMPORTS = ['always', 'defineProtocol', 'defineSpec', 'eventually', 'message', 'ProtocolNode', 'setup']
@@ -18,6 +18,7 @@ export function toScript(text: string, { body }: Program, outline: Outline): str
   if (foreign) refuse(foreign.node, ONLY_LIBRARY)
   assertComparesValues(body, outline)
   assertNoPrivateFields(outline)
+  assertNoHoistedVariables(body)
 
   const imports = body.flatMap((node) => (node.type === 'ImportDeclaration' ? bindImports(node) : []))
   const constants = body.flatMap(listDeclaredNames)
@@ -44,6 +45,16 @@ function assertNoPrivateFields({ places }: Outline): void {
   if (field) refuse(field.node, 'A private field is not supported here. Remove the `#` from its name.')
 }
 
+/** A `var` in a block or a loop belongs to the whole module, and its value would be reset after every call. */
+function assertNoHoistedVariables(body: readonly AnyNode[]): void {
+  const pending = [...body]
+  for (const node of pending) {
+    if (node.type === 'VariableDeclaration' && node.kind === 'var')
+      refuse(node, 'Outside a class, write `const` instead of `var`. Keep a server’s state in fields.')
+    if (!node.type.includes('Function')) for (const child of listChildren(node)) pending.push(child)
+  }
+}
+
 /** A field or a message holds a copy of a constant object, so `===` would never find the two equal. */
 function assertComparesValues(body: readonly AnyNode[], { places }: Outline): void {
   const objects = new Set(body.flatMap(listObjectConstants))
@@ -60,9 +71,14 @@ function listObjectConstants(node: AnyNode | null | undefined): readonly string[
   if (node?.type === 'ExportNamedDeclaration') return listObjectConstants(node.declaration)
   if (node?.type !== 'VariableDeclaration') return []
 
-  return node.declarations
-    .filter(({ init }) => init?.type === 'ObjectExpression' || init?.type === 'ArrayExpression')
-    .flatMap(({ id }) => toName(id) ?? [])
+  return node.declarations.filter(({ init }) => isObjectLiteral(init)).flatMap(({ id }) => toName(id) ?? [])
+}
+
+function isObjectLiteral(node: AnyNode | null | undefined): boolean {
+  if (node?.type !== 'CallExpression') return node?.type === 'ObjectExpression' || node?.type === 'ArrayExpression'
+
+  const isFreeze = node.callee.type === 'MemberExpression' && toName(node.callee.property) === 'freeze'
+  return isFreeze && isObjectLiteral(node.arguments[0])
 }
 
 const bindImports = ({ specifiers }: ImportDeclaration): readonly string[] =>

@@ -14,13 +14,22 @@ export function listChanges(before: NodeState, after: NodeState): readonly strin
   return [...entered, ...compareFields(getFields(before), getFields(after))]
 }
 
+/** Returns the names of the fields that a step has changed, in the order of `listChanges`. */
+export function listChangedFields(before: NodeState, after: NodeState): readonly string[] {
+  const [old, current] = [getFields(before), getFields(after)]
+  const names = new Set([...current.keys(), ...old.keys()])
+  return [...names].filter((name) => !isSame(old.get(name), current.get(name)))
+}
+
+const isSame = (a: unknown, b: unknown): boolean => Object.is(a, b) || isSameJsonValue(a, b)
+
 function compareFields(before: ReadonlyMap<string, unknown>, after: ReadonlyMap<string, unknown>): readonly string[] {
   const names = new Set([...after.keys(), ...before.keys()])
   return [...names].flatMap((name) => describeChange(name, before.get(name), after.get(name)) ?? [])
 }
 
 function describeChange(name: string, before: unknown, after: unknown): string | undefined {
-  if (Object.is(before, after) || isSameJsonValue(before, after)) return undefined
+  if (isSame(before, after)) return undefined
   if (after === undefined) return `clears ${name}`
 
   const part = describeChangedItem(name, before, after) ?? describeChangedProperty(name, before, after)

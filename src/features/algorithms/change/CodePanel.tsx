@@ -18,7 +18,7 @@ import { foldingExtension, foldOtherFunctions } from './folding.ts'
 import { ModuleBar } from './ModuleBar.tsx'
 import { toCodeProblem, useCheckError, useRejectedCode, useRunProblem, type CodeProblem } from './problem.ts'
 import { searchExtension } from './search.ts'
-import { getCodeId, getDraftItem } from './storage.ts'
+import { getCodeId, getDraftItem, moveDraft } from './storage.ts'
 import './change.css'
 
 interface Code {
@@ -96,8 +96,7 @@ function Editor({ code }: { code: Code }) {
     if (!isDraft) return
     try {
       await applyCode(workspace, text)
-      const draft = getDraftItem(id)
-      if (draft.read() === text) draft.write(undefined)
+      moveDraft(id, getCodeId(workspace.player.run().plan.scenario), text)
     } catch (error) {
       if (isAbortError(error)) return
       useRejectedCode.setState({ text, problem: toCodeProblem(error, workspace.player.run().plan) })

@@ -20,7 +20,7 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { findOwnRun } from '#features/simulator/explore/witness-runs.ts'
 import { askForConsent } from './consent.tsx'
-import { toCodeProblem } from './problem.ts'
+import { toCodeProblem, assertShareable } from './problem.ts'
 import { approveCode, getCodeId, rememberAppliedCode } from './storage.ts'
 
 const isRuleSwitch = (entry: Intervention): boolean => entry.do === 'set' && entry.rule !== undefined
@@ -37,7 +37,10 @@ async function simulateWithCode(plan: RunPlan, text: string): Promise<Run> {
   approveCode(getCodeId(scenario))
 
   const authored = await withCode(withAllRulesOn(plan.authored), text)
-  const run = createTimeSlicedRun(scenario, await loadProtocolFor(scenario), authored, plan.budget)
+  const protocol = await loadProtocolFor(scenario)
+  assertShareable(scenario, protocol)
+
+  const run = createTimeSlicedRun(scenario, protocol, authored, plan.budget)
   await simulateRunWithProgress(run)
   if (run.timeline.codeError) throw run.timeline.codeError
   return run

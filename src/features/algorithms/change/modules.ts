@@ -1,4 +1,5 @@
 import { withModule } from '#content/changeable-registry.ts'
+import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { starters } from '#content/starters.ts'
 import { MODULE_ID } from '#core/engine/program/source.ts'
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
@@ -7,7 +8,7 @@ import type { Workspace } from '#ui/state/workspace.ts'
 import { openSandbox } from '#features/algorithms/sandbox/workspaces.ts'
 import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
 import { askForConsent } from './consent.tsx'
-import { toCodeProblem, useRejectedCode } from './problem.ts'
+import { toCodeProblem, useRejectedCode, assertShareable } from './problem.ts'
 import { approveCode, getCodeId, getDraftItem, listAppliedCode, NOT_RUNNING, rememberAppliedCode } from './storage.ts'
 
 /** Opens the page `/write/`: the starter `slug`, or else the user's latest module, or else the first starter. */
@@ -35,8 +36,10 @@ export async function openModule(text: string, name: string): Promise<Workspace>
   const workspace = await runModule(text).catch((error: unknown) => {
     useRejectedCode.setState({ text, problem: toCodeProblem(error) })
 
-    const module = createEmptyModule(`${name.slice(0, 40)} ${NOT_RUNNING}`)
-    getDraftItem(getCodeId({ protocol: MODULE_ID, module })).write(text)
+    // Each text gets a stand-in of its own, so that a file with the same name replaces no edits.
+    const module = createEmptyModule(`${name.slice(0, 40)} ${NOT_RUNNING}`, getModuleId(text))
+    const draft = getDraftItem(getModuleId(module))
+    draft.write(draft.read() ?? text)
     return runModule(module)
   })
 
@@ -47,6 +50,7 @@ export async function openModule(text: string, name: string): Promise<Workspace>
 async function runModule(text: string): Promise<Workspace> {
   const scenario = await withModule(text)
   approveCode(getCodeId(scenario))
+  assertShareable(scenario, await loadProtocolFor(scenario))
   const workspace = await openSandbox(scenario)
 
   closeExplore()
@@ -54,7 +58,10 @@ async function runModule(text: string): Promise<Workspace> {
   return workspace
 }
 
-const createEmptyModule = (title: string): string => `\
+const getModuleId = (module: string): string => getCodeId({ protocol: MODULE_ID, module })
+
+const createEmptyModule = (title: string, replacedId: string): string => `\
+// This module stands in for one that does not load (${replacedId}).
 import { defineProtocol, defineSpec, ProtocolNode, setup } from 'faultline'
 
 const spec = defineSpec({ messages: {} })

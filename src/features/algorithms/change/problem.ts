@@ -1,10 +1,13 @@
 import { create } from 'zustand'
+import { toScenarioCodeError } from '#core/code-change/error.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
+import { verdictsAt, assertKnownCheckIds } from '#runtime/verdicts.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 
@@ -19,6 +22,16 @@ export function toCodeProblem(error: unknown, plan?: RunPlan): CodeProblem {
 
   const { line } = error as { readonly line?: number }
   return { message: plan ? withNodeDisplayNames(error.message, plan) : error.message, line }
+}
+
+/** Throws a `CodeChangeError` if a module's scenario names an unknown check. Its link would not open. */
+export function assertShareable(scenario: Scenario, protocol: Protocol): void {
+  if (!protocol.module) return
+  try {
+    assertKnownCheckIds(scenario, protocol)
+  } catch (error) {
+    throw error instanceof ScenarioError ? toScenarioCodeError(error, protocol.module) : error
+  }
 }
 
 /** The latest text that could not be applied or opened, and the reason. */

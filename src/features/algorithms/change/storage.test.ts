@@ -2,7 +2,15 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { MODULE_ID } from '#core/engine/program/source.ts'
 import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
-import { getCodeId, listAppliedCode, rememberAppliedCode, approveCode, isCodeApproved } from './storage.ts'
+import {
+  getCodeId,
+  listAppliedCode,
+  rememberAppliedCode,
+  approveCode,
+  isCodeApproved,
+  getDraftItem,
+  moveDraft,
+} from './storage.ts'
 
 const cluster = await loadScenario('token-ring')
 const toScenario = (module: string, title = 'Ring') => ({ ...cluster, protocol: MODULE_ID, module, title })
@@ -10,7 +18,11 @@ const listTexts = () => listAppliedCode(MODULE_ID).map(({ module }) => module)
 
 beforeEach(() => {
   const items = new Map<string, string>()
-  vi.stubGlobal('localStorage', { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items) })
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+    removeItem: items.delete.bind(items),
+  })
   return () => vi.unstubAllGlobals()
 })
 
@@ -41,4 +53,13 @@ it('asks again for other code in the same method', () => {
 
   expect(isCodeApproved(change('persist() {}'))).toBe(true)
   expect(isCodeApproved(change('persist() { while (true); }'))).toBe(false)
+})
+
+it('keeps the text that was typed while the code was being applied', () => {
+  getDraftItem('old').write('applied, and more')
+
+  moveDraft('old', 'new', 'applied')
+
+  expect(getDraftItem('new').read()).toBe('applied, and more')
+  expect(getDraftItem('old').read()).toBeNull()
 })

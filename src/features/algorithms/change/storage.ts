@@ -34,6 +34,13 @@ export function approveCode(codeId: string): void {
 export const getDraftItem = (codeId: string) =>
   workStorageItem('localStorage', `faultline.code-draft.${codeId}`, 'text')
 
+/** Ends the draft that was applied as the code `toId`. Text that the user has typed since then stays in the editor. */
+export function moveDraft(fromId: string, toId: string, appliedText: string): void {
+  const typed = getDraftItem(fromId).read()
+  getDraftItem(fromId).write(undefined)
+  if (typed && typed !== appliedText) getDraftItem(toId).write(typed)
+}
+
 const MAX_APPLIED_CODES = 20
 
 const storedFields = ['title', 'protocol', 'codeChange', 'module'] as const

@@ -20,6 +20,8 @@ import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { removeUnusedNodes, setServerCount } from '#features/simulator/setup/edits/nodes.ts'
 import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
 import { openSandboxFromUrl, preloadAlgorithmSandbox } from './route.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
 export async function openSandboxOnSetupTab(): Promise<Workspace> {
@@ -37,7 +39,12 @@ export async function openSandbox(origin: Scenario, scenario = origin): Promise<
   const isPreset = !offers(protocol, 'ownCode')
   if (isPreset && hasSameJsonText(scenario, await loadScenario(slug))) return openSandboxFromUrl(slug)
 
-  const player = createPlayer({ run: createTimeSlicedRun(scenario, protocol), at: getOpeningTime(scenario) })
+  const run = createTimeSlicedRun(scenario, protocol)
+  const at = getOpeningTime(scenario)
+  // A user's code may need more than one time slice to reach even the opening.
+  await runTimeSliced(() => Boolean(simulateToTime(run.timeline, at)))
+
+  const player = createPlayer({ run, at })
   player.play()
 
   const { codeChange } = scenario
