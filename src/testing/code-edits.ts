@@ -118,6 +118,15 @@ const editsByProtocol: Readonly<Record<string, readonly Edit[]>> = {
       'acceptValue(slot, ballot, value) {\n',
       '$&if (getEntry(this.log, slot)?.value.id === value.id) return\n',
     ]),
+    unsafe('accept-keeps-promise', [
+      'this.followBallot(ballot)\n    this.acceptValue',
+      'this.startElectionTimer()\n    this.acceptValue',
+    ]),
+    unsafe('stale-acceptance', ['if (message.ballot !== this.promised) return false', '']),
+    unsafe('stale-promise', ['message.ballot === this.promised && message.from', 'message.from']),
+    unsafe('repeated-promise', [' && this.promises.every((other) => other.from !== from)', '']),
+    unsafe('repeated-acceptance', [' && !acceptedBy.includes(from)', '']),
+    unsafe('shared-ballots', ['position + round * members.length', 'highestKnown + 1']),
     safe('one-slot-at-a-time', ['return this.config.alpha', 'return 1']),
   ],
   'two-phase-commit': [
@@ -133,6 +142,10 @@ const editsByProtocol: Readonly<Record<string, readonly Edit[]>> = {
     unsafe('payer-keeps-the-money', [
       'isCommit ? this.disk.balance + change',
       'isCommit && change > 0 ? this.disk.balance + change',
+    ]),
+    unsafe('unlogged-abort-for-a-peer', [
+      "if (!outcome) this.logOutcome(txn, 0, false)\n    this.send(from, { type: 'verdict'",
+      "this.send(from, { type: 'verdict'",
     ]),
     safe('ask-the-other-banks', ['return this.config.askOthers', 'return true']),
   ],

@@ -78,6 +78,62 @@ const gapInLog: KnownRun = {
   endMs: 160,
 }
 
+/** n2 accepts x = 2 without having seen its Prepare, and then gets an Accept from the old leader. */
+const acceptWithoutPrepare: KnownRun = {
+  size: 5,
+  knobs,
+  script: [
+    partition(25, ['n1'], ['n2'], ['n3', 'n4', 'n5']),
+    startElection(30, 'n3'),
+    write(50, 'c2', 'n3', 2),
+    partition(55, ['n1'], ['n2', 'n3', 'n4'], ['n5']),
+    write(80, 'c1', 'n1', 1),
+    partition(85, ['n1', 'n2'], ['n3', 'n4'], ['n5']),
+    partition(115, ['n1', 'n2', 'n5'], ['n3', 'n4']),
+    startElection(120, 'n5'),
+  ],
+  endMs: 190,
+}
+
+/** n2's acceptance of x = 1 reaches n1 only in a later ballot, in which n1 proposes x = 2 for the same slot. */
+const lateAcceptance: KnownRun = {
+  size: 5,
+  knobs,
+  script: [
+    write(20, 'c1', 'n1', 1),
+    partition(25, ['n1', 'n2'], ['n3', 'n4', 'n5']),
+    startElection(30, 'n3'),
+    { atMs: 35, do: 'hold', from: 'n2', to: 'n1', type: 'accepted', forMs: 65 },
+    write(50, 'c2', 'n3', 2),
+    partition(55, ['n1', 'n2'], ['n3'], ['n4', 'n5']),
+    { atMs: 62, do: 'crash', node: 'n1' },
+    { atMs: 64, do: 'restart', node: 'n1' },
+    partition(75, ['n1', 'n2', 'n3', 'n4'], ['n5']),
+    { atMs: 76, do: 'cut', from: 'n1', to: 'n2', oneWay: true },
+    startElection(80, 'n1'),
+    { atMs: 101, do: 'cut', from: 'n1', to: 'n4' },
+    partition(130, ['n1', 'n3'], ['n2', 'n4', 'n5']),
+    startElection(135, 'n4'),
+  ],
+  endMs: 200,
+}
+
+/** n2's promise for n3's first ballot arrives during its second one. In between, n2 has accepted x = 1. */
+const latePromise: KnownRun = {
+  size: 3,
+  knobs,
+  script: [
+    { atMs: 25, do: 'cut', from: 'n1', to: 'n3' },
+    startElection(30, 'n3'),
+    write(35, 'c1', 'n1', 1),
+    { atMs: 35, do: 'hold', from: 'n2', to: 'n3', type: 'promise', forMs: 100 },
+    startElection(70, 'n1'),
+    startElection(135, 'n3'),
+    write(141, 'c2', 'n3', 2),
+  ],
+  endMs: 200,
+}
+
 export const knownRuns: readonly KnownRun[] = [
   twoLeaders,
   outdatedLeader,
@@ -86,4 +142,7 @@ export const knownRuns: readonly KnownRun[] = [
   twoReportedValues('n1'),
   twoReportedValues('n2'),
   leaderInMinority(['n1', 'n2'], ['n3', 'n4', 'n5']),
+  acceptWithoutPrepare,
+  lateAcceptance,
+  latePromise,
 ]

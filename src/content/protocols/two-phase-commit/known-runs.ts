@@ -40,4 +40,12 @@ const delayedYes: KnownRun = {
   endMs: 160,
 }
 
-export const knownRuns: readonly KnownRun[] = [delayedNo, delayedYes]
+/** With cooperative termination, n2 asks n3 for the decision before n3 has received its Prepare. */
+const inquiryBeforePrepare: KnownRun = {
+  size: 3,
+  knobs: { ...knobs, voteTimeoutMs: 200, askOthers: true },
+  script: [{ atMs: 0, do: 'hold', from: 'n1', to: 'n3', type: 'prepare', forMs: 130 }, transfer(0, 100)],
+  endMs: 240,
+}
+
+export const knownRuns: readonly KnownRun[] = [delayedNo, delayedYes, inquiryBeforePrepare]

@@ -4,6 +4,7 @@ import { offers } from '#core/engine/capabilities.ts'
 import { withAutomaticDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
+import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
 import type { Bounds } from '#core/engine/protocol/exploration.ts'
 import { ignoreScenarioError, ScenarioError } from '#core/engine/scenario/errors.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
@@ -119,7 +120,18 @@ async function loadRuns({ scenario, servers }: InquiryRequest, protocol: Protoco
   // Some flaws show only with the settings of a known run, such as one entry for each message.
   const withOtherKnobs = uniqueBy([scenario, ...knownRuns], ({ knobs }) => JSON.stringify(knobs)).slice(1)
   const setups = withOtherKnobs.length === 0 ? clusters : withOtherKnobs.flatMap((run) => [...clusters, run])
-  return { knownRuns, setups: setups.map((run) => toSetup(run, protocol)) }
+  const withOptions = offers(protocol, 'original')
+    ? listSwitchedOptions(clusters[0] ?? scenario, protocol).filter(fits)
+    : []
+  return { knownRuns, setups: [...setups, ...withOptions].map((run) => toSetup(run, protocol)) }
+}
+
+/** A change may be in code that only an option reaches, such as PreVote. Returns a run with each option switched. */
+function listSwitchedOptions(scenario: Scenario, protocol: Protocol): readonly Scenario[] {
+  const plan = createRunPlan(scenario, protocol)
+  return getApplicableKnobs(plan)
+    .filter(([, knob]) => knob.kind === 'flag' && !knob.isFixed)
+    .map(([name]) => ({ ...scenario, knobs: { ...scenario.knobs, [name]: !plan.config[name] } }))
 }
 
 /** Returns the scenario with each of these numbers of servers, as its sandbox sets them up. */
