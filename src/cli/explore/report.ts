@@ -76,9 +76,7 @@ export type Report = ReturnType<typeof createReport>
 export async function formatReport(report: Report): Promise<readonly string[]> {
   const { violation, findings, outcomes, plan } = report
   const shown = findShownCase(report)
-  const remarks = shown
-    ? [report.blocking ?? [], shown.report.conditions, shown.report.warnings, suggestMoment(shown.problem)]
-    : []
+  const remarks = shown ? [report.blocking ?? [], listCaveats(shown, report), suggestMoment(shown.problem)] : []
 
   const lines = [
     ...formatHeadlines(report),
@@ -104,11 +102,20 @@ function findShownCase({ cases, violation, blame }: Report): Searched | undefine
   return blame ? undefined : cases[0]
 }
 
-function formatCase({ problem, report }: Searched, { findings }: Report): readonly string[] {
+/** The other cases may have other bounds, so the first one's must not read as those of the whole search. */
+const showsFirstOfSeveral = ({ cases, violation }: Report): boolean => !violation && cases.length > 1
+
+function listCaveats({ report: { conditions, warnings } }: Searched, whole: Report): readonly string[] {
+  const prefix = showsFirstOfSeveral(whole) ? 'First case: ' : ''
+  return [...conditions, ...warnings].map((text) => prefix + text)
+}
+
+function formatCase({ problem, report }: Searched, whole: Report): readonly string[] {
+  const { findings } = whole
   const assumptions = report.assumptions.filter((text) => !report.conditions.includes(text))
   const checked = findings.holding.map(({ title, isFurther }) => (isFurther ? `${title} (in a further case)` : title))
   return [
-    ...formatTableSection('Explored:', describeCase(problem)),
+    ...formatTableSection(showsFirstOfSeveral(whole) ? 'Explored first:' : 'Explored:', describeCase(problem)),
     ...formatList('Assumptions:', assumptions),
     ...formatList('Checked:', checked),
     ...formatList('Other properties:', describeOtherProperties(findings, problem.guaranteeIds !== undefined)),
