@@ -13,8 +13,11 @@ import { COPY_LINK_AGAIN_HINT, ShareLinkError, RELOAD_PAGE_HINT, SAVE_AS_FILE_HI
 
 const LATEST_VERSION = 'D'
 const MAX_LENGTH_BYTES = 3
-
-const isVersion = (letter: string): boolean => letter >= 'A' && letter <= LATEST_VERSION
+const CRC_BYTES = 2
+/** The `#` and the version letter. */
+export const PREFIX_CHARS = 2
+/** This many characters after the prefix are enough for the length and the CRC. No link has fewer. */
+export const HEADER_CHARS = 8
 
 export function crc16(bytes: Iterable<number>): number {
   let crc = 0xffff
@@ -53,8 +56,11 @@ export function wrapLinkBody(letter: string, body: Uint8Array): string {
 /** Returns the text after the last `#`, without the whitespace and trailing punctuation that mail or chat adds. */
 function extractFragment(text: string): string | undefined {
   const [, fragment] = /^.*(?:#|%23)(.*)$/s.exec(text) ?? []
-  return fragment?.replace(/\s+/g, '').replace(/(?<![>)\]}"'.,;:!?*~])[>)\]}"'.,;:!?*~]+$/, '')
+  return fragment?.replace(/\s+/g, '').replace(TRAILING_PUNCTUATION, '')
 }
+
+/** The lookbehind keeps the search linear, because a match can start only where a run of punctuation does. */
+const TRAILING_PUNCTUATION = /(?<![>)\]}"'.,;:!?*~])[>)\]}"'.,;:!?*~]+$/
 
 const notALinkError = () =>
   new ShareLinkError(
@@ -72,64 +78,75 @@ export function unwrapLinkBody(text: string): { readonly letter: string; readonl
       'A run this large must be shared as a file. Open the file instead.',
     )
   }
-  const link = extractFragment(text) ?? ''
-  const letter = link.charAt(0)
-  const encoded = link.slice(1)
-  if (!/^[A-Z]$/.test(letter) || encoded.length < 8) throw notALinkError()
 
-  const badIndex = indexOfNonBase64url(encoded)
-  if (badIndex >= 0) {
-    // Add 2 for the `#` and the version letter, and 1 because positions are 1-based.
-    const position = `character ${badIndex + 3}`
-    throw new ShareLinkError(
-      `The link contains an invalid character: '${String.fromCodePoint(encoded.codePointAt(badIndex) ?? 0)}' (${position}, counting from the #).`,
-      COPY_LINK_AGAIN_HINT,
-      position,
-    )
-  }
+  const fragment = extractFragment(text) ?? ''
+  const letter = fragment.charAt(0)
+  const encoded = fragment.slice(1)
+  if (!/^[A-Z]$/.test(letter) || encoded.length < HEADER_CHARS) throw notALinkError()
+  assertBase64url(encoded)
 
   const header = readLinkHeader(encoded)
   if (!header) throw corruptedError()
-  const { bodyBytes, lengthBytes, totalChars } = header
-  if (encoded.length < totalChars) {
+  assertLength(encoded, header.totalChars)
+
+  // Wrapping the body again recomputes its CRC.
+  const bodyStart = header.lengthBytes + CRC_BYTES
+  const body = fromBase64url(encoded).subarray(bodyStart, bodyStart + header.bodyBytes)
+  if (wrapLinkBody(letter, body) !== `#${fragment}`) throw corruptedError()
+
+  assertSupportedVersion(letter)
+  return { letter, body }
+}
+
+function assertBase64url(encoded: string): void {
+  const index = indexOfNonBase64url(encoded)
+  if (index < 0) return
+
+  const character = String.fromCodePoint(encoded.codePointAt(index) ?? 0)
+  const position = `character ${PREFIX_CHARS + index + 1}`
+  throw new ShareLinkError(
+    `The link contains an invalid character: '${character}' (${position}, counting from the #).`,
+    COPY_LINK_AGAIN_HINT,
+    position,
+  )
+}
+
+function assertLength({ length }: string, expected: number): void {
+  if (length < expected) {
     throw new ShareLinkError(
-      `The link is incomplete: it has only ${encoded.length + 2} of its ${totalChars + 2} characters.`,
+      `The link is incomplete: it has only ${PREFIX_CHARS + length} of its ${PREFIX_CHARS + expected} characters.`,
       COPY_LINK_AGAIN_HINT,
     )
   }
-  if (encoded.length > totalChars) {
-    throw new ShareLinkError(
-      `The link has ${encoded.length - totalChars} extra characters at the end.`,
-      COPY_LINK_AGAIN_HINT,
-    )
-  }
-  const body = fromBase64url(encoded).subarray(lengthBytes + 2, lengthBytes + 2 + bodyBytes)
-  if (wrapLinkBody(letter, body) !== `#${link}`) throw corruptedError()
+  if (length > expected)
+    throw new ShareLinkError(`The link has ${length - expected} extra characters at the end.`, COPY_LINK_AGAIN_HINT)
+}
+
+function assertSupportedVersion(letter: string): void {
   if (letter === 'B') {
     throw new ShareLinkError(
       'The link contains a ShiViz log, which Faultline no longer displays.',
       'Ask the sender for the log file, and open it in ShiViz.',
     )
   }
-  if (!isVersion(letter)) {
+  if (letter > LATEST_VERSION) {
     throw new ShareLinkError(
       `The link was created by a newer version of Faultline (link format ${letter}). This version supports formats up to ${LATEST_VERSION}.`,
       RELOAD_PAGE_HINT,
     )
   }
-  return { letter, body }
 }
 
 /** Reads the length header that follows the version letter. Returns `undefined` if it is invalid. */
 export function readLinkHeader(
   encoded: string,
 ): { readonly bodyBytes: number; readonly lengthBytes: number; readonly totalChars: number } | undefined {
-  const bytes = fromBase64url(encoded.slice(0, 8))
+  const bytes = fromBase64url(encoded.slice(0, HEADER_CHARS))
   let bodyBytes = 0
   for (let lengthBytes = 1; lengthBytes <= MAX_LENGTH_BYTES; lengthBytes++) {
     const byte = bytes[lengthBytes - 1] ?? 0
     bodyBytes |= (byte & 127) << (7 * (lengthBytes - 1))
-    if (byte < 128) return { bodyBytes, lengthBytes, totalChars: base64urlLength(lengthBytes + 2 + bodyBytes) }
+    if (byte < 128) return { bodyBytes, lengthBytes, totalChars: base64urlLength(lengthBytes + CRC_BYTES + bodyBytes) }
   }
   return undefined
 }

@@ -33,13 +33,15 @@ export function encodeFittingLectureLink(
   options?: LinkOptions,
 ): { readonly link: string; readonly lacksImages: boolean } {
   const imageChars = sum(lecture.parts.map(({ slide }) => slide?.image?.data?.length ?? 0))
+  const encodeWithoutImages = () => ({ link: encodeLectureLink(withoutImages(lecture), options), lacksImages: true })
+  if (imageChars >= untrustedInputLimits.linkChars) return encodeWithoutImages()
+
   try {
-    if (imageChars < untrustedInputLimits.linkChars)
-      return { link: encodeLectureLink(lecture, options), lacksImages: false }
+    return { link: encodeLectureLink(lecture, options), lacksImages: false }
   } catch (error) {
-    if (!(error instanceof ShareLinkError) || imageChars === 0) throw error
+    if (error instanceof ShareLinkError && imageChars > 0) return encodeWithoutImages()
+    throw error
   }
-  return { link: encodeLectureLink(withoutImages(lecture), options), lacksImages: true }
 }
 
 /** Decodes a link to a lecture. Throws only `ShareLinkError`, whatever the input. */
@@ -57,19 +59,19 @@ export function* decodeLectureWithProgress(text: string): Generator<number, Lect
   try {
     const { lecture, runs } = letter === 'C' ? decodeLinkBundle(body) : { runs: [] }
     if (lecture === undefined) throw new ShareLinkError('The link does not contain a lecture.', 'Open it in a new tab.')
+
     const parsed = parseLecture(lecture)
-    const links: string[] = []
-    if (parsed.parts.filter(({ run }) => run !== undefined).length !== runs.length) {
+    const partsWithRun = parsed.parts.filter(({ run }) => run !== undefined)
+    if (partsWithRun.length !== runs.length)
       throw new ShareLinkError('The link contains a lecture, but some of its runs are missing.', COPY_LINK_AGAIN_HINT)
-    }
+
+    const links: string[] = []
     for (const run of runs) {
       yield links.length / runs.length
       links.push(encodeRunLink(run, { keepsNotes: true }))
     }
-    const parts = parsed.parts.map((part) => ({
-      ...part,
-      ...(part.run !== undefined && { run: links.shift() }),
-    }))
+
+    const parts = parsed.parts.map((part) => (part.run === undefined ? part : { ...part, run: links.shift() }))
     return parseLecture({ ...parsed, parts })
   } catch (error) {
     throw toShareLinkError(error)
@@ -91,20 +93,20 @@ export function isLectureLink(text: string): boolean {
  */
 export function toAudienceLecture(lecture: Lecture): Lecture {
   const parts = lecture.parts.map((part) => {
-    const { note: _, minutes: __, votes: ___, ...publicPart } = part
-    return publicPart.run === undefined
-      ? publicPart
-      : { ...publicPart, run: encodeRunLink(stripAnswersFromRunLink(decodeRunLink(publicPart.run))) }
+    const publicPart = omit(part, 'note', 'minutes', 'votes')
+    if (part.run === undefined) return publicPart
+
+    const run = stripAnswersFromRunLink(decodeRunLink(part.run))
+    return { ...publicPart, run: encodeRunLink(run) }
   })
   return { ...lecture, parts }
 }
 
-/** Removes the correct answers and explanations from a link document, and its view, which may hold a second run. */
+/** Removes the correct answers and explanations from a link's payload, and its view, which may hold a second run. */
 export function stripAnswersFromRunLink(payload: LinkPayload): LinkPayload {
-  const { view: _, ...run } = payload
-  const { base, edits, stopsDiff } = run
+  const { base, edits, stopsDiff } = payload
   return {
-    ...run,
+    ...omit(payload, 'view'),
     ...('scenario' in base && { base: { scenario: withoutSolutions(base.scenario) as Scenario } }),
     edits: withoutStopAnswers(edits),
     ...(stopsDiff && { stopsDiff: { ...stripPausePointAnswers(stopsDiff), isForAudience: true } }),

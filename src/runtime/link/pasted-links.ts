@@ -1,12 +1,11 @@
 import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { readLinkHeader, unwrapLinkBody } from './envelope.ts'
+import { HEADER_CHARS, PREFIX_CHARS, readLinkHeader, unwrapLinkBody } from './envelope.ts'
 import { ShareLinkError } from './error.ts'
 
 const LINK_START = /(?:#|%23|&#35;)(?=\s*[A-Z])([\w-]*)/g
 /** Matches white space or the line break of a mail, and captures the part of a link after it. */
 const LINK_PART = /(?:=(?=[ \t]*\r?\n))?[\s>\u00AD\u200B]*([\w\u2010-\u2015\u2212-]+)/y
-/** The length of `#`, the version letter and the header. */
-const MIN_LINK_CHARS = 10
+const MIN_LINK_CHARS = PREFIX_CHARS + HEADER_CHARS
 /** Matches the markup between a hyperlink's target and its identical text, in HTML, Markdown or mail. */
 const HYPERLINK_GAP = /^"?[ \t]*(?:>|\]\(|<)[^\n]*$/
 
@@ -24,30 +23,42 @@ interface LocatedLink {
 
 function locateLinks(text: string): readonly LocatedLink[] {
   const found: LocatedLink[] = []
-  for (const { 0: match, 1: fragment = '', index: from } of text.matchAll(LINK_START)) {
-    const last = found.at(-1)
-    const asWritten = { link: `#${fragment}`, to: from + match.length }
-    const isComplete = asWritten.link.length === readLength(asWritten.link)
-    const next = (isComplete ? undefined : repairLink(text, asWritten.to - fragment.length)) ?? asWritten
+  for (const match of text.matchAll(LINK_START)) {
+    const next = readLink(text, match)
     if (next.link.length < MIN_LINK_CHARS || !/^#[A-Z]/.test(next.link)) continue
-    const isRepeat = last?.link === next.link && HYPERLINK_GAP.test(text.slice(last.to, from))
+
+    // A hyperlink has its link twice, as its target and as its text.
+    const last = found.at(-1)
+    const isRepeat = last?.link === next.link && HYPERLINK_GAP.test(text.slice(last.to, next.from))
     if (isRepeat) found.pop()
-    found.push({ ...next, from })
+    found.push(next)
   }
   return found
+}
+
+/** Returns the link at a match of `LINK_START`. A link with the wrong length is repaired if that is possible. */
+function readLink(text: string, match: RegExpExecArray): LocatedLink {
+  const [matched, fragment = ''] = match
+  const asWritten = { link: `#${fragment}`, from: match.index, to: match.index + matched.length }
+  if (asWritten.link.length === readLength(asWritten.link)) return asWritten
+
+  const repaired = repairLink(text, asWritten.to - fragment.length)
+  return repaired ? { ...repaired, from: match.index } : asWritten
 }
 
 /** Finds all share links in pasted text. A damaged link is repaired if its checksum confirms the repair. */
 export function findShareLinks(text: string): readonly PastedShareLink[] {
   const found = locateLinks(text)
   return found.map(({ link, from, to }, i) => {
-    const before = text.slice(found[i - 1]?.to ?? 0, from)
     const next = found[i + 1]
+    const before = text.slice(found[i - 1]?.to ?? 0, from)
     const after = text.slice(to, next?.from)
-    const newline = after.indexOf('\n')
+    const lineStart = before.slice(before.lastIndexOf('\n') + 1)
+    const [lineEnd = ''] = after.split('\n', 1)
+
     // Text before the next link on the same line belongs to that link.
-    const rest = newline >= 0 ? after.slice(0, newline) : next ? '' : after
-    return { link, label: extractLabel(before.slice(before.lastIndexOf('\n') + 1), rest) }
+    const sharesLine = next !== undefined && !after.includes('\n')
+    return { link, label: extractLabel(lineStart, sharesLine ? '' : lineEnd) }
   })
 }
 
@@ -63,14 +74,15 @@ const extractLabel = (before: string, after: string): string =>
 
 /** Returns the length that a link states in its header, or 0 if the header is invalid. */
 function readLength(link: string): number {
-  const header = readLinkHeader(link.slice('#C'.length, MIN_LINK_CHARS))
-  return header ? header.totalChars + '#C'.length : 0
+  const header = readLinkHeader(link.slice(PREFIX_CHARS, MIN_LINK_CHARS))
+  return header ? PREFIX_CHARS + header.totalChars : 0
 }
 
 /** Reads the link after the `#` that ends at `start`. Skips gaps, restores hyphens and drops any text after its end. */
 function repairLink(text: string, start: number): Omit<LocatedLink, 'from'> | undefined {
   let link = '#'
   LINK_PART.lastIndex = start
+
   function extendTo(length: number): boolean {
     while (link.length < length) {
       const [, part] = LINK_PART.exec(text) ?? []
@@ -79,10 +91,16 @@ function repairLink(text: string, start: number): Omit<LocatedLink, 'from'> | un
     }
     return true
   }
-  const length = extendTo(MIN_LINK_CHARS) ? readLength(link) : 0
-  if (length < MIN_LINK_CHARS || length > untrustedInputLimits.linkChars || !extendTo(length)) return undefined
+
+  if (!extendTo(MIN_LINK_CHARS)) return undefined
+
+  const length = readLength(link)
+  const isPlausible = length >= MIN_LINK_CHARS && length <= untrustedInputLimits.linkChars
+  if (!isPlausible || !extendTo(length)) return undefined
+
   const repaired = link.slice(0, length)
-  return isIntact(repaired) ? { link: repaired, to: LINK_PART.lastIndex - (link.length - length) } : undefined
+  const extraChars = link.length - length
+  return isIntact(repaired) ? { link: repaired, to: LINK_PART.lastIndex - extraChars } : undefined
 }
 
 /** Matches the remains of a link that has lost its `#`. */

@@ -51,17 +51,14 @@ export function diffPausePoints(
   edited: readonly PausePoint[],
 ): PausePointDiff | undefined {
   const isForAudience = hasNoAnswers(edited) && !hasNoAnswers(base)
-  const unmatched = isForAudience ? [...stripPausePointAnswers(base)] : [...base]
-  const pairs = edited.map((stop) => {
-    const sameTimeIndex = unmatched.findIndex(({ when }) => isSameJsonValue(when, stop.when))
-    const index = sameTimeIndex < 0 ? unmatched.findIndex(({ say }) => say === stop.say) : sameTimeIndex
-    return { stop, old: index < 0 ? undefined : unmatched.splice(index, 1)[0] }
-  })
+  const { pairs, unmatched } = matchStops(isForAudience ? stripPausePointAnswers(base) : base, edited)
+
   const gone = unmatched.map(hashStop)
   const changed = pairs.flatMap(({ stop, old }) =>
     old && !isSameJsonValue(old, stop) ? [[hashStop(old), createMergePatch(old, stop)] as const] : [],
   )
   const added = pairs.flatMap(({ stop, old }, index) => (old ? [] : [[index, stop] as const]))
+
   const diff = {
     ...(gone.length > 0 && { gone }),
     ...(changed.length > 0 && { changed }),
@@ -69,6 +66,17 @@ export function diffPausePoints(
     ...(isForAudience && { isForAudience }),
   }
   return isSameJsonValue(applyPausePointDiff(base, diff), edited) ? diff : undefined
+}
+
+/** Pairs each edited stop with an old one that has the same trigger, or else the same text. Each old stop is used once. */
+function matchStops(base: readonly PausePoint[], edited: readonly PausePoint[]) {
+  const unmatched = [...base]
+  const pairs = edited.map((stop) => {
+    const sameTriggerIndex = unmatched.findIndex(({ when }) => isSameJsonValue(when, stop.when))
+    const index = sameTriggerIndex < 0 ? unmatched.findIndex(({ say }) => say === stop.say) : sameTriggerIndex
+    return { stop, old: index < 0 ? undefined : unmatched.splice(index, 1)[0] }
+  })
+  return { pairs, unmatched }
 }
 
 const hasNoAnswers = (stops: readonly PausePoint[]): boolean => isSameJsonValue(stripPausePointAnswers(stops), stops)

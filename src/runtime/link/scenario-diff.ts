@@ -64,18 +64,21 @@ const sortByTime = (script: readonly Intervention[]): readonly Intervention[] =>
 export function diffScenarios(base: Scenario, edited: Scenario): ScenarioEdits | undefined {
   const knobs = createMergePatch(base.knobs ?? {}, edited.knobs ?? {})
   const rules = diffRules(base.rulesOff ?? [], edited.rulesOff ?? [])
+  const hasSameScript = isSameJsonValue(sortByTime(base.script), sortByTime(edited.script))
+  const stops = edited.stops ?? []
+
   const edits: ScenarioEdits = {
     ...(edited.seed !== base.seed && { seed: edited.seed }),
     ...(edited.endMs !== base.endMs && { endMs: edited.endMs }),
     ...(Object.keys(knobs).length > 0 && { knobs }),
     ...(Object.keys(rules).length > 0 && { rules }),
-    ...(!isSameJsonValue(sortByTime(base.script), sortByTime(edited.script)) && {
-      script: diffScripts(base.script, edited.script),
-    }),
-    ...(!isSameJsonValue(base.stops ?? [], edited.stops ?? []) && { stops: edited.stops ?? [] }),
+    ...(!hasSameScript && { script: diffScripts(base.script, edited.script) }),
+    ...(!isSameJsonValue(base.stops ?? [], stops) && { stops }),
     ...(edited.title !== base.title && { title: edited.title }),
   }
-  return isSameJsonValue(normalize(applyScenarioEdits(base, edits)), normalize(edited)) ? edits : undefined
+
+  const isComplete = isSameJsonValue(normalize(applyScenarioEdits(base, edits)), normalize(edited))
+  return isComplete ? edits : undefined
 }
 
 /** Normalizes a scenario for comparison, dropping the fields that do not affect the run. */
@@ -99,5 +102,8 @@ function diffScripts(base: readonly Intervention[], edited: readonly Interventio
   const whole = sortByTime(edited)
   const removed = subtractInterventions(base, edited).map(hashIntervention)
   const edit = { removed, added: subtractInterventions(whole, base) }
-  return removed.length < base.length && isSameJsonValue(editScript(base, edit), whole) ? edit : { whole }
+
+  // A diff cannot express every order of simultaneous interventions.
+  const keepsAny = removed.length < base.length
+  return keepsAny && isSameJsonValue(editScript(base, edit), whole) ? edit : { whole }
 }

@@ -65,27 +65,43 @@ export const MAX_CONVENIENT_LINK_LENGTH = 1800
 
 /** Creates a share link for a run. Throws `ShareLinkError` if the run is too large. */
 export function createShareLink(run: RunToShare, protocol: Protocol, options?: LinkOptions): string {
-  const { origin, isPreset, variant, moment, movedNodes, protocolVersion, checksum, hasStaleText = false } = run
+  const { origin, isPreset, moment, movedNodes, protocolVersion, checksum } = run
   if (origin.recording && !isPreset)
     throw new ShareLinkError('A recording does not fit in a link.', 'Send its file instead.')
-  const encode = (payload: LinkPayload) => encodeRunLink(payload, options)
-  const base = resolveScenario(origin, variant, protocol)
-  // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
-  const keepsBaseStops = isPreset && hasStaleText && !run.scenario.stops?.length
-  const edits = diffScenarios(base, keepsBaseStops ? { ...run.scenario, stops: base.stops ?? [] } : run.scenario)
-  const common = { ...(moment && { moment }), ...(movedNodes && { movedNodes }), protocolVersion, checksum }
-  if (!edits) {
-    const scenario = { ...toStandaloneScenario({ scenario: run.scenario, hasStaleText }, isPreset), expect: [] }
-    return encode({ base: { scenario }, edits: {}, ...common })
+
+  const payload = {
+    ...toBaseAndEdits(run, protocol),
+    ...(moment && { moment }),
+    ...(movedNodes && { movedNodes }),
+    protocolVersion,
+    checksum,
   }
+  return encodeRunLink(payload, options)
+}
+
+/** Describes a run as edits of its origin, or as a whole scenario if edits cannot express the difference. */
+function toBaseAndEdits(
+  { origin, isPreset, variant, scenario, hasStaleText = false }: RunToShare,
+  protocol: Protocol,
+): Pick<LinkPayload, 'base' | 'variant' | 'edits' | 'stopsDiff'> {
+  const original = resolveScenario(origin, variant, protocol)
+  const originalStops = original.stops ?? []
+
+  // Keep the built-in stops, so that the opened run can tell that they were written for a different run.
+  const keepsStops = isPreset && hasStaleText && !scenario.stops?.length
+  const edits = diffScenarios(original, keepsStops ? { ...scenario, stops: originalStops } : scenario)
+  if (!edits) {
+    const standalone = toStandaloneScenario({ scenario, hasStaleText }, isPreset)
+    return { base: { scenario: { ...standalone, expect: [] } }, edits: {} }
+  }
+
   const { stops, ...others } = edits
-  const stopsDiff = stops && diffPausePoints(base.stops ?? [], stops)
-  return encode({
+  const stopsDiff = stops && diffPausePoints(originalStops, stops)
+  return {
     base: isPreset ? { preset: origin.id } : { scenario: origin },
     ...(variant !== undefined && { variant }),
     ...(stopsDiff ? { edits: others, stopsDiff } : { edits }),
-    ...common,
-  })
+  }
 }
 
 /** Returns a link that opens the same run with `view`. Throws `ShareLinkError` if it is too large. */
@@ -94,55 +110,81 @@ export const addLinkView = (link: string, view: LinkView, options?: LinkOptions)
 
 /** Opens a URL or link fragment. Throws `ShareLinkError` if it is invalid. The caller must compare the checksum. */
 export async function openShareLink(text: string, loader: ScenarioLoader): Promise<RunOpenedFromLink> {
-  const document = decodeRunLink(text)
-  const { base, variant, moment, movedNodes, view, handedIn, protocolVersion, checksum } = document
-  const isPreset = 'preset' in base
-  const isListed = (preset: string) => loader.ids.some((id) => id.toLowerCase() === preset.toLowerCase())
-  // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
-  const isUnlistedKind = async (preset: string) => {
-    const scenario = await loader.loadScenario(preset).catch(() => undefined)
-    return (scenario?.sandbox ?? scenario?.recording) !== undefined
-  }
-  if (isPreset && !isListed(base.preset) && !(await isUnlistedKind(base.preset))) {
-    throw new ShareLinkError(
-      `The link refers to a scenario that this version of Faultline does not have: ${formatValueForError(base.preset)}.`,
-      RELOAD_PAGE_HINT,
-    )
-  }
+  const payload = decodeRunLink(text)
+  const { base, variant } = payload
+  if ('preset' in base) await assertKnownPreset(base.preset, loader)
+
   try {
-    const origin = isPreset ? await loader.loadScenario(base.preset) : base.scenario
-    if (variant !== undefined && !origin.variants?.some(({ id }) => id.toLowerCase() === variant.toLowerCase()))
-      throw new ShareLinkError(
-        `The link’s scenario has no run named ${formatValueForError(variant)}.`,
-        RELOAD_PAGE_HINT,
-      )
+    const origin = 'preset' in base ? await loader.loadScenario(base.preset) : base.scenario
+    if (variant !== undefined) assertKnownVariant(variant, origin)
+
     const protocol = await loader.loadProtocolFor(origin)
-    const original = resolveScenario(origin, variant, protocol)
-    const edits = expandEdits(document, original)
-    const { scenario } = createRunPlan(applyScenarioEdits(original, edits), protocol)
-    protocol.tape?.assertRecorded({ scenario })
-    // Custom stops were written for the run in the link. An empty list does not count as custom stops.
-    const annotated = scenariosProduceSameRun(scenario, original) ? scenario : scenarioWithoutLesson(scenario)
-    const annotatedFor = edits.stops?.length ? { ...withoutCaptions(annotated), endMs: original.endMs } : original
-    const builtInStops = isPreset && original.stops?.filter(createPausePointMatcher(scenario.stops))
-    const isEdited = Object.keys(edits).some((edit) => edit !== 'stops' && edit !== 'title')
-    return {
-      origin,
-      isPreset,
-      ...(variant !== undefined && { variant }),
-      scenario:
-        edits.stops?.length && !scenariosProduceSameRun(scenario, original) ? withoutCaptions(scenario) : scenario,
-      authored: { ...withoutPausePoints(annotatedFor), ...(builtInStops && { stops: builtInStops }) },
-      ...(moment && { moment }),
-      ...(movedNodes && { movedNodes }),
-      ...(view && { view }),
-      ...(handedIn && { handedIn }),
-      isEdited,
-      ...(hasChecksum(document) && { shared: { protocolVersion, checksum } }),
-    }
+    return restoreRun(payload, origin, protocol)
   } catch (error) {
     if (error instanceof RecordingEditError) throw new ShareLinkError('The link edits a recording.', error.message)
     throw toShareLinkError(error)
+  }
+}
+
+const isSameId = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
+
+async function assertKnownPreset(preset: string, loader: ScenarioLoader): Promise<void> {
+  if (loader.ids.some((id) => isSameId(id, preset))) return
+
+  // The ids of sandboxes, such as `raft-5`, and of recordings are not listed.
+  const scenario = await loader.loadScenario(preset).catch(() => undefined)
+  if ((scenario?.sandbox ?? scenario?.recording) !== undefined) return
+
+  throw new ShareLinkError(
+    `The link refers to a scenario that this version of Faultline does not have: ${formatValueForError(preset)}.`,
+    RELOAD_PAGE_HINT,
+  )
+}
+
+function assertKnownVariant(variant: string, { variants }: Scenario): void {
+  if (variants?.some(({ id }) => isSameId(id, variant))) return
+
+  throw new ShareLinkError(`The link’s scenario has no run named ${formatValueForError(variant)}.`, RELOAD_PAGE_HINT)
+}
+
+function restoreRun(payload: LinkPayload, origin: Scenario, protocol: Protocol): RunOpenedFromLink {
+  const { base, variant, moment, movedNodes, view, handedIn, protocolVersion, checksum } = payload
+  const isPreset = 'preset' in base
+
+  const original = resolveScenario(origin, variant, protocol)
+  const edits = expandEdits(payload, original)
+  const { scenario: edited } = createRunPlan(applyScenarioEdits(original, edits), protocol)
+  protocol.tape?.assertRecorded({ scenario: edited })
+
+  const hasCustomStops = Boolean(edits.stops?.length)
+  const { scenario, authored } = hasCustomStops
+    ? adoptCustomStops(edited, original)
+    : { scenario: edited, authored: original }
+  const builtInStops = isPreset && original.stops?.filter(createPausePointMatcher(edited.stops))
+
+  return {
+    origin,
+    isPreset,
+    ...(variant !== undefined && { variant }),
+    scenario,
+    authored: { ...withoutPausePoints(authored), ...(builtInStops && { stops: builtInStops }) },
+    ...(moment && { moment }),
+    ...(movedNodes && { movedNodes }),
+    ...(view && { view }),
+    ...(handedIn && { handedIn }),
+    isEdited: Object.keys(edits).some((edit) => edit !== 'stops' && edit !== 'title'),
+    ...(hasChecksum(payload) && { shared: { protocolVersion, checksum } }),
+  }
+}
+
+/** Custom stops were written for the run in the link, so that run counts as the authored one. */
+function adoptCustomStops(edited: Scenario, original: Scenario): Pick<RunOpenedFromLink, 'scenario' | 'authored'> {
+  const isSameRun = scenariosProduceSameRun(edited, original)
+  const authored = withoutCaptions(isSameRun ? edited : scenarioWithoutLesson(edited))
+
+  return {
+    scenario: isSameRun ? edited : withoutCaptions(edited),
+    authored: { ...authored, endMs: original.endMs },
   }
 }
 

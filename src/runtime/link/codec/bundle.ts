@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { textSchema, boundedTextSchema } from '#core/engine/scenario/schema-primitives.ts'
+import { omit } from '#lib/omit.ts'
 import { RangeDecoder, createLinkCodecError, RangeEncoder } from './range-coder.ts'
 import {
   codePayload,
@@ -55,7 +56,10 @@ export function bundleHasLecture(body: Uint8Array): boolean {
 function codeBundle(fields: FieldCoder, bundle?: LinkBundle): LinkBundle {
   const json = createJsonCompressor()
   const code = (run?: LinkPayload) => codeRun(fields, json, run)
-  if (!fields.flag('lecture', bundle?.lecture !== undefined)) return { runs: [code(bundle?.runs[0])] }
+
+  const hasLecture = fields.flag('lecture', bundle?.lecture !== undefined)
+  if (!hasLecture) return { runs: [code(bundle?.runs[0])] }
+
   const lecture = json(fields, bundle?.lecture)
   return { lecture, runs: fields.list('runs', bundle?.runs, code, MAX_LECTURE_PARTS) }
 }
@@ -78,23 +82,29 @@ const runTextsSchema = v.strictObject({
 
 /** Encodes or decodes one run: its compact binary fields (link format A), then its free text as JSON. */
 function codeRun(fields: FieldCoder, json: JsonCodec, run?: LinkPayload): LinkPayload {
-  const { title, stops, ...edits } = run?.edits ?? {}
-  const document = codePayload(fields, run && { ...run, edits }, json)
-  const { stopsDiff, handedIn } = run ?? {}
-  const texts = {
-    ...(title !== undefined && { title }),
-    ...(stops && { stops }),
-    ...(stopsDiff && { retold: stopsDiff }),
-    ...(handedIn && { handedIn }),
-  }
-  if (!fields.flag('told', Object.keys(texts).length > 0)) return document
+  const payload = codePayload(fields, run && { ...run, edits: omit(run.edits, 'title', 'stops') }, json)
+
+  const texts = run ? getRunTexts(run) : {}
+  if (!fields.flag('told', Object.keys(texts).length > 0)) return payload
+
   const { success, output } = v.safeParse(runTextsSchema, json(fields, texts))
   if (!success) throw createLinkCodecError(fields.coder, 'unreadable text')
-  const { retold, handedIn: submission, ...textEdits } = output
+  return withRunTexts(payload, output)
+}
+
+const getRunTexts = ({ edits: { title, stops }, stopsDiff, handedIn }: LinkPayload) => ({
+  ...(title !== undefined && { title }),
+  ...(stops && { stops }),
+  ...(stopsDiff && { retold: stopsDiff }),
+  ...(handedIn && { handedIn }),
+})
+
+function withRunTexts(payload: LinkPayload, texts: v.InferOutput<typeof runTextsSchema>): LinkPayload {
+  const { retold, handedIn, ...textEdits } = texts
   return {
-    ...document,
-    edits: { ...document.edits, ...(textEdits as LinkPayload['edits']) },
+    ...payload,
+    edits: { ...payload.edits, ...(textEdits as LinkPayload['edits']) },
     ...(retold && { stopsDiff: retold }),
-    ...(submission && { handedIn: submission }),
+    ...(handedIn && { handedIn }),
   }
 }

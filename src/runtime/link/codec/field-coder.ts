@@ -19,6 +19,12 @@ const SMALL_INT_BITS = 4
 
 const VALUE_KINDS = ['null', 'false', 'true', 'number', 'text', 'list', 'record'] as const
 
+/** The units in which a time can be stored, in microseconds. A link stores an index into this list. */
+const TIME_UNITS = [1, 100, 1000, 100_000]
+
+/** The ways to store a number. Links contain these values. */
+const NUMBER_FORMATS = { integer: 0, thousandths: 1, double: 2 } as const
+
 export type Vocabularies = ReadonlyMap<string, readonly string[]>
 
 export class FieldCoder {
@@ -97,10 +103,10 @@ export class FieldCoder {
 
   /** Encodes or decodes a time in microseconds. Round values, such as whole milliseconds, take fewer bits. */
   time(context: string, value = 0): number {
-    const scales = [1, 100, 1000, 100_000]
-    const scaleIndex = scales.findLastIndex((scale) => value % scale === 0)
-    const scale = this.symbol(`${context}*`, 2, scaleIndex)
-    return this.int(`${context}*${scale}`, value / (scales[scaleIndex] ?? 1)) * (scales[scale] ?? 1)
+    const largestUnit = TIME_UNITS.findLastIndex((size) => value % size === 0)
+    const unitIndex = this.symbol(`${context}*`, 2, largestUnit)
+    const unit = TIME_UNITS[unitIndex] ?? 1
+    return this.int(`${context}*${unitIndex}`, value / (TIME_UNITS[largestUnit] ?? 1)) * unit
   }
 
   /** Encodes or decodes a time in milliseconds with up to three decimals. */
@@ -110,16 +116,11 @@ export class FieldCoder {
 
   /** Encodes or decodes any finite number: as an integer, as thousandths, or as an IEEE 754 double. */
   number(context: string, value = 0): number {
-    const thousandths = Math.round(value * 1000)
-    const keepsSign = !Object.is(value, -0)
-    let kind = 2
-    if (keepsSign && Number.isSafeInteger(value)) kind = 0
-    else if (keepsSign && Number.isSafeInteger(thousandths) && thousandths / 1000 === value) kind = 1
-    switch (this.symbol(`${context}#`, 2, kind)) {
-      case 0:
-        return this.int(context, kind === 0 ? value : 0)
-      case 1:
-        return this.int(`${context}/`, kind === 1 ? thousandths : 0) / 1000
+    switch (this.symbol(`${context}#`, 2, chooseNumberFormat(value))) {
+      case NUMBER_FORMATS.integer:
+        return this.int(context, value)
+      case NUMBER_FORMATS.thousandths:
+        return this.int(`${context}/`, Math.round(value * 1000)) / 1000
       default:
         return this.#double(value)
     }
@@ -149,12 +150,16 @@ export class FieldCoder {
 
   /** Encodes or decodes a string that often repeats: in full the first time, then as an index. */
   word(vocabulary: string, value?: string): string {
-    let known = this.#words.get(vocabulary)
-    if (!known) this.#words.set(vocabulary, (known = []))
-    const number = this.uint(vocabulary, value === undefined ? 0 : known.indexOf(value) + 1)
-    if (number > known.length) throw createLinkCodecError(this.coder, 'a reference to an unknown dictionary entry')
-    const word = known[number - 1] ?? this.text(`${vocabulary}.new`, value)
-    if (number === 0) known.push(word)
+    const known = this.#words.get(vocabulary) ?? []
+    this.#words.set(vocabulary, known)
+
+    // Known words count from 1, and 0 announces a new word.
+    const position = this.uint(vocabulary, value === undefined ? 0 : known.indexOf(value) + 1)
+    if (position > known.length) throw createLinkCodecError(this.coder, 'a reference to an unknown dictionary entry')
+    if (position > 0) return known[position - 1] as string
+
+    const word = this.text(`${vocabulary}.new`, value)
+    known.push(word)
     return word
   }
 
@@ -208,6 +213,16 @@ export class FieldCoder {
       }),
     )
   }
+}
+
+/** Returns the shortest format that restores a number exactly. Only a double keeps the sign of -0. */
+function chooseNumberFormat(value: number): number {
+  if (Object.is(value, -0)) return NUMBER_FORMATS.double
+  if (Number.isSafeInteger(value)) return NUMBER_FORMATS.integer
+
+  const thousandths = Math.round(value * 1000)
+  const isExact = Number.isSafeInteger(thousandths) && thousandths / 1000 === value
+  return isExact ? NUMBER_FORMATS.thousandths : NUMBER_FORMATS.double
 }
 
 function kindOf(value: unknown): (typeof VALUE_KINDS)[number] {

@@ -55,25 +55,22 @@ const HASH_BITS = 16
 const CHECKSUM_LENGTH = 4
 
 /**
- * Encodes or decodes a link document. The order of the calls defines link format A and must not change. Throws
+ * Encodes or decodes a link's payload. The order of the calls defines link format A and must not change. Throws
  * `ShareLinkError`, or `ScenarioError` if the content is invalid.
  */
 export function codePayload(
   fields: FieldCoder,
-  document?: LinkPayload,
+  payload?: LinkPayload,
   json: JsonCodec = codeDeflatedJson,
 ): LinkPayload {
-  const base = codeBase(fields, json, document?.base)
-  const variant = fields.optional('variant', document?.variant, (id) => fields.text('id', id))
-  const edits = codeEdits(fields, json, document?.edits)
-  const moment = fields.optional('moment', document?.moment, (value) => {
-    const at = fields.time('moment', value?.at)
-    const steps = fields.optional('steps', value?.steps, (count) => fields.uint('steps', count))
-    return { at, ...(steps !== undefined && { steps }) }
-  })
-  const protocolVersion = fields.uint('protocolVersion', document?.protocolVersion)
-  const checksum = codeChecksum(fields, document?.checksum)
-  const { title, movedNodes = [], view } = codeTail(fields, document)
+  const base = codeBase(fields, json, payload?.base)
+  const variant = fields.optional('variant', payload?.variant, (id) => fields.text('id', id))
+  const edits = codeEdits(fields, json, payload?.edits)
+  const moment = fields.optional('moment', payload?.moment, (value) => codeMoment(fields, value))
+  const protocolVersion = fields.uint('protocolVersion', payload?.protocolVersion)
+  const checksum = codeChecksum(fields, payload?.checksum)
+  const { title, movedNodes = [], view } = codeTail(fields, payload)
+
   return {
     base,
     ...(variant !== undefined && { variant }),
@@ -86,23 +83,30 @@ export function codePayload(
   }
 }
 
+function codeMoment(fields: FieldCoder, moment?: LinkMoment): LinkMoment {
+  const at = fields.time('moment', moment?.at)
+  const steps = fields.optional('steps', moment?.steps, (count) => fields.uint('steps', count))
+  return { at, ...(steps !== undefined && { steps }) }
+}
+
 type PayloadTail = Pick<LinkPayload, 'movedNodes' | 'view'> & { readonly title?: string | undefined }
 
 /** Encodes or decodes the optional parts at the end. Each follows a flag, so that a later version can add another. */
-function codeTail(fields: FieldCoder, document?: LinkPayload): PayloadTail {
-  const needsView = !isDefaultView(document?.view)
-  const needsNodes = needsView || (document?.movedNodes?.length ?? 0) > 0
-  const needsTitle = needsNodes || document?.edits.title !== undefined
+function codeTail(fields: FieldCoder, payload?: LinkPayload): PayloadTail {
+  const needsView = !isDefaultView(payload?.view)
+  const needsNodes = needsView || (payload?.movedNodes?.length ?? 0) > 0
+  const needsTitle = needsNodes || payload?.edits.title !== undefined
   if (!fields.flag('more', needsTitle)) return {}
 
-  const text = fields.text('title', document?.edits.title)
+  const text = fields.text('title', payload?.edits.title)
   if (!fields.flag('more', needsNodes)) return { title: text }
 
+  // If more parts follow, an empty text stands for no title.
   const title = text === '' ? undefined : text
-  const movedNodes = codeMovedNodes(fields, document?.movedNodes)
+  const movedNodes = codeMovedNodes(fields, payload?.movedNodes)
   if (!fields.flag('more', needsView)) return { title, movedNodes }
 
-  const view = codeView(fields, document?.view)
+  const view = codeView(fields, payload?.view)
   if (!fields.flag('more')) return { title, movedNodes, view }
 
   throw new ShareLinkError(
@@ -121,10 +125,11 @@ const codeMovedNodes = (fields: FieldCoder, nodes?: readonly DraggedNodePosition
   }))
 
 function codeBase(fields: FieldCoder, json: JsonCodec, base?: LinkPayload['base']): LinkPayload['base'] {
-  const isWhole = fields.flag('whole', base && 'scenario' in base)
   const scenario = base && 'scenario' in base ? base.scenario : undefined
-  if (isWhole) return { scenario: parseScenario(json(fields, scenario)) }
-  return { preset: fields.text('id', base && 'preset' in base ? base.preset : undefined) }
+  const preset = base && 'preset' in base ? base.preset : undefined
+
+  const isWhole = fields.flag('whole', scenario !== undefined)
+  return isWhole ? { scenario: parseScenario(json(fields, scenario)) } : { preset: fields.text('id', preset) }
 }
 
 function codeEdits(fields: FieldCoder, json: JsonCodec, edits?: ScenarioEdits): ScenarioEdits {
@@ -159,10 +164,12 @@ function codeSettings<T>(
 }
 
 function codeScriptEdit(fields: FieldCoder, edit?: ScriptDiff): ScriptDiff {
-  if (fields.flag('wholeScript', edit && 'whole' in edit)) {
-    return { whole: codeInterventions(fields, edit && 'whole' in edit ? edit.whole : undefined) }
-  }
+  const whole = edit && 'whole' in edit ? edit.whole : undefined
   const delta = edit && 'added' in edit ? edit : undefined
+
+  const isWhole = fields.flag('wholeScript', whole !== undefined)
+  if (isWhole) return { whole: codeInterventions(fields, whole) }
+
   const removed = fields.list('removed', delta?.removed, (hash) => fields.evenSymbol(HASH_BITS, hash))
   return { removed, added: codeInterventions(fields, delta?.added) }
 }
@@ -170,13 +177,16 @@ function codeScriptEdit(fields: FieldCoder, edit?: ScriptDiff): ScriptDiff {
 export function codeDeflatedJson(fields: FieldCoder, value: unknown): unknown {
   const { isDecoding } = fields.coder
   const packed = isDecoding ? undefined : deflateJson(value)
+
   const size = fields.uint('size', packed?.size)
   fields.unpackedBytes += size
   if (size > MAX_INFLATED_PART_BYTES || fields.unpackedBytes > MAX_INFLATED_LINK_BYTES)
     throw createLinkCodecError(fields.coder, 'too much text')
+
   const length = fields.uint('packedLength', packed?.bytes.length)
   const bytes: number[] = []
   for (let i = 0; i < length; i++) bytes.push(fields.evenSymbol(8, packed?.bytes[i]))
+
   const decoded = isDecoding ? inflateJson({ size, bytes }) : value
   if (decoded === undefined) throw createLinkCodecError(fields.coder, 'data that cannot be decompressed')
   return decoded

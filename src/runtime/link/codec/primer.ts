@@ -239,7 +239,7 @@ export function getPrimedModel(): {
   if (cachedModel) return cachedModel
   const learner = new BitProbabilityLearner()
   const fields = new FieldCoder(learner)
-  for (const document of primer) codePayload(fields, document)
+  for (const payload of primer) codePayload(fields, payload)
   cachedModel = { odds: learner.getLearnedOdds(MAX_PRIMER_WEIGHT), words: fields.words }
   return cachedModel
 }

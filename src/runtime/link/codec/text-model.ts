@@ -108,6 +108,7 @@ class TextModel {
   #prediction = PROB_SCALE / 2
   /** The bits of the current byte so far, after a leading 1. */
   #bits = 1
+  /** The last four bytes, the four before them, and a hash of the current word. */
   #last = 0
   #older = 0
   #word = 0
@@ -129,19 +130,33 @@ class TextModel {
   }
 
   learn(bit: boolean): void {
-    const error = ((bit ? PROB_SCALE : 0) - this.#prediction) * LEARNING_RATE
-    for (let order = 0; order < CONTEXT_COUNT; order++) {
-      const weight = this.#weightOffset + order
-      this.#weights[weight] = (this.#weights[weight] ?? 0) + (((this.#inputs[order] ?? 0) * error + 0x8000) >> 16)
-      const slot = this.#slots[order] ?? 0
-      const count = this.#counts[slot] ?? 0
-      const probability = this.#probabilities[slot] ?? 0
-      this.#probabilities[slot] = probability + Math.trunc((((bit ? ONE - 1 : 0) - probability) * 2) / (2 * count + 3))
-      if (count < MAX_COUNT) this.#counts[slot] = count + 1
-    }
+    this.#updateWeights(bit)
+    this.#updateProbabilities(bit)
+
     this.#bits = this.#bits * 2 + Number(bit)
     if (this.#bits > 255) this.#pushByte(this.#bits - 256)
     this.#predict()
+  }
+
+  /** Gives more weight to the predictors that were right. */
+  #updateWeights(bit: boolean): void {
+    const error = ((bit ? PROB_SCALE : 0) - this.#prediction) * LEARNING_RATE
+    for (let order = 0; order < CONTEXT_COUNT; order++) {
+      const index = this.#weightOffset + order
+      this.#weights[index] = (this.#weights[index] ?? 0) + (((this.#inputs[order] ?? 0) * error + 0x8000) >> 16)
+    }
+  }
+
+  /** Moves each context's probability toward the bit. The more often a context has occurred, the smaller the step. */
+  #updateProbabilities(bit: boolean): void {
+    const target = bit ? ONE - 1 : 0
+    for (let order = 0; order < CONTEXT_COUNT; order++) {
+      const slot = this.#slots[order] ?? 0
+      const count = this.#counts[slot] ?? 0
+      const probability = this.#probabilities[slot] ?? 0
+      this.#probabilities[slot] = probability + Math.trunc(((target - probability) * 2) / (2 * count + 3))
+      if (count < MAX_COUNT) this.#counts[slot] = count + 1
+    }
   }
 
   #pushByte(byte: number): void {
@@ -158,7 +173,6 @@ class TextModel {
   }
 
   #predict(): void {
-    let sum = 0
     let knownContexts = 0
     for (let order = 0; order < CONTEXT_COUNT; order++) {
       const hash = Math.imul((this.#contexts[order] ?? 0) ^ Math.imul(this.#bits, 0x85eb_ca6b), 0xc2b2_ae35)
@@ -167,7 +181,10 @@ class TextModel {
       if ((this.#counts[slot] ?? 0) > 0) knownContexts += 1
       this.#inputs[order] = STRETCH[(this.#probabilities[slot] ?? 0) >> 4] ?? 0
     }
+
+    // The mixer has one set of weights for each number of contexts that have occurred before.
     this.#weightOffset = knownContexts * CONTEXT_COUNT
+    let sum = 0
     for (let order = 0; order < CONTEXT_COUNT; order++)
       sum += (this.#inputs[order] ?? 0) * (this.#weights[this.#weightOffset + order] ?? 0)
     this.#prediction = Math.max(1, Math.min(PROB_SCALE - 1, squash(Math.floor(sum / ONE))))
