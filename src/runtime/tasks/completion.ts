@@ -1,6 +1,6 @@
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { Run } from '#runtime/run.ts'
@@ -63,41 +63,90 @@ const isRepair = (event: TraceEvent, run: Run): boolean =>
 
 const isSetting = (event: TraceEvent, run: Run): boolean => getScriptEntry(event, run)?.do === 'set'
 
+/** An attempt whose steps have all occurred. */
+interface Candidate extends ShownRun {
+  readonly task: SandboxTask
+  readonly steps: readonly TraceEvent[]
+  readonly firstAction: TraceEvent | undefined
+  /** The task's setting, if the task has no action. */
+  readonly lastAction: TraceEvent | undefined
+}
+
 function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun): TaskCompletion | undefined {
-  const { settleMs = 0, never = [], shows, violates, keeps, measure } = task
-  const { run, moment, events, setting } = shown
-  const [start] = attempt
-  const lastAction = attempt.at(-1) ?? setting
-  const found = findSteps(task, attempt, shown)
-  if (!found) return undefined
+  const steps = findSteps(task, attempt, shown)
+  if (!steps) return undefined
 
-  const settledAt = Math.max(setting?.at ?? 0, ...found.map(({ at }) => at)) + msToMicros(settleMs)
-  if (moment.at < settledAt && run.timeline.worldAt(moment).idleSince === undefined) return undefined
-  const isForbidden = (event: TraceEvent) =>
-    event.kind === 'note'
-      ? never.includes(event.note) && event.id > (lastAction?.id ?? -1)
-      : isRepair(event, run) && event.id > (start?.id ?? -1) && !found.includes(event)
-  if (never.length > 0 && events.some((event) => event.at <= settledAt && isForbidden(event))) return undefined
+  const candidate = { ...shown, task, steps, firstAction: attempt[0], lastAction: attempt.at(-1) ?? shown.setting }
+  if (!hasSettled(candidate)) return undefined
+  if (hasForbiddenEvent(candidate)) return undefined
+  if (!showsRequiredState(candidate)) return undefined
 
-  const isLaterSetting = (event: TraceEvent) => event.id > (start?.id ?? Infinity) && isSetting(event, run)
-  if (shows && (!shows(run.timeline.worldAt(moment)) || events.some(isLaterSetting))) return undefined
+  const measure = task.measure ? metricAt(shown.run, shown.moment, task.measure.id) : null
+  if (!isInRange(measure, task.measure)) return undefined
+  if (!hasExpectedVerdicts(candidate)) return undefined
 
-  const value = measure ? metricAt(run, moment, measure.id) : null
-  const { min = -Infinity, max = Infinity } = measure ?? {}
-  if (measure && (value === null || value < min || value > max)) return undefined
+  return { attempt, events: steps, lastNote: steps.findLast((event) => event.kind === 'note'), measure }
+}
 
+/** Without an `earlier` event, every event counts. */
+const follows = (event: TraceEvent, earlier: TraceEvent | undefined): boolean => !earlier || event.id > earlier.id
+
+function getSettledTime({ task, steps, setting }: Candidate): Micros {
+  const lastStepAt = Math.max(setting?.at ?? 0, ...steps.map(({ at }) => at))
+  return lastStepAt + msToMicros(task.settleMs ?? 0)
+}
+
+function hasSettled(candidate: Candidate): boolean {
+  const { run, moment } = candidate
+  if (moment.at >= getSettledTime(candidate)) return true
+
+  return run.timeline.worldAt(moment).idleSince !== undefined
+}
+
+function hasForbiddenEvent(candidate: Candidate): boolean {
+  const { task, run, events, steps, firstAction, lastAction } = candidate
+  const { never = [] } = task
+  if (never.length === 0) return false
+
+  const isForbiddenNote = (event: TraceEvent) =>
+    event.kind === 'note' && never.includes(event.note) && follows(event, lastAction)
+  const isExtraRepair = (event: TraceEvent) =>
+    isRepair(event, run) && follows(event, firstAction) && !steps.includes(event)
+
+  const settledAt = getSettledTime(candidate)
+  return events.some((event) => event.at <= settledAt && (isForbiddenNote(event) || isExtraRepair(event)))
+}
+
+function showsRequiredState({ task, run, moment, events, firstAction }: Candidate): boolean {
+  if (!task.shows) return true
+
+  const hasLaterSetting = firstAction && events.some((event) => follows(event, firstAction) && isSetting(event, run))
+  return !hasLaterSetting && task.shows(run.timeline.worldAt(moment))
+}
+
+function isInRange(value: number | null, range: SandboxTask['measure']): boolean {
+  if (!range) return true
+
+  const { min = -Infinity, max = Infinity } = range
+  return value !== null && min <= value && value <= max
+}
+
+function hasExpectedVerdicts(candidate: Candidate): boolean {
+  const { violates, keeps } = candidate.task
+  const violations = listNewViolations(candidate)
+
+  if (violations.some(({ check }) => check === keeps)) return false
+  if (violates) return violations.some(({ check }) => check === violates)
+  return violations.every(({ isNotGuaranteed }) => isNotGuaranteed)
+}
+
+function listNewViolations({ task, run, moment, steps, setting, firstAction, lastAction }: Candidate) {
   // Most checks report only their first violation. The task's settings may have caused that before the user acted, so it
   // counts if the last step is an event that shows the result again.
-  const repeatsResult = violates && hasSettings(task) && found.at(-1) !== lastAction
-  const since = (repeatsResult ? setting : (start ?? setting))?.at ?? 0
-  const isNewViolation = ({ holds, again, at = Infinity }: Verdict) => holds === false && (again?.at ?? at) >= since
-  const violations = verdictsAt(run, moment).filter(isNewViolation)
-  if (violations.some(({ check }) => check === keeps)) return undefined
+  const repeatsResult = task.violates && hasSettings(task) && steps.at(-1) !== lastAction
+  const start = repeatsResult || !firstAction ? setting : firstAction
+  const since = start?.at ?? 0
 
-  const isAsExpected = violates
-    ? violations.some(({ check }) => check === violates)
-    : violations.every(({ isNotGuaranteed }) => isNotGuaranteed)
-  return isAsExpected
-    ? { attempt, events: found, lastNote: found.findLast((event) => event.kind === 'note'), measure: value }
-    : undefined
+  const getLatestTime = ({ again, at = Infinity }: Verdict) => again?.at ?? at
+  return verdictsAt(run, moment).filter((verdict) => verdict.holds === false && getLatestTime(verdict) >= since)
 }

@@ -1,4 +1,9 @@
-import { isFaultOrRepair, isRepair, type InterventionKind } from '#core/engine/faults/interventions.ts'
+import {
+  isFaultOrRepair,
+  isRepair,
+  type Intervention,
+  type InterventionKind,
+} from '#core/engine/faults/interventions.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
@@ -18,16 +23,11 @@ const isHealthy = ({ nodes, sides, links, inFlight }: WorldSnapshot): boolean =>
 
 /** Returns true if a fault, repair or setting that the task does not ask for may have caused or ended its result. */
 export function hasInterference(context: TaskContext, attempt: TaskAttempt, run: Run, moment: RunMoment): boolean {
-  const { task, requests } = context
+  const { task } = context
   const { timeline, plan } = run
   const count = timeline.traceCount(moment)
   const edits = timeline.trace.filter((event) => event.kind === 'script' && event.applied && event.id < count)
-
-  const actions = [...(task.setUp ?? []).filter(isTaskAction), ...getTaskActions(task, plan)]
-  const buttonFaults = requests
-    .filter(({ label }) => actions.some((action) => action.do === 'click' && action.label === label))
-    .flatMap((request) => request.createFaults?.(1, timeline.worldAt(moment)) ?? [])
-  const isAskedFor = (event: TraceEvent) => actions.some((action) => isActionEvent(action, event, timeline, requests))
+  const isAskedFor = createAskedForTest(context, run, moment)
 
   const startId = attempt[0]?.id ?? -1
   const healthyId =
@@ -36,16 +36,35 @@ export function hasInterference(context: TaskContext, attempt: TaskAttempt, run:
   // A check or a metric also covers what an earlier fault has left behind.
   const coversPast = (task.violates ?? task.measure) !== undefined
 
+  function faultInterferes(event: TraceEvent, entry: Intervention): boolean {
+    const isOver = event.id < healthyId && TRANSIENT.has(entry.do)
+    if (isOver && !coversPast) return false
+
+    const isEarlierRepair = event.id < startId && isRepair(entry)
+    if (isEarlierRepair) return false
+
+    const replacesPartition = event.id > startId && entry.do === 'partition'
+    return replacesPartition || !isAskedFor(event, entry)
+  }
+
   return edits.some((event) => {
     const entry = getScriptEntry(event, run)
     if (!entry || !getUserEntries(plan).has(entry)) return false
     if (entry.do === 'set') return event.id > startId && !isTaskSetting(entry, task)
-    if (!isFaultOrRepair(entry) || entry.do === 'release' || attempt.includes(event)) return false
-    if (!coversPast && event.id < healthyId && TRANSIENT.has(entry.do)) return false
-    if (event.id < startId && isRepair(entry)) return false
 
-    // A new partition replaces the previous one.
-    if (event.id > startId && entry.do === 'partition') return true
-    return !isAskedFor(event) && !buttonFaults.some((fault) => hasFields(entry, fault))
+    const isOtherFault = isFaultOrRepair(entry) && entry.do !== 'release' && !attempt.includes(event)
+    return isOtherFault && faultInterferes(event, entry)
   })
+}
+
+/** A task asks for its actions and those of its setup, and for the faults that their buttons inject. */
+function createAskedForTest({ task, requests }: TaskContext, { timeline, plan }: Run, moment: RunMoment) {
+  const actions = [...(task.setUp ?? []).filter(isTaskAction), ...getTaskActions(task, plan)]
+  const buttonFaults = requests
+    .filter(({ label }) => actions.some((action) => action.do === 'click' && action.label === label))
+    .flatMap((request) => request.createFaults?.(1, timeline.worldAt(moment)) ?? [])
+
+  return (event: TraceEvent, entry: Intervention): boolean =>
+    actions.some((action) => isActionEvent(action, event, timeline, requests)) ||
+    buttonFaults.some((fault) => hasFields(entry, fault))
 }

@@ -4,7 +4,7 @@ import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
 import { getAttribution } from './attribution.ts'
@@ -62,26 +62,40 @@ export function isActionEvent(
   requests: readonly SandboxRequest[],
 ): boolean {
   if (event.kind !== 'script' || !event.applied) return false
-  const { script, protocol } = timeline.plan
-  const entry = script[event.line]
+
+  const entry = timeline.plan.script[event.line]
   if (!entry || !getUserEntries(timeline.plan).has(entry)) return false
+
   if (action.do === 'click') {
     // A node's menu can send the same request as a button.
     const { button = inferButton(event, event.line, timeline, requests) } = getAttribution(entry)
     return button === action.label
   }
 
-  if (entry.do !== action.do && entry.do !== ALTERNATIVES[action.do]) return false
-  if ('delayMs' in entry && entry.delayMs === 0) return false
-  if (action.do === 'byzantine' && !beginsWith([entry], [{ strategy: action.strategy }])) return false
-  if (action.do === 'crash' && action.reaching && !beginsWith([entry], [{ reaching: action.reaching }])) return false
+  if (!hasSameEffect(action, entry)) return false
+
   // A slow link delays messages of every type.
   if ('to' in entry) return selectsMessage(action.message ?? {}, { ...action.message, ...entry })
+  return hasSameTarget(action, event, timeline)
+}
+
+function hasSameEffect(action: TaskAction, entry: Intervention): boolean {
+  const isSameKind = entry.do === action.do || entry.do === ALTERNATIVES[action.do]
+  const restoresSpeed = 'delayMs' in entry && entry.delayMs === 0
+  if (!isSameKind || restoresSpeed) return false
+
+  if (action.do === 'byzantine') return hasFields(entry, { strategy: action.strategy })
+  if (action.do === 'crash' && action.reaching) return hasFields(entry, { reaching: action.reaching })
+  return true
+}
+
+/** Returns true if the action's message was in flight, and its node is the one that the event affects. */
+function hasSameTarget(action: TaskAction, event: TraceEventOf<'script'>, timeline: Timeline): boolean {
   const { nodes, inFlight } = getWorldBefore(event, timeline)
   const { message } = action
+  if (message && !inFlight.some(({ messageId }) => selectsMessage(message, messageId))) return false
+  if (!('node' in action)) return true
+
   const target = nodes.find(({ state }) => state.id === event.nodes[0])
-  return (
-    (!message || inFlight.some(({ messageId }) => selectsMessage(message, messageId))) &&
-    (!('node' in action) || (target !== undefined && selectsNode(action.node, target, protocol)))
-  )
+  return target !== undefined && selectsNode(action.node, target, timeline.plan.protocol)
 }
