@@ -1,6 +1,6 @@
 import { offers } from '#core/engine/capabilities.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
+import type { AlgorithmSandbox, ExplorationCase } from '#content/sandbox-kit/definition.ts'
 import { createRunPlan, getPlanLinkParams, resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
@@ -51,20 +51,15 @@ export async function hasOwnRequests(own: Scenario): Promise<boolean> {
  * are. Returns undefined if the sandbox declares no case.
  */
 export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Promise<ProblemRequest | undefined> {
-  const { scenario: own, config, protocol } = user
+  const { scenario: own, protocol } = user
   const slug = own.sandbox ?? ''
-  const { exploration, sizes, defaultSize, setup, sizeLabel } = await loadAlgorithmSandbox(slug)
-  if (!exploration) return undefined
+  const sandbox = await loadAlgorithmSandbox(slug)
+  if (!sandbox.exploration) return undefined
 
-  const findSize = (servers: number | undefined) => sizes.find((size) => countServers(setup(size)) === servers)
-  const ownSize = findSize(countServers(own))
-  const standard = resolveInitialConfig(setup(ownSize ?? defaultSize), protocol)
-  const small = resolveInitialConfig(setup(exploration.size), protocol)
-
-  const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard[name]))
+  const { knobs, isTiedToSize } = compareWithSandbox(user, sandbox, sandbox.exploration.size)
   const keepsRequests = choices.without === undefined && !choices.variant && (await hasOwnRequests(own))
   const changes = {
-    knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
+    knobs,
     rulesOff: choices.without === undefined ? (own.rulesOff ?? []) : [choices.without],
     variant: choices.variant,
     codeChange: own.codeChange,
@@ -75,24 +70,15 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   const requests = keepsRequests && { clients: own.clients ?? 1, workload: own.workload ?? [], script: own.script }
   const fits = (scenario: Scenario) => ignoreScenarioError(() => createRunPlan({ ...scenario, ...requests }, protocol))
 
-  const standardNetwork = setup(ownSize ?? defaultSize).network
-  const hasChangedSizedKnob = changed.some((name) => !isSameJsonValue(standard[name], small[name]))
-  const hasChosenSize = sizeLabel !== undefined && ownSize !== defaultSize
-  const hasChangedLinks = describeLinks(own.network) !== describeLinks(standardNetwork)
-  const isTiedToSize = hasChangedSizedKnob || hasChosenSize || hasChangedLinks || !fits(declared.scenario)
-
   const isSmall = choices.without === undefined && countServers(own) <= countServers(declared.scenario)
-  const { servers = countServers(isTiedToSize || isSmall ? own : declared.scenario) } = choices
-  const size = findSize(servers)
+  const keepsSize = isTiedToSize || !fits(declared.scenario) || isSmall
+  const servers = choices.servers ?? countServers(keepsSize ? own : declared.scenario)
+  const size = findSize(sandbox, servers)
   const sized = (await loadSandboxCase(slug, { ...changes, size })) as ProblemRequest
 
   // A case that begins in mid-run relies on its own timing.
-  const isOwn = servers === countServers(own) && (sized.fromMs === undefined || size === undefined)
-  const cluster = isOwn
-    ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
-    : { network: withLinkGuarantees(sized.scenario.network, own.network) }
-  const otherSettings = pick(own, except(clusterFields, 'nodes', 'network', 'clients', 'workload'))
-  const scenario = { ...sized.scenario, ...otherSettings, ...cluster }
+  const keepsCluster = servers === countServers(own) && (sized.fromMs === undefined || size === undefined)
+  const scenario = withUserSetup(sized.scenario, own, { keepsCluster })
 
   const request = withRandomFaults(sized, user)
   if (fits(scenario)) return { ...request, scenario: { ...scenario, ...requests } }
@@ -101,6 +87,40 @@ export async function loadUserCase(user: RunPlan, choices: CaseChoices = {}): Pr
   // The case's requests name a node that the user's cluster does not have.
   const { clients = 1, workload = [] } = own
   return { ...request, scenario: { ...scenario, clients, workload } }
+}
+
+const findSize = ({ sizes, setup }: AlgorithmSandbox, servers: number): number | undefined =>
+  sizes.find((size) => countServers(setup(size)) === servers)
+
+/** Returns the knobs that the user has changed, and whether any change would not carry over to a cluster of `smallSize`. */
+function compareWithSandbox(user: RunPlan, sandbox: AlgorithmSandbox, smallSize: number) {
+  const { scenario: own, config, protocol } = user
+  const { defaultSize, setup, sizeLabel } = sandbox
+  const ownSize = findSize(sandbox, countServers(own))
+  const standardSetup = setup(ownSize ?? defaultSize)
+
+  const standard = resolveInitialConfig(standardSetup, protocol)
+  const small = resolveInitialConfig(setup(smallSize), protocol)
+  const changed = Object.keys(protocol.knobs).filter((name) => !isSameJsonValue(config[name], standard[name]))
+
+  const hasChangedSizedKnob = changed.some((name) => !isSameJsonValue(standard[name], small[name]))
+  const hasChosenSize = sizeLabel !== undefined && ownSize !== defaultSize
+  const hasChangedLinks = describeLinks(own.network) !== describeLinks(standardSetup.network)
+
+  return {
+    knobs: Object.fromEntries(changed.map((name) => [name, config[name]])),
+    isTiedToSize: hasChangedSizedKnob || hasChosenSize || hasChangedLinks,
+  }
+}
+
+/** Gives a case the user's settings, and either the user's cluster or only the guarantees of its links. */
+function withUserSetup(scenario: Scenario, own: Scenario, { keepsCluster }: { keepsCluster: boolean }): Scenario {
+  const otherSettings = pick(own, except(clusterFields, 'nodes', 'network', 'clients', 'workload'))
+  const cluster = keepsCluster
+    ? { nodes: own.nodes, network: own.network ?? {}, seed: own.seed }
+    : { network: withLinkGuarantees(scenario.network, own.network) }
+
+  return { ...scenario, ...otherSettings, ...cluster }
 }
 
 /**

@@ -111,41 +111,26 @@ export const isFinished = (facts: SearchFacts): boolean => facts.isExhausted && 
 export const mayWaitForever = (invariant: Invariant<unknown>, { mayCover, waits }: SearchFacts): boolean =>
   waits.seen.has(invariant) && (mayCover || waits.unfinished.has(invariant))
 
+/** The main search and the search for a livelock, if there was one, with what either of them has found. */
+interface Searches {
+  readonly facts: SearchFacts
+  readonly liveness: SearchFacts | undefined
+  readonly found: SearchFacts['found']
+  readonly dependsOn: FixedInput | undefined
+}
+
 /** `liveness` is the search for a livelock, if there was one. It decides the guarantees that it has checked. */
 export function createReport(facts: SearchFacts, liveness?: SearchFacts): GuaranteeReport {
-  const { model, checks, store, isExhausted } = facts
+  const { model, store, isExhausted } = facts
   const found = new Map([...facts.found, ...(liveness?.found ?? [])])
   const dependsOn = model.nodes.dependsOn ?? liveness?.model.nodes.dependsOn
+  const searches = { facts, liveness, found, dependsOn }
 
-  // That search takes the states with the fewest messages first, so it has finished those with fewer than it has reached.
-  const coversFirst = liveness?.isExhausted === true || (liveness?.mostInFlight ?? 0) > facts.mostInFlight
-  const whyUncheckedOf = (check: Check): Unviolated['whyUnchecked'] => {
-    if (dependsOn) return 'unsupported'
-    if (!liveness?.checks.includes(check)) return findWhyUnchecked(check, facts)
-    return coversFirst ? findWhyUnchecked(check, liveness) : 'endless'
-  }
-  const listUnviolated = (isGuaranteed: boolean) => {
-    const unviolated = checks.filter((check) => check.isGuaranteed === isGuaranteed && !found.has(check))
-    return unviolated.map((check): Unviolated => {
-      const whyUnchecked = whyUncheckedOf(check)
-      return { id: check.id, title: check.title, ...(whyUnchecked && { whyUnchecked }) }
-    })
-  }
-
-  const guarantees = listUnviolated(true)
-  const unchecked = guarantees.filter(({ whyUnchecked }) => whyUnchecked)
-  const hasNoDeadlock = facts.hasSeenNoTimers && unchecked.some(({ whyUnchecked }) => whyUnchecked === 'endless')
-  const checked = [...guarantees.filter(({ whyUnchecked }) => !whyUnchecked), ...(hasNoDeadlock ? [NO_DEADLOCK] : [])]
-
-  const violated = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)
-  const counterexample = violated?.[1]
+  const { checked, unchecked } = splitGuarantees(searches)
+  const counterexample = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)?.[1]
   const conditions = listConditions(model)
-  const clientOps = model.first.ops.filter((_, node) => model.opening.plan.nodes[node]?.client).flat()
-
-  const isTicked = ({ id, invariant }: Check) => invariant?.findWaiting && checked.some((other) => other.id === id)
-  const hasLivenessTick = isExhausted && !counterexample && checks.some(isTicked)
-  const hasLivelock = [...facts.found.values()].some(({ cycleStart }) => cycleStart !== undefined)
-  const decidesLiveness = hasLivenessTick || hasLivelock || Boolean(liveness?.found.size)
+  const confirmsLiveness = isExhausted && !counterexample && includesLiveness(checked, facts)
+  const decidesLiveness = confirmsLiveness || hasLivelock(searches)
 
   const report = {
     isFinished: isFinished(facts) && !dependsOn,
@@ -155,8 +140,8 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
     checked,
     unchecked,
     notGuaranteed: [...found.values()].filter((other) => other !== counterexample),
-    unviolated: listUnviolated(false),
-    servesClients: clientOps.some(({ op }) => model.nodes.succeeded.has(op.id)),
+    unviolated: listUnviolated(searches, { isGuaranteed: false }),
+    servesClients: servesClients(model),
     conditions,
     assumptions: [
       ...conditions,
@@ -174,6 +159,47 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
   const reasons = offers(model.problem.protocol, 'original') ? addedInputReasons : dependencyReasons
   const whyIncomplete = dependsOn ? reasons[dependsOn] : findWhyIncomplete(facts, checked)
   return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
+}
+
+/** Splits the guarantees without a violation into those that the searches have checked, and the others. */
+function splitGuarantees(searches: Searches): Pick<GuaranteeReport, 'checked' | 'unchecked'> {
+  const guarantees = listUnviolated(searches, { isGuaranteed: true })
+  const checked = guarantees.filter(({ whyUnchecked }) => !whyUnchecked)
+  const unchecked = guarantees.filter(({ whyUnchecked }) => whyUnchecked)
+
+  const hasEndlessWait = unchecked.some(({ whyUnchecked }) => whyUnchecked === 'endless')
+  const claimsNoDeadlock = hasEndlessWait && searches.facts.hasSeenNoTimers
+  return { checked: claimsNoDeadlock ? [...checked, NO_DEADLOCK] : checked, unchecked }
+}
+
+function listUnviolated(searches: Searches, { isGuaranteed }: Pick<Check, 'isGuaranteed'>): readonly Unviolated[] {
+  const { facts, found } = searches
+  return facts.checks
+    .filter((check) => check.isGuaranteed === isGuaranteed && !found.has(check))
+    .map((check) => {
+      const whyUnchecked = findWhyUncheckedByBoth(check, searches)
+      return { id: check.id, title: check.title, ...(whyUnchecked && { whyUnchecked }) }
+    })
+}
+
+function findWhyUncheckedByBoth(check: Check, { facts, liveness, dependsOn }: Searches): Unviolated['whyUnchecked'] {
+  if (dependsOn) return 'unsupported'
+  if (!liveness?.checks.includes(check)) return findWhyUnchecked(check, facts)
+
+  // That search takes the states with the fewest messages first, so it has finished those with fewer than it has reached.
+  const coversMainSearch = liveness.isExhausted || liveness.mostInFlight > facts.mostInFlight
+  return coversMainSearch ? findWhyUnchecked(check, liveness) : 'endless'
+}
+
+const includesLiveness = (checked: readonly CheckName[], { checks }: SearchFacts): boolean =>
+  checks.some(({ id, invariant }) => invariant?.findWaiting && checked.some((other) => other.id === id))
+
+const hasLivelock = ({ facts, liveness }: Searches): boolean =>
+  [...facts.found.values()].some(({ cycleStart }) => cycleStart !== undefined) || Boolean(liveness?.found.size)
+
+function servesClients({ first, opening, nodes }: Model): boolean {
+  const clientOps = first.ops.filter((_, node) => opening.plan.nodes[node]?.client).flat()
+  return clientOps.some(({ op }) => nodes.succeeded.has(op.id))
 }
 
 const dependencyReasons: Readonly<Record<FixedInput, string>> = {

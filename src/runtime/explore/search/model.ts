@@ -20,6 +20,9 @@ export type State = readonly number[]
 const BYTES_PER_NODE_STEP = 600
 const BYTES_PER_MONITOR_STEP = 60
 
+/** The faults and repairs that can happen to a server in each state. */
+const SERVER_FAULTS = { up: ['crash', 'restart', 'halt'], down: ['restart'], paused: [] } as const
+
 /** The moves of a node besides receiving a message, if the budgets allow them. */
 interface NodeOptions {
   readonly possible: readonly Move[]
@@ -317,23 +320,29 @@ export class Model {
     const node = this.opening.plan.nodes.findIndex(({ id }) => id === state.id)
     const isServer = !this.opening.plan.nodes[node]?.client
     const isPastLastRound = isServer && (spec.roundOf?.(state) ?? 0) > (bounds.rounds ?? Infinity)
-    const isRunning = state.up === 'up' && !isPastLastRound
+    if (isPastLastRound) return { isPastLastRound, possible: [], urgent: undefined }
 
-    const op = isRunning && !isBusy ? this.first.ops[node]?.[requestsMade] : undefined
-    const servers = op?.op.to === ANY_SERVER ? getInitialServerIds(this.opening.plan.nodes) : [undefined]
-    const possible = op ? servers.map((server) => this.nodes.getMove(node, { kind: 'request', server })) : []
-    const urgent = op?.request ? undefined : possible[0]
+    const isRunning = state.up === 'up'
+    const next = isRunning && !isBusy ? this.first.ops[node]?.[requestsMade] : undefined
+    const possible = next ? this.listRequestMoves(node, next.op.to) : []
+    const urgent = next?.request ? undefined : possible[0]
 
-    for (const timer of isRunning ? timers : []) {
-      if (spec.freeTimers?.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'tick', timer }))
-      else if (spec.timers.includes(timer)) possible.push(this.nodes.getMove(node, { kind: 'timeout', timer }))
-    }
-
-    if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'crash' }))
-    const mayRestart = isServer && !isPastLastRound && state.up !== 'paused'
-    if (mayRestart) possible.push(this.nodes.getMove(node, { kind: 'restart' }))
-    if (isServer && isRunning) possible.push(this.nodes.getMove(node, { kind: 'halt' }))
-
+    if (isRunning) possible.push(...this.listTimerMoves(node, timers))
+    if (isServer) possible.push(...SERVER_FAULTS[state.up].map((kind) => this.nodes.getMove(node, { kind })))
     return { isPastLastRound, possible, urgent }
+  }
+
+  private listRequestMoves(node: number, to: string | undefined): Move[] {
+    const servers = to === ANY_SERVER ? getInitialServerIds(this.opening.plan.nodes) : [undefined]
+    return servers.map((server) => this.nodes.getMove(node, { kind: 'request', server }))
+  }
+
+  private listTimerMoves(node: number, timers: LocalState['timers']): Move[] {
+    const { spec } = this.problem
+    return timers.flatMap((timer) => {
+      if (spec.freeTimers?.includes(timer)) return this.nodes.getMove(node, { kind: 'tick', timer })
+      if (spec.timers.includes(timer)) return this.nodes.getMove(node, { kind: 'timeout', timer })
+      return []
+    })
   }
 }
