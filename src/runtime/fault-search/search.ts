@@ -76,16 +76,10 @@ const improvementSteps = ({ scenario }: FaultSearchCounterexample): number =>
 export function searchForViolation(
   request: FaultSearchRequest,
   protocol: Protocol,
-  {
-    library,
-    seed = 0,
-    maxRuns = Infinity,
-    maxSteps = Infinity,
-    onProgress,
-    onOwnViolations,
-    shouldStop,
-  }: SearchOptions,
+  options: SearchOptions,
 ): { readonly found?: FaultSearchCounterexample; readonly runs: number } {
+  const { library, seed = 0, maxRuns = Infinity, maxSteps = Infinity } = options
+  const { onProgress, onOwnViolations, shouldStop } = options
   const runner = new TrialRunner(protocol)
   const input: SearchRoundInput = {
     original: getFaultSearchScenario(request, protocol),
@@ -93,38 +87,50 @@ export function searchForViolation(
     libraryRuns: listLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
     seed,
   }
+
   let best: FaultSearchCounterexample | undefined
+  let stage: FaultSearchProgress['stage'] = 'own'
   let runs = 0
   let stepLimit = maxSteps
-  let triedOtherConfigs = false
   const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
+  const isDone = () => runs >= maxRuns || isOver() || (best !== undefined && isMinimal(best))
+
+  /** The first counterexample sets the budget for finding a simpler one. */
+  function keepIfSimpler(violation: Violation, origin: FaultSearchCounterexample['origin']): void {
+    const startSteps = runner.stepsUsed
+    const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
+
+    if (!best) stepLimit = startSteps + improvementSteps(found)
+    if (!best || isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
+  }
+
   for (const { origin, runs: round } of generateRounds(runner, input)) {
-    triedOtherConfigs ||= origin.is !== 'own'
+    if (stage === 'own' && origin.is !== 'own') stage = 'elsewhere'
+
     // Checks that fail in this configuration regardless of the setting under test.
     const ruledOut = new Set<string>()
     let index = 0
     for (const scenario of round) {
-      if (runs >= maxRuns || isOver() || (best && isMinimal(best))) return { ...(best && { found: best }), runs }
+      if (isDone()) return { ...(best && { found: best }), runs }
+
       runs++
-      // Full checking doubles the cost of a run, so use it for every third run until the invariant phase ends.
-      const checksAll =
-        index++ % 3 === 0 || protocol.invariants.length === 0 || runner.stepsUsed > INVARIANT_PHASE_STEPS
-      const violations = runner.findViolations(scenario, checksAll ? 'all' : 'invariants') ?? []
-      const hasOwnRules = hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
-      if (origin.is === 'own' && hasOwnRules) onOwnViolations?.(scenario, violations)
+      const violations = runner.findViolations(scenario, chooseChecks(index++, protocol, runner)) ?? []
+      const isOwnConfig = origin.is === 'own' && hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
+      if (isOwnConfig) onOwnViolations?.(scenario, violations)
+
       const violation = findCausedViolation(runner, scenario, violations, input, ruledOut)
-      const stage = best || violation ? 'shrinking' : triedOtherConfigs ? 'elsewhere' : 'own'
+      if (violation) stage = 'shrinking'
       onProgress?.({ runs, stage, ...(runner.undecided && { undecided: runner.undecided }) })
-      if (!violation) continue
-      const startSteps = runner.stepsUsed
-      const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
-      if (!best) {
-        best = found
-        stepLimit = startSteps + improvementSteps(found)
-      } else if (isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
+      if (violation) keepIfSimpler(violation, origin)
     }
   }
   return { runs }
+}
+
+/** Full checking doubles the cost of a run, so only every third run of a round gets it until the invariant phase ends. */
+function chooseChecks(index: number, { invariants }: Protocol, runner: TrialRunner): 'all' | 'invariants' {
+  const isInvariantPhase = invariants.length > 0 && runner.stepsUsed <= INVARIANT_PHASE_STEPS
+  return isInvariantPhase && index % 3 !== 0 ? 'invariants' : 'all'
 }
 
 /** Returns the user's scenario with the setting under test applied for the whole run. */

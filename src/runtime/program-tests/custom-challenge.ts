@@ -165,54 +165,88 @@ const timedChecks = new Set<Check>([
 
 /** Throws a `ScenarioError` if a check could not fail or if no program could pass. */
 function assertGradable(file: ChallengeFile): void {
-  const { requests, servers, clients, faults, network, checks, quorum, gracePeriodMs, clientTimeoutMs } = file
-  const reject = (field: keyof ChallengeFile, expected: string) => {
-    throw invalidValueError(field, file[field], expected)
-  }
-  const requireCheck = (check: Check, reason: string) => {
-    if (!checks.includes(check)) throw new ScenarioError('checks', `no "${check}"`, `that check too, because ${reason}`)
-  }
+  assertChecksFitRequests(file)
+  assertProgressIsTested(file)
+  assertElectionsAreTestable(file)
+  assertQuorumFits(file)
+  assertEnoughServers(file)
+  assertEnoughTime(file)
+}
+
+function reject(file: ChallengeFile, field: keyof ChallengeFile, expected: string): never {
+  throw invalidValueError(field, file[field], expected)
+}
+
+function requireCheck({ checks }: ChallengeFile, check: Check, reason: string): void {
+  if (!checks.includes(check)) throw new ScenarioError('checks', `no "${check}"`, `that check too, because ${reason}`)
+}
+
+function assertChecksFitRequests({ checks, requests }: ChallengeFile): void {
   const fitting = checksByRequests[requests]
-  for (const [i, check] of checks.entries()) {
-    if (fitting.includes(check)) continue
-    const expected = `a check that fits the requests "${requests}": ${formatAllowedValues(fitting)}`
-    throw invalidValueError(`checks[${i}]`, check, expected)
-  }
-  if (requests === 'none') {
-    requireCheck('eventual-leader', 'a program that does nothing would pass without it')
-    if (clients > 0) reject('clients', '0, because "requests" is "none"')
+  const index = checks.findIndex((check) => !fitting.includes(check))
+  if (index < 0) return
+
+  const expected = `a check that fits the requests "${requests}": ${formatAllowedValues(fitting)}`
+  throw invalidValueError(`checks[${index}]`, checks[index], expected)
+}
+
+function assertProgressIsTested(file: ChallengeFile): void {
+  if (file.requests === 'none') {
+    requireCheck(file, 'eventual-leader', 'a program that does nothing would pass without it')
+    if (file.clients > 0) reject(file, 'clients', '0, because "requests" is "none"')
   } else {
-    requireCheck('availability', 'a program that never replies would pass without it')
-    if (clients < 2) reject('clients', 'at least 2, because the tests send concurrent requests')
+    requireCheck(file, 'availability', 'a program that never replies would pass without it')
+    if (file.clients < 2) reject(file, 'clients', 'at least 2, because the tests send concurrent requests')
   }
-  if (electionChecks.some((check) => checks.includes(check))) {
-    requireCheck('election-safety', 'the other election checks depend on it')
-    if (servers !== 3 && servers !== 5) reject('servers', '3 or 5, because the election tests need one of these sizes')
-    if (quorum !== 'majority') reject('quorum', '"majority", because any majority must be able to elect a leader')
-    if (network.delayMs[1] > 25)
-      throw invalidValueError('network.delayMs', network.delayMs, 'at most 25 ms, which the election tests assume')
-    if (checks.includes('quiescence'))
-      reject('checks', 'either elections or "quiescence", because a leader never stops sending heartbeats')
-  }
+}
+
+function assertElectionsAreTestable(file: ChallengeFile): void {
+  const { servers, faults, network, checks, quorum } = file
+  if (!electionChecks.some((check) => checks.includes(check))) return
+
+  requireCheck(file, 'election-safety', 'the other election checks depend on it')
+  if (servers !== 3 && servers !== 5)
+    reject(file, 'servers', '3 or 5, because the election tests need one of these sizes')
+  if (quorum !== 'majority') reject(file, 'quorum', '"majority", because any majority must be able to elect a leader')
+  if (network.delayMs[1] > 25)
+    throw invalidValueError('network.delayMs', network.delayMs, 'at most 25 ms, which the election tests assume')
+  if (checks.includes('quiescence'))
+    reject(file, 'checks', 'either elections or "quiescence", because a leader never stops sending heartbeats')
+
   const partitionCheck = checks.find((check) => check === 'no-isolated-leader' || check === 'eventual-leader')
   if (partitionCheck && !faults.includes('partition'))
-    reject('faults', `a list with "partition", because the test of "${partitionCheck}" isolates a server`)
+    reject(file, 'faults', `a list with "partition", because the test of "${partitionCheck}" isolates a server`)
+}
+
+function assertQuorumFits(file: ChallengeFile): void {
+  const { requests, servers, quorum } = file
   if (quorum === 'primary' && requests !== 'write' && requests !== 'append')
-    reject('quorum', '"all" or "majority", because "primary" needs the requests "write" or "append"')
-  if (quorum !== 'all' && servers < 3) reject('quorum', '"all", because fewer than 3 servers cannot tolerate a failure')
-  const needsPeers = [
+    reject(file, 'quorum', '"all" or "majority", because "primary" needs the requests "write" or "append"')
+  if (quorum !== 'all' && servers < 3)
+    reject(file, 'quorum', '"all", because fewer than 3 servers cannot tolerate a failure')
+}
+
+function assertEnoughServers(file: ChallengeFile): void {
+  const { servers, faults, network, checks } = file
+  const [needsPeers] = [
     ...faults.filter((fault) => fault === 'partition' || fault === 'delay'),
     ...checks.filter((check) => check === 'quiescence' || check === 'log-convergence'),
     ...(['lossPct', 'duplicatePct'] as const).filter((field) => network[field]),
   ]
-  if (servers === 1 && needsPeers.length > 0)
-    reject('servers', `at least 2, because "${needsPeers[0]}" applies to messages between servers`)
+  if (servers === 1 && needsPeers)
+    reject(file, 'servers', `at least 2, because "${needsPeers}" applies to messages between servers`)
+}
+
+function assertEnoughTime(file: ChallengeFile): void {
+  const { network, checks, gracePeriodMs, clientTimeoutMs } = file
+
   const timed = checks.find((check) => timedChecks.has(check)) ?? (network.lossPct ? 'lossPct' : undefined)
   if (timed && gracePeriodMs < 1000)
-    reject('gracePeriodMs', `at least 1000, because with "${timed}" the servers need time to exchange messages`)
+    reject(file, 'gracePeriodMs', `at least 1000, because with "${timed}" the servers need time to exchange messages`)
+
   const minTimeoutMs = 6 * network.delayMs[1]
   if (clientTimeoutMs < minTimeoutMs)
-    reject('clientTimeoutMs', `at least ${minTimeoutMs}, which allows for three round trips between servers`)
+    reject(file, 'clientTimeoutMs', `at least ${minTimeoutMs}, which allows for three round trips between servers`)
 }
 
 /** Validates the JSON of a challenge file and returns its challenge. Throws `ScenarioError`. */

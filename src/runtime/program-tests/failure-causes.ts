@@ -2,7 +2,7 @@ import type { Verdict } from '#core/checkers/verdict.ts'
 import { msToMicros, type NodeId, type NodeState } from '#core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { ddmin } from '#runtime/fault-search/ddmin.ts'
 import { findWriteOfValue } from './client-driver.ts'
@@ -170,50 +170,62 @@ const MAX_DECISIVE_MESSAGES = 4
 
 /** Finds a minimal set of late, duplicated or reordered messages that is enough to cause the violation. */
 function findDecisiveMessages(
-  { links: { delayMs = [10, 10] } }: CodingChallenge,
+  challenge: CodingChallenge,
   run: RunWithServerSteps,
   runner: CounterfactualRunner,
 ): readonly FailureCause[] {
-  const { network } = run.plan.scenario
-  const getId = ({ messageId }: Delivery) => JSON.stringify(messageId)
-  // A replay is a line of the script, so shrinking has already tested it.
-  const isReplay = ({ at, messageId }: Delivery) =>
-    run.plan.script.some(
-      (line) =>
-        line.do === 'replay' &&
-        msToMicros(line.atMs) === at &&
-        line.from === messageId.from &&
-        line.to === messageId.to,
-    )
+  const [, maxDelayMs] = challenge.links.delayMs ?? [10, 10]
   const isLateOrCopy = (event: Delivery) =>
-    !isReplay(event) && (event.messageId.copy > 0 || event.at - event.messageId.sentAt > msToMicros(delayMs[1]))
-  const reordered = findReorderedDeliveries(run.trace)
-  const handled = run.steps.flatMap((step) => {
-    const delivery = run.trace[step.event.traceId]
-    return step.hasEffect && delivery?.kind === 'deliver' && !isReplay(delivery)
-      ? [{ step, delivery, isReordered: reordered.has(delivery) }]
-      : []
-  })
+    !isReplay(event, run) && (event.messageId.copy > 0 || event.at - event.messageId.sentAt > msToMicros(maxDelayMs))
+
+  const handled = listHandledDeliveries(run)
   const isOrderDecisive =
     handled.some(({ delivery, isReordered }) => isReordered && !isLateOrCopy(delivery)) &&
-    runner.prevents((_event, _before, result) => result, { network: { ...network, fifo: true } })
+    runner.prevents((_event, _before, result) => result, { network: { ...run.plan.scenario.network, fifo: true } })
   const suspects = handled.filter(
     ({ delivery, isReordered }) => isLateOrCopy(delivery) || (isReordered && isOrderDecisive),
   )
-  const suspectIds = new Set(suspects.map(({ delivery }) => getId(delivery)))
-  const deliverOnly = (kept: typeof suspects): StepOverride => {
-    const ids = new Set(kept.map(({ delivery }) => getId(delivery)))
-    const isDropped = (event: Delivery) =>
-      (isLateOrCopy(event) || suspectIds.has(getId(event))) && !ids.has(getId(event))
+
+  const suspectIds = new Set(suspects.map(({ delivery }) => getDeliveryId(delivery)))
+  const isSuspect = (event: Delivery) => isLateOrCopy(event) || suspectIds.has(getDeliveryId(event))
+  const deliverOnly = (kept: readonly HandledDelivery[]): StepOverride => {
+    const keptIds = new Set(kept.map(({ delivery }) => getDeliveryId(delivery)))
+    const isDropped = (event: Delivery) => isSuspect(event) && !keptIds.has(getDeliveryId(event))
     return (event, _before, result) => (event.kind === 'deliver' && isDropped(event) ? 'ignore' : result)
   }
   if (suspects.length === 0 || !runner.prevents(deliverOnly([]))) return []
+
   // Try to remove the latest first, because a later copy often changes nothing.
   const needed = ddmin(
     suspects.toReversed(),
-    (kept) => kept.length > 0 && runner.findViolation(deliverOnly([...kept])) !== undefined,
+    (kept) => kept.length > 0 && runner.findViolation(deliverOnly(kept)) !== undefined,
   )
   return needed.length > MAX_DECISIVE_MESSAGES ? [] : needed.map((suspect) => ({ kind: 'message', ...suspect }))
+}
+
+interface HandledDelivery {
+  readonly step: RecordedServerStep
+  readonly delivery: Delivery
+  readonly isReordered: boolean
+}
+
+const getDeliveryId = ({ messageId }: Delivery): string => JSON.stringify(messageId)
+
+/** A replay is a line of the script, so shrinking has already tested it. */
+const isReplay = ({ at, messageId: { from, to } }: Delivery, { plan }: RunWithServerSteps): boolean =>
+  plan.script.some(
+    (line) => line.do === 'replay' && msToMicros(line.atMs) === at && line.from === from && line.to === to,
+  )
+
+/** Lists the deliveries that had an effect on a server, except for replays. */
+function listHandledDeliveries(run: RunWithServerSteps): readonly HandledDelivery[] {
+  const reordered = findReorderedDeliveries(run.trace)
+  return run.steps.flatMap((step) => {
+    const delivery = run.trace[step.event.traceId]
+    if (!step.hasEffect || delivery?.kind !== 'deliver' || isReplay(delivery, run)) return []
+
+    return { step, delivery, isReordered: reordered.has(delivery) }
+  })
 }
 
 /** Returns the deliveries that arrive after a message that was sent later on the same link. */
@@ -237,35 +249,52 @@ function checkResponse(
   request: OperationRecord,
   { evidence }: Verdict,
 ): readonly FailureCause[] {
-  const step = request.outcome === 'ok' && quorum !== 'all' ? findRespondingStep(run, request) : undefined
+  if (request.outcome !== 'ok' || quorum === 'all') return []
+
+  const step = findRespondingStep(run, request)
   if (!step?.world) return []
-  const { node } = step.event
-  const { sides, links, nodes } = step.world
+
   const all = getServerIds(run.plan)
   const isMinority = (count: number) => 2 * count <= all.length
 
   const write = request.op.op === 'read' ? findWriteOfValue(run.operations, request.op.key, request.value) : request
-  const storing = run.steps.filter(
-    ({ event, after }) => write && event.step <= step.event.step && getStoredWrites(run, after).includes(write.op.id),
-  )
-  // A program may also keep the write outside the data that it tracks.
-  const mentions = ({ state }: (typeof nodes)[number]) =>
-    STORES.some((store) =>
-      JSON.stringify(getStudentProgramState(state)[store] ?? {}).includes(JSON.stringify(write?.op.id ?? null)),
-    )
-  const holders = all.filter(
-    (id) =>
-      storing.some(({ event }) => event.node === id) || nodes.some((other) => other.state.id === id && mentions(other)),
-  )
-  if (write && storing.length > 0 && isMinority(holders.length))
-    return [{ kind: 'minorityWrite', step, request, write, servers: holders }]
+  const holders = write && findHolders(write, run, step, step.world)
+  if (holders && isMinority(holders.length)) return [{ kind: 'minorityWrite', step, request, write, servers: holders }]
 
-  const sideOf = (id: NodeId) => sides.findIndex((side) => side.includes(id))
-  const isCutOff = (peer: NodeId) =>
-    (sideOf(node) >= 0 && sideOf(peer) >= 0 && sideOf(node) !== sideOf(peer)) ||
-    links.some(({ from, to, cut, isPartialCut }) => cut && !isPartialCut && from === node && to === peer)
-  const servers = all.filter(isCutOff)
+  const servers = listUnreachable(step.event.node, all, step.world)
   if (isMinority(all.length - servers.length)) return [{ kind: 'cutOff', step, request, servers }]
+
   const isCulprit = quorum === 'majority' && request.op.id === evidence.operations?.[0]
   return isCulprit && step.event.message?.type === 'request' ? [{ kind: 'immediate', step, request }] : []
+}
+
+/** Returns the servers that have stored a write up to `step`. Undefined if the write is in no server's tracked data. */
+function findHolders(
+  write: OperationRecord,
+  run: RunWithServerSteps,
+  step: RecordedServerStep,
+  { nodes }: WorldSnapshot,
+): readonly NodeId[] | undefined {
+  const storing = run.steps
+    .filter(({ event, after }) => event.step <= step.event.step && getStoredWrites(run, after).includes(write.op.id))
+    .map(({ event }) => event.node)
+  if (storing.length === 0) return undefined
+
+  // A program may also keep the write outside the data that it tracks.
+  const quotedId = JSON.stringify(write.op.id)
+  const mentionsWrite = ({ state }: NodeSnapshot) =>
+    STORES.some((store) => JSON.stringify(getStudentProgramState(state)[store] ?? {}).includes(quotedId))
+
+  return getServerIds(run.plan).filter(
+    (id) => storing.includes(id) || nodes.some((node) => node.state.id === id && mentionsWrite(node)),
+  )
+}
+
+function listUnreachable(node: NodeId, peers: readonly NodeId[], { sides, links }: WorldSnapshot): readonly NodeId[] {
+  const sideOf = (id: NodeId) => sides.findIndex((side) => side.includes(id))
+  const isPartitioned = (peer: NodeId) => sideOf(node) >= 0 && sideOf(peer) >= 0 && sideOf(node) !== sideOf(peer)
+  const isCut = (peer: NodeId) =>
+    links.some(({ from, to, cut, isPartialCut }) => cut && !isPartialCut && from === node && to === peer)
+
+  return peers.filter((peer) => isPartitioned(peer) || isCut(peer))
 }

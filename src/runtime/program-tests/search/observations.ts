@@ -103,46 +103,70 @@ function observeClient(seen: Draft, { effects }: DispatchedEvent, { operations }
   }
 }
 
-function observeServer(
-  seen: Draft,
-  { at, before, after, event, effects }: DispatchedEvent,
-  { protocol, servers }: ObservedRun,
-): void {
-  const { from, message } = event as { readonly from?: NodeId; readonly message?: Message }
+function observeServer(seen: Draft, dispatched: DispatchedEvent, { protocol, servers }: ObservedRun): void {
+  const { before, after, event } = dispatched
+  const isStart = event.type === 'start'
+
+  observeMessages(seen, dispatched, servers)
+  if (isStart) seen.changedSinceStart = seen.changedSinceStart.filter((id) => id !== after.id)
+  if (!hasDataChanged(before, after)) return
+
+  if ((event as Received).message) observeChange(seen, after.id)
+  observeElection(seen, dispatched, protocol)
+
+  const oldLog = protocol.replica(before)
+  const log = protocol.replica(after)
+  if (oldLog === log) return
+
+  if (!isStart) seen.logTerms = { ...seen.logTerms, [after.id]: protocol.view(after).epoch ?? 0 }
+  observeLog(seen, after.id, oldLog, log)
+}
+
+/** The fields that an event has if it delivers a message. */
+type Received = { readonly from?: NodeId; readonly message?: Message }
+
+function observeMessages(seen: Draft, { after, event, effects }: DispatchedEvent, servers: readonly NodeId[]): void {
+  const { from, message } = event as Received
   const sent = effects.flatMap((effect) =>
     effect.type === 'send' && servers.includes(effect.params.to) ? effect.params : [],
   )
   if (sent.length > 0) seen.sends = { ...seen.sends, [after.id]: (seen.sends[after.id] ?? 0) + 1 }
+
   const reply = sent.find(({ to }) => to === from)
-  if (message && reply) {
-    const shape = getMessageCategory(message)
-    const replyShape = getMessageCategory(reply.message)
-    const known = seen.replyShapes[shape] ?? []
-    if (!known.includes(replyShape)) seen.replyShapes = { ...seen.replyShapes, [shape]: [...known, replyShape] }
-  }
-  if (message) seen.deliveries++
-  if (message ?? sent.length > 0)
-    seen.timedOut = [...seen.timedOut.filter((id) => id !== after.id), ...(message ? [] : [after.id])]
-  if (event.type === 'start') seen.changedSinceStart = seen.changedSinceStart.filter((id) => id !== after.id)
-  if (!hasDataChanged(before, after)) return
+  if (message && reply) observeReply(seen, message, reply.message)
+
   if (message) {
-    seen.changes++
-    seen.lastChanged = after.id
-    if (!seen.changedSinceStart.includes(after.id)) seen.changedSinceStart = [...seen.changedSinceStart, after.id]
+    seen.deliveries++
+    seen.timedOut = seen.timedOut.filter((id) => id !== after.id)
+  } else if (sent.length > 0) {
+    seen.timedOut = [...seen.timedOut.filter((id) => id !== after.id), after.id]
   }
-  const role = before.leaf === after.leaf ? undefined : protocol.view(after)
-  if (role?.kind === 'leader') {
-    seen.elected = [...seen.elected, after.id]
-    seen.termsWithLeader = [...seen.termsWithLeader, role.epoch ?? 0]
-    seen.electedAt = at
-    seen.deliveriesAtElection = seen.deliveries
-    seen.milestones++
-  }
-  const oldLog = protocol.replica(before)
-  const log = protocol.replica(after)
-  if (oldLog === log) return
-  if (event.type !== 'start') seen.logTerms = { ...seen.logTerms, [after.id]: protocol.view(after).epoch ?? 0 }
-  observeLog(seen, after.id, oldLog, log)
+}
+
+function observeReply(seen: Draft, message: Message, reply: Message): void {
+  const shape = getMessageCategory(message)
+  const replyShape = getMessageCategory(reply)
+  const known = seen.replyShapes[shape] ?? []
+  if (!known.includes(replyShape)) seen.replyShapes = { ...seen.replyShapes, [shape]: [...known, replyShape] }
+}
+
+function observeChange(seen: Draft, server: NodeId): void {
+  seen.changes++
+  seen.lastChanged = server
+  if (!seen.changedSinceStart.includes(server)) seen.changedSinceStart = [...seen.changedSinceStart, server]
+}
+
+function observeElection(seen: Draft, { at, before, after }: DispatchedEvent, protocol: Protocol): void {
+  if (before.leaf === after.leaf) return
+
+  const role = protocol.view(after)
+  if (role.kind !== 'leader') return
+
+  seen.elected = [...seen.elected, after.id]
+  seen.termsWithLeader = [...seen.termsWithLeader, role.epoch ?? 0]
+  seen.electedAt = at
+  seen.deliveriesAtElection = seen.deliveries
+  seen.milestones++
 }
 
 function observeLog(seen: Draft, server: NodeId, oldLog: readonly ReplicaEntry[], log: readonly ReplicaEntry[]): void {

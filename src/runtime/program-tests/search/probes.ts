@@ -1,4 +1,4 @@
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros, type NodeId, type ReplicaEntry } from '#core/engine/protocol.ts'
 import type { ReplayableMessage } from '#core/engine/faults/message-replay.ts'
 import { awaitLogConvergence } from '../cases/helpers.ts'
 import { probeMinorityElection, probeRivalCandidates } from './election-probes.ts'
@@ -140,42 +140,57 @@ export function probeReusedRequestIds(context: ProbeContext): void {
 
 /** Reads from a server that has not committed the last acknowledged write. */
 function probeStaleReads(context: ProbeContext): void {
-  const { run, method } = context
-  const { rng, leaders } = run
+  const { run } = context
+  const { leaders } = run
   const write = run.nemesis.operations.findLast(({ op, outcome }) => outcome === 'ok' && op.op !== 'read')?.op
   if (!write) return
+
   const key = write.key ?? ''
   for (const server of run.servers.ids) {
     const copy = run.logOf(server).find(({ op }) => op === write.id)
     if (copy?.state === 'committed') continue
-    if (!leaders.includes(server)) {
-      maybeRunProbe(context, '', ['stale follower', copy?.state], () => {
-        run.connect()
-        if (sendRequestAndAwait(run, server, key, true)) throwIfViolated(run)
-      })
-      continue
-    }
-    const isLatest = server === run.seen.elected.at(-1)
-    const hasOpenRead = run.nemesis.operations.some(
-      ({ op, outcome }) => op.op === 'read' && op.to === server && outcome !== 'ok',
-    )
-    const hasCommits = run.logOf(server).some(({ state }) => state === 'committed')
-    maybeRunProbe(context, server, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
-      if (rng.chance(0.7)) run.isolateAll()
-      const loyal = listLoyalServers(run, server)
-      run.connect(isLatest || rng.chance(0.7) ? loyal : [server])
-      if (!isLatest && loyal.length >= run.majority) forceHeartbeat(run, method, server)
-      // A follower may serve the read with the help of this leader.
-      const target = rng.chance(0.35) ? (rng.pick(run.sideOf(server).filter((id) => id !== server)) ?? server) : server
-      if (target !== server) forceHeartbeat(run, method, server)
-      if (target !== server) run.nemesis.wait(run.hopMs)
-      const isAnswered = sendRequestAndAwait(run, target, key, true, () => {
-        run.settle()
-        injectStaleReplies(run, server, () => run.leaders.includes(server) && run.waitingClients.length > 0)
-      })
-      if (isAnswered) throwIfViolated(run)
-    })
+
+    if (leaders.includes(server)) probeStaleLeader(context, server, key, copy)
+    else probeStaleFollower(context, server, key, copy)
   }
+}
+
+function probeStaleFollower(context: ProbeContext, follower: NodeId, key: string, copy?: ReplicaEntry): void {
+  const { run } = context
+  maybeRunProbe(context, '', ['stale follower', copy?.state], () => {
+    run.connect()
+    if (sendRequestAndAwait(run, follower, key, true)) throwIfViolated(run)
+  })
+}
+
+function probeStaleLeader(context: ProbeContext, leader: NodeId, key: string, copy?: ReplicaEntry): void {
+  const { run, method } = context
+  const { rng } = run
+  const isLatest = leader === run.seen.elected.at(-1)
+  const hasOpenRead = run.nemesis.operations.some(
+    ({ op, outcome }) => op.op === 'read' && op.to === leader && outcome !== 'ok',
+  )
+  const hasCommits = run.logOf(leader).some(({ state }) => state === 'committed')
+
+  maybeRunProbe(context, leader, ['stale leader', isLatest, copy?.state, hasOpenRead, hasCommits], () => {
+    if (rng.chance(0.7)) run.isolateAll()
+    const loyal = listLoyalServers(run, leader)
+    run.connect(isLatest || rng.chance(0.7) ? loyal : [leader])
+    if (!isLatest && loyal.length >= run.majority) forceHeartbeat(run, method, leader)
+
+    // A follower may serve the read with the help of this leader.
+    const follower = rng.chance(0.35) ? rng.pick(run.sideOf(leader).filter((id) => id !== leader)) : undefined
+    if (follower !== undefined) {
+      forceHeartbeat(run, method, leader)
+      run.nemesis.wait(run.hopMs)
+    }
+
+    const isAnswered = sendRequestAndAwait(run, follower ?? leader, key, true, () => {
+      run.settle()
+      injectStaleReplies(run, leader, () => run.leaders.includes(leader) && run.waitingClients.length > 0)
+    })
+    if (isAnswered) throwIfViolated(run)
+  })
 }
 
 /** Lets the latest leader repair a log that conflicts with its committed writes (Raft §5.3). */
