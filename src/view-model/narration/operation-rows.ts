@@ -59,76 +59,121 @@ export function getOperationTableRows(run: Run, moment: RunMoment): readonly Ope
     })
 }
 
+/** The facts that the description of an operation's outcome depends on. */
+interface Operation {
+  readonly record: OperationRecord
+  readonly plan: RunPlan
+  readonly semantics: OpSemantics | undefined
+  /** Whether an operation took effect is irrelevant if it is read-only. */
+  readonly isRead: boolean
+  readonly durability: WriteDurability | undefined
+  /** Where its write is stored, or an empty string. */
+  readonly location: string
+  /** True if the run has ended. */
+  readonly isOver: boolean
+}
+
+type RowOutcome = Pick<OperationTableRow, 'outcome' | 'outcomeText' | 'risk' | 'lostAt'> & { readonly detail?: string }
+
 function buildRow(
   record: OperationRecord,
   durability: WriteDurability | undefined,
   plan: RunPlan,
   { down, isOver }: { readonly down: ReadonlySet<string>; readonly isOver: boolean },
 ): OperationTableRow {
-  // A real server may report a failure and apply the request anyway.
-  const noEffect = offers(plan.protocol, 'serverState') ? 'no effect' : ''
   const semantics = plan.protocol.operations.find(({ op }) => op === record.op.op)?.semantics
-  // Whether an operation took effect is irrelevant if it is read-only.
   const isRead = isReadOnlyOp(record.op, plan.protocol)
-  const row = {
+  const location = durability ? describeWriteLocation(durability, semantics, down, (id) => getNodeName(plan, id)) : ''
+  const operation = { record, plan, semantics, isRead, durability, location, isOver }
+
+  return {
     op: record.op.id,
-    kind: semantics === 'txn' ? 'transaction' : isRead ? 'read' : durability ? 'write' : 'request',
+    kind: getKind(operation),
     calledAt: record.calledAt,
     clientName: getNodeName(plan, record.client),
     request: formatShortRequest(record.op, plan),
-    detail: durability ? describeWriteLocation(durability, semantics, down, (id) => getNodeName(plan, id)) : '',
-  } as const
-  switch (record.outcome) {
-    case 'open':
-      return { ...row, outcome: 'waiting', outcomeText: 'waiting for a response' }
-    case 'failed':
-      return {
-        ...row,
-        outcome: 'failed',
-        outcomeText: semantics === 'txn' && offers(plan.protocol, 'serverState') ? 'rolled back' : 'rejected',
-        detail: row.detail || (semantics === 'txn' || isRead ? '' : noEffect),
-      }
-    case 'unknown': {
-      const { late } = record
-      if (!late) {
-        const detail = row.detail || (isRead ? '' : describeUnknownOutcome(durability, isOver, row.clientName))
-        return { ...row, outcome: 'unknown', outcomeText: 'no response', detail }
-      }
-      const hadNoEffect = late.outcome === 'failed' && !isRead
-      const isGone = isOver && durability?.isGone === true
-      return {
-        ...row,
-        outcome: late.outcome === 'ok' ? 'answered' : 'failed',
-        outcomeText: formatLateResponse(record, late.at, plan),
-        detail: row.detail || (hadNoEffect ? noEffect : isGone ? 'no longer on any server' : ''),
-      }
-    }
-    case 'ok': {
-      const acknowledged = { ...row, outcome: 'acknowledged', outcomeText: 'OK' } as const
-      if (semantics === 'txn')
-        return { ...acknowledged, outcomeText: 'committed', detail: formatTransactionSteps(record.value) }
-      if (isNoEffectResponse(record, semantics))
-        return { ...row, outcome: 'failed', outcomeText: 'rejected', detail: noEffect }
-      // An operation with no replicated write and no return value is shown as a plain OK.
-      if (!durability && record.value === undefined) return acknowledged
-      if (!durability) return { ...row, outcome: 'answered', outcomeText: formatResponseValue(record.value) }
-      const status = getDurabilityStatus(durability)
-      if (status === 'lost') {
-        const { discardedAt } = durability
-        const since = discardedAt !== undefined && { lostAt: discardedAt }
-        return { ...acknowledged, risk: 'lost', outcomeText: acknowledgedWriteOutcomes.lost, ...since }
-      }
-      if (status === 'atRisk' || status === 'outOfReach')
-        return { ...acknowledged, risk: 'atRisk', outcomeText: acknowledgedWriteOutcomes[status] }
-      return acknowledged
-    }
+    detail: location,
+    ...describeOutcome(operation),
   }
 }
 
-/** Describes a timed-out operation. Whether a write took effect is revealed only when the run is over. */
-function describeUnknownOutcome(durability: WriteDurability | undefined, isOver: boolean, clientName: string): string {
-  if (!durability || !isOver) return `${clientName} cannot know whether the request took effect`
+function getKind({ semantics, isRead, durability }: Operation): OperationTableRow['kind'] {
+  if (semantics === 'txn') return 'transaction'
+  if (isRead) return 'read'
+  return durability ? 'write' : 'request'
+}
+
+function describeOutcome(operation: Operation): RowOutcome {
+  switch (operation.record.outcome) {
+    case 'open':
+      return { outcome: 'waiting', outcomeText: 'waiting for a response' }
+    case 'ok':
+      return describeSuccess(operation)
+    case 'failed':
+      return describeFailure(operation)
+    case 'unknown':
+      return describeTimeout(operation)
+  }
+}
+
+/** A real server may report a failure and apply the request anyway. */
+const describeNoEffect = ({ protocol }: RunPlan): string => (offers(protocol, 'serverState') ? 'no effect' : '')
+
+function describeSuccess({ record, plan, semantics, durability }: Operation): RowOutcome {
+  if (semantics === 'txn')
+    return { outcome: 'acknowledged', outcomeText: 'committed', detail: formatTransactionSteps(record.value) }
+  if (isNoEffectResponse(record, semantics))
+    return { outcome: 'failed', outcomeText: 'rejected', detail: describeNoEffect(plan) }
+  if (durability) return describeAcknowledgedWrite(durability)
+
+  if (record.value === undefined) return { outcome: 'acknowledged', outcomeText: 'OK' }
+  return { outcome: 'answered', outcomeText: formatResponseValue(record.value) }
+}
+
+function describeAcknowledgedWrite(durability: WriteDurability): RowOutcome {
+  const status = getDurabilityStatus(durability)
+  if (status === 'lost') {
+    const { discardedAt } = durability
+    const since = discardedAt !== undefined && { lostAt: discardedAt }
+    return { outcome: 'acknowledged', outcomeText: acknowledgedWriteOutcomes.lost, risk: 'lost', ...since }
+  }
+
+  if (status === 'atRisk' || status === 'outOfReach')
+    return { outcome: 'acknowledged', outcomeText: acknowledgedWriteOutcomes[status], risk: 'atRisk' }
+  return { outcome: 'acknowledged', outcomeText: 'OK' }
+}
+
+function describeFailure({ plan, semantics, isRead, location }: Operation): RowOutcome {
+  if (semantics === 'txn')
+    return { outcome: 'failed', outcomeText: offers(plan.protocol, 'serverState') ? 'rolled back' : 'rejected' }
+
+  const effect = isRead ? '' : describeNoEffect(plan)
+  return { outcome: 'failed', outcomeText: 'rejected', detail: location || effect }
+}
+
+function describeTimeout(operation: Operation): RowOutcome {
+  const { record, plan, location } = operation
+  const { late } = record
+  if (!late)
+    return { outcome: 'unknown', outcomeText: 'no response', detail: location || describeUnknownEffect(operation) }
+
+  return {
+    outcome: late.outcome === 'ok' ? 'answered' : 'failed',
+    outcomeText: formatLateResponse(record, late.at, plan),
+    detail: location || describeLateEffect(operation),
+  }
+}
+
+/** Whether a write without a response took effect is revealed only when the run is over. */
+function describeUnknownEffect({ record, plan, isRead, durability, isOver }: Operation): string {
+  if (isRead) return ''
+  if (!durability || !isOver) return `${getNodeName(plan, record.client)} cannot know whether the request took effect`
   return durability.isGone ? 'no longer on any server' : 'no effect'
+}
+
+function describeLateEffect({ record, plan, isRead, durability, isOver }: Operation): string {
+  if (record.late?.outcome === 'failed' && !isRead) return describeNoEffect(plan)
+  return isOver && durability?.isGone ? 'no longer on any server' : ''
 }
 
 function describeWriteLocation(

@@ -132,51 +132,87 @@ function startSelection(frame: Frame): Selection {
     : { ...empty, line: chooseLine(frame, 'paused'), newestId }
 }
 
-/** Returns the selection for a frame. A red violation and a key event do not wait until the previous caption is read. */
+/** Returns the selection for a frame. */
 function advanceSelection(previous: Selection, frame: Frame): Selection {
-  const { run, moment, elapsedMs } = frame
-  const violated = getViolatedProperties(run, moment)
-  const isViolated = (check: string | undefined) => violated.some((verdict) => verdict.check === check)
+  const violated = getViolatedProperties(frame.run, frame.moment)
+  const isViolated = (check: string) => violated.some((verdict) => verdict.check === check)
   const reported = previous.reported.filter(isViolated)
+  const shown = { ...previous, reported }
 
-  const show = (subject: Subject): Selection => {
-    const newestId = Math.max(previous.newestId, subject.event?.id ?? -1)
-    return { ...subject, shownAtMs: elapsedMs, newestId, reported: reported.concat(subject.check ?? []) }
+  const isOver = shown.event ? isOutdated(frame, shown.event) : shown.check !== undefined && !isViolated(shown.check)
+  const isReplaceable = isOver || frame.elapsedMs - shown.shownAtMs >= shown.minMs
+  const subject = chooseSubject({ frame, violated, shown, isOver, isReplaceable })
+  if (!subject) return shown
+
+  const newestId = Math.max(shown.newestId, subject.event?.id ?? -1)
+  return { ...subject, shownAtMs: frame.elapsedMs, newestId, reported: reported.concat(subject.check ?? []) }
+}
+
+/** The facts that decide the next caption. */
+interface Situation {
+  readonly frame: Frame
+  readonly violated: ReturnType<typeof getViolatedProperties>
+  readonly shown: Selection
+  /** True if the shown caption is no longer true of the picture. */
+  readonly isOver: boolean
+  /** True if the shown caption is over, or there was time to read it. */
+  readonly isReplaceable: boolean
+}
+
+/**
+ * Returns the next subject, or undefined if the caption stays. In order of priority, it is a new violation, a key
+ * event, another event, or a line. Only a red violation and a key event may interrupt a caption.
+ */
+function chooseSubject(situation: Situation): Subject | undefined {
+  const { frame, shown, isReplaceable } = situation
+
+  const violation = findNewViolation(situation)
+  if (violation) return violation
+  if (shown.check !== undefined && !isReplaceable) return undefined
+
+  const key = frame.keyEvents.find(({ from, to }) => from <= frame.moment.at && frame.moment.at < to)
+  if (key) {
+    if (key.event.id === shown.event?.id) return undefined
+
+    const mayInterrupt = isReplaceable || shown.line === undefined || frame.speed <= 1
+    if (mayInterrupt && willLast(frame, key.event, MIN_SHOWN_MS)) return { event: key.event, minMs: MIN_EVENT_MS }
   }
-  const kept = { ...previous, reported }
-  const shownMs = elapsedMs - previous.shownAtMs
-  const isOver = previous.event
-    ? isOutdated(frame, previous.event)
-    : previous.check !== undefined && !isViolated(previous.check)
-  const isFree = isOver || shownMs >= previous.minMs
 
-  const isInOpening = frame.keyEvents.some(({ to }) => to > moment.at)
-  for (const violation of violated.filter(({ check }) => !reported.includes(check))) {
+  if (!isReplaceable) return undefined
+  return findNextEvent(situation) ?? findNextLine(situation)
+}
+
+function findNewViolation({ frame, violated, shown, isReplaceable }: Situation): Subject | undefined {
+  const { run, moment, keyEvents } = frame
+  const isInOpening = keyEvents.some(({ to }) => to > moment.at)
+
+  for (const violation of violated.filter(({ check }) => !shown.reported.includes(check))) {
     const { tone, text } = getViolationCaption(violation, run, moment)
-    const isItsTurn = tone === 'broken' ? isFree || !previous.isRed : isFree && !isInOpening
-    if (isItsTurn) return show({ check: violation.check, isRed: tone === 'broken', minMs: getReadingMs(text) })
+    const isRed = tone === 'broken'
+    const isItsTurn = isRed ? isReplaceable || !shown.isRed : isReplaceable && !isInOpening
+    if (isItsTurn) return { check: violation.check, isRed, minMs: getReadingMs(text) }
   }
-  if (previous.check !== undefined && !isFree) return kept
+  return undefined
+}
 
-  const key = frame.keyEvents.find(({ from, to }) => from <= moment.at && moment.at < to)
-  if (key && key.event.id === previous.event?.id) return kept
-  const mayInterrupt = isFree || previous.line === undefined || frame.speed <= 1
-  if (key && mayInterrupt && willLast(frame, key.event, MIN_SHOWN_MS))
-    return show({ event: key.event, minMs: MIN_EVENT_MS })
-  if (!isFree) return kept
+function findNextEvent({ frame, violated, shown }: Situation): Subject | undefined {
+  const event = findCurrentEvent(frame, shown.newestId, MIN_EVENT_MS)
+  if (!event) return undefined
 
   // A violation stays until something else happens.
-  const since = violated.find(({ check }) => check === previous.check)?.since
-  const event = findCurrentEvent(frame, previous.newestId, MIN_EVENT_MS)
-  if (event && (since === undefined || (event.at > since && event.kind !== 'return'))) {
-    return show({ event, minMs: MIN_EVENT_MS })
-  }
+  const violatedSince = violated.find(({ check }) => check === shown.check)?.since
+  const isNews = violatedSince === undefined || (event.at > violatedSince && event.kind !== 'return')
+  return isNews ? { event, minMs: MIN_EVENT_MS } : undefined
+}
 
-  const isIdle = previous.event !== undefined && isIdleSince(frame, previous.event)
+function findNextLine({ frame, shown, isOver }: Situation): Subject | undefined {
+  const isIdle = shown.event !== undefined && isIdleSince(frame, shown.event)
   const hasTimeForLine = predictTime(frame, MIN_EVENT_MS) < findNextKeyTime(frame)
-  const line = chooseLine(frame, previous.line)
-  const isOtherLine = previous.line !== undefined && previous.line !== line
-  return isOver || isOtherLine || (isIdle && hasTimeForLine) ? show({ line, minMs: MIN_SHOWN_MS }) : kept
+  const line = chooseLine(frame, shown.line)
+  const isOtherLine = shown.line !== undefined && shown.line !== line
+
+  const isDue = isOver || isOtherLine || (isIdle && hasTimeForLine)
+  return isDue ? { line, minMs: MIN_SHOWN_MS } : undefined
 }
 
 /** The author's summary may be untrue of an edited run. If that run is idle, it gets the caption of a paused run. */

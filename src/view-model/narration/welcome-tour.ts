@@ -12,7 +12,7 @@ import type { Run } from '#runtime/run.ts'
 import { capitalize, plural } from '#lib/format-text.ts'
 import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './visible-state.ts'
 import { spellOutSmallCount } from './phrases.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
 
 /** The partition that the welcome tour asks the user to draw. It separates S1 and Ana from S2 and S3. */
 export const welcomeTourPartition = {
@@ -115,66 +115,107 @@ function describeAction(action: Intervention, plan: RunPlan): string {
   }
 }
 
-/** Explains the state of a cluster that has lost no write, and suggests what to try next. */
-function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTourMessage {
+interface Server {
+  readonly id: NodeId
+  readonly epoch: number
+}
+
+interface Cluster {
+  readonly plan: RunPlan
+  readonly world: WorldSnapshot
+  readonly servers: readonly Server[]
+  readonly running: readonly Server[]
+  /** The running primaries, newest first. */
+  readonly primaries: readonly Server[]
+  /** The number of acknowledged writes that the newest primary does not have. */
+  readonly missingCount: number
+  /** True if every acknowledged write is on a running server. */
+  readonly isDataAvailable: boolean
+}
+
+function observeCluster(run: Run, moment: RunMoment): Cluster {
   const { plan } = run
   const world = run.timeline.worldAt(moment)
   const servers = world.nodes
     .filter(({ client }) => !client)
     .map(({ state }) => ({ epoch: 0, ...plan.protocol.view(state), id: state.id, isUp: state.up === 'up' }))
-  const up = servers.filter(({ isUp }) => isUp)
-  const primaries = up.filter(({ kind }) => kind === 'leader').toSorted((a, b) => b.epoch - a.epoch)
-  const [newest] = primaries
-  const primary = getNodeName(plan, newest?.id ?? '')
+  const running = servers.filter(({ isUp }) => isUp)
+  const primaries = running.filter(({ kind }) => kind === 'leader').toSorted((a, b) => b.epoch - a.epoch)
+
   const acknowledged = [...run.writeStatusesAt(moment).values()].filter(({ status }) => status !== 'none')
-  const count = acknowledged.filter(({ liveOn }) => !liveOn.includes(newest?.id ?? '')).length
+  const missingCount = acknowledged.filter(({ liveOn }) => !liveOn.includes(primaries[0]?.id ?? '')).length
+  const isDataAvailable = acknowledged.every(({ copies }) => copies > 0)
+  return { plan, world, servers, running, primaries, missingCount, isDataAvailable }
+}
 
-  if (newest && count > 0 && servers.every(({ epoch }) => epoch <= newest.epoch)) {
-    const lines = [action, primaries.length === 2 ? 'Now there are two primaries.' : `${primary} is the new primary.`]
-    const question =
-      up.length < servers.length
-        ? 'What happens when all servers are back online?'
-        : world.sides.length + world.links.length > 0 && 'What happens when the network heals?'
-    const writes = plural(count, 'a write', `${spellOutSmallCount(count)} writes`)
-    return question
-      ? message('predict', lines, [`Ana got an OK for ${writes} that ${primary} does not have.`, question], count)
-      : message(
-          'healed',
-          [action],
-          [`${primary} won the latest election, so the other servers must copy its log.`],
-          count,
-        )
-  }
+/** Explains the state of a cluster that has lost no write, and suggests what to try next. */
+function describeCluster(run: Run, moment: RunMoment, action: string): WelcomeTourMessage {
+  const cluster = observeCluster(run, moment)
+  const [newest] = cluster.primaries
 
+  const hasWonLatestElection = newest && cluster.servers.every(({ epoch }) => epoch <= newest.epoch)
+  return hasWonLatestElection && cluster.missingCount > 0
+    ? describeMissingWrites(cluster, getNodeName(run.plan, newest.id), action)
+    : suggestNextStep(cluster, action)
+}
+
+/** Asks what a repair will do to the writes that the new primary lacks. After the repair, says what it does. */
+function describeMissingWrites(cluster: Cluster, primary: string, action: string): WelcomeTourMessage {
+  const { primaries, missingCount: count } = cluster
+  const question = askAboutRepair(cluster)
+  if (!question)
+    return message(
+      'healed',
+      [action],
+      [`${primary} won the latest election, so the other servers must copy its log.`],
+      count,
+    )
+
+  const lines = [action, primaries.length === 2 ? 'Now there are two primaries.' : `${primary} is the new primary.`]
+  const writes = plural(count, 'a write', `${spellOutSmallCount(count)} writes`)
+  return message('predict', lines, [`Ana got an OK for ${writes} that ${primary} does not have.`, question], count)
+}
+
+function askAboutRepair({ world, servers, running }: Cluster): string | undefined {
+  if (running.length < servers.length) return 'What happens when all servers are back online?'
+  if (world.sides.length > 0 || world.links.length > 0) return 'What happens when the network heals?'
+  return undefined
+}
+
+function suggestNextStep(cluster: Cluster, action: string): WelcomeTourMessage {
+  const { plan, world, running, primaries, missingCount, isDataAvailable } = cluster
+  const [newest] = primaries
   const peersOf = (id: NodeId) =>
-    up.flatMap((peer) => (peer.id === id || isLinkBlocked(id, peer.id, world) ? [] : peer.id))
-  const canElect = up.some(({ id }) => id !== newest?.id && peersOf(id).some((peer) => peer !== newest?.id))
+    running.map((peer) => peer.id).filter((peer) => peer !== id && !isLinkBlocked(id, peer, world))
+  const canElect = running.some(({ id }) => id !== newest?.id && peersOf(id).some((peer) => peer !== newest?.id))
   const isClientBlocked = !peersOf('c1').includes('n1')
-  const lines = [
-    action,
-    acknowledged.every(({ copies }) => copies > 0) ? 'No data lost so far.' : 'Some data is unavailable.',
-  ]
+
+  const lines = [action, isDataAvailable ? 'No data lost so far.' : 'Some data is unavailable.']
   const startOver = 'Start over and draw along the dotted line.'
   const explain = (...sentences: readonly (string | false)[]) =>
     message('fault', lines, [isClientBlocked && 'Ana cannot reach S1, so her new writes time out.', ...sentences])
 
   if (!newest) return explain('No server is primary.', canElect ? 'Wait for an election.' : startOver)
-  if (newest.id !== 'n1' && count === 0)
+
+  const primary = getNodeName(plan, newest.id)
+  const hasFailedOver = newest.id !== 'n1'
+  if (hasFailedOver && missingCount === 0)
     return explain(`${primary} is the new primary and has every acknowledged write.`, startOver)
-  const canLoseWrites = newest.id === 'n1' && canElect && !isClientBlocked
+
+  const canLoseWrites = !hasFailedOver && canElect && !isClientBlocked
   const replicas = peersOf(newest.id).map((id) => getNodeName(plan, id))
-  if (replicas.length === 0) {
-    if (canLoseWrites)
-      return explain(
-        'S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.',
-      )
-    const noMajority = !canElect && !isClientBlocked && 'The others cannot form a majority to elect a new primary.'
-    return explain(`${primary} cannot replicate to any server.`, noMajority, startOver)
+  if (replicas.length > 0) {
+    const reaches = `${primary} can still reach ${formatList(replicas)}.`
+    return canLoseWrites
+      ? message('retry', lines, [reaches, 'Now cut S1 off from both replicas.'])
+      : explain(reaches, startOver)
   }
-  const reaches = `${primary} can still reach ${formatList(replicas)}.`
-  return canLoseWrites
-    ? message('retry', lines, [reaches, 'Now cut S1 off from both replicas.'])
-    : explain(reaches, startOver)
+
+  if (canLoseWrites)
+    return explain('S2 and S3 get no heartbeats from S1. They cannot tell whether it has crashed. Watch what they do.')
+
+  const noMajority = !canElect && !isClientBlocked && 'The others cannot form a majority to elect a new primary.'
+  return explain(`${primary} cannot replicate to any server.`, noMajority, startOver)
 }
 
 function describeLoss(run: Run, moment: RunMoment, writes: readonly OperationRecord[]): WelcomeTourMessage {

@@ -42,7 +42,8 @@ const isInterruption = ({ node, at, up }: RoleChange, { actions }: Observation):
 /** A leader that is back after its crash has not taken over, nor has one that soon gives way to the former leader. */
 function getTakeovers(side: Observation, since = side.from): readonly Takeover[] {
   const tenures = getTenures(side)
-  return tenures.flatMap(({ start, end }, index) => {
+  return tenures.flatMap((tenure, index) => {
+    const { start } = tenure
     if (start.at < since || isInterruption(start, side)) return []
 
     const former = findFormer(start, tenures.slice(0, index))
@@ -51,13 +52,26 @@ function getTakeovers(side: Observation, since = side.from): readonly Takeover[]
     // A module may hold an election although nothing has failed.
     if (former.start.node === start.node && offers(side.source.plan.protocol, 'derivedDisplay')) return []
 
-    const wasWiped = side.actions.some(({ entry, at }) => entry.do === 'wipe' && at === former.end?.at)
-    const isBack = former.start.node === start.node && former.end && isInterruption(former.end, side) && !wasWiped
-    const isSuperseded = (end?.epoch ?? 0) > Math.max(start.epoch ?? 0, former.start.epoch ?? 0)
-    const givesWay = end && !isSuperseded && !isInterruption(end, side) && (former.end?.at ?? Infinity) > end.at
-    const isBrief = givesWay && side.actions.every(({ at }) => at < start.at || at > end.at)
-    return isBack || isBrief ? [] : { start, former }
+    return isComeback(start, former, side) || isBrief(tenure, former, side) ? [] : { start, former }
   })
+}
+
+/** Returns true if the former leader leads again after a crash or a pause, and still has its data. */
+function isComeback({ node }: RoleChange, { start, end }: Tenure, side: Observation): boolean {
+  if (start.node !== node || !end) return false
+
+  const wasWiped = side.actions.some(({ entry, at }) => entry.do === 'wipe' && at === end.at)
+  return isInterruption(end, side) && !wasWiped
+}
+
+/** Returns true if a leader steps down by itself while the former leader still leads. */
+function isBrief({ start, end }: Tenure, former: Tenure, side: Observation): boolean {
+  if (!end || isInterruption(end, side)) return false
+
+  const isSuperseded = (end.epoch ?? 0) > Math.max(start.epoch ?? 0, former.start.epoch ?? 0)
+  const formerStillLeads = !former.end || former.end.at > end.at
+  const isUndisturbed = side.actions.every(({ at }) => at < start.at || at > end.at)
+  return !isSuperseded && formerStillLeads && isUndisturbed
 }
 
 /** Returns the latest of the group's `earlier` tenures in its highest epoch. A stale leader may have resumed since. */

@@ -1,5 +1,6 @@
 import { offers } from '#core/engine/capabilities.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
+import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { fillTemplate } from '#lib/format-text.ts'
 import { getNodeName } from './format.ts'
@@ -15,47 +16,69 @@ import { replaceNodeIdsWithNames } from '../protocol-view-cache.ts'
 /** For an operation that has no sentence of its own, or whose sentence needs a key that the request omits. */
 const DEFAULT_RESPONSE = '{client} gets the result {result} for {request}.'
 
+/** A request, as the sentences about its response refer to it. */
+interface Subject {
+  readonly client: string
+  readonly request: string
+  /** The key that the request names, or an empty string. */
+  readonly key: string
+  readonly semantics: OpSemantics | undefined
+  /** The operation's own template for a result. */
+  readonly response: string | undefined
+}
+
 /** Returns the sentence for a response. An unknown outcome must never be described as a failure. */
 export function narrateResponse(event: TraceEventOf<'return'>, plan: RunPlan, trace: readonly TraceEvent[]): string {
   const client = getNodeName(plan, event.node)
   const call = findCall(event, trace)
   const chosen = event.key === undefined ? {} : { key: event.key }
   const request = call ? formatQuotedRequest({ ...call.op, ...chosen }, plan) : event.op
-  const { semantics, response } = plan.protocol.operations.find(({ op }) => op === call?.op.op) ?? {}
+
   // A response is not late if the client never waited for it.
-  if (event.late && !(call && returnsImmediately(call, trace)))
-    return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
-  // A recording shows only what a process wrote, so it cannot show that a request had no effect.
-  const isEffectUnknown = !offers(plan.protocol, 'serverState')
-  const noEffect = isEffectUnknown ? '' : ' and has no effect'
+  const isLate = event.late && !(call && returnsImmediately(call, trace))
+  if (isLate) return `${client} receives a late response to ${request}. Until now, the outcome was unknown.`
+
+  const { semantics, response } = plan.protocol.operations.find(({ op }) => op === call?.op.op) ?? {}
+  const subject = { client, request, key: call?.op.key ?? '', semantics, response }
   switch (event.outcome) {
-    case 'ok': {
-      const value = formatResponseValue(event.value)
-      if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
-      if (semantics === 'read') return `${client} reads ${call?.op.key ? `${call.op.key} = ` : ''}${value}.`
-      if (isNoEffectResponse(event, semantics)) return `${client}’s request ${request} is rejected${noEffect}.`
-      if (semantics !== undefined || event.value === undefined) return `${client} gets an OK for ${request}.`
-      const key = call?.op.key ?? ''
-      const template = response && (key || !response.includes('{key}')) ? response : DEFAULT_RESPONSE
-      const sentence = fillTemplate(template, {
-        client,
-        request,
-        key,
-        result: value,
-      })
-      return replaceNodeIdsWithNames(sentence, (id) => getNodeName(plan, id))
-    }
+    case 'ok':
+      return narrateSuccess(event, subject, plan)
     case 'failed':
-      if (semantics === 'txn')
-        return isEffectUnknown
-          ? `${client} gets an error for a transaction.`
-          : `${client}’s transaction is rolled back and has no effect.`
-      return `${client}’s request ${request} fails${semantics === 'read' ? '' : noEffect}.`
+      return narrateFailure(subject, plan)
     case 'unknown':
       return call && isReadOnlyOp(call.op, plan.protocol)
         ? `${client} gets no response to ${request}.`
         : `${client} does not know whether ${request} took effect.`
   }
+}
+
+/** A recording shows only what a process wrote, so it cannot show that a request had no effect. */
+const isEffectKnown = ({ protocol }: RunPlan): boolean => offers(protocol, 'serverState')
+
+const getNoEffectClause = (plan: RunPlan): string => (isEffectKnown(plan) ? ' and has no effect' : '')
+
+function narrateSuccess(event: TraceEventOf<'return'>, subject: Subject, plan: RunPlan): string {
+  const { client, request, key, semantics, response } = subject
+  const result = formatResponseValue(event.value)
+
+  if (semantics === 'txn') return `${client}’s transaction commits: ${formatTransactionSteps(event.value)}.`
+  if (semantics === 'read') return key ? `${client} reads ${key} = ${result}.` : `${client} reads ${result}.`
+  if (isNoEffectResponse(event, semantics))
+    return `${client}’s request ${request} is rejected${getNoEffectClause(plan)}.`
+  if (semantics !== undefined || event.value === undefined) return `${client} gets an OK for ${request}.`
+
+  const template = response && (key || !response.includes('{key}')) ? response : DEFAULT_RESPONSE
+  const sentence = fillTemplate(template, { client, request, key, result })
+  return replaceNodeIdsWithNames(sentence, (id) => getNodeName(plan, id))
+}
+
+function narrateFailure({ client, request, semantics }: Subject, plan: RunPlan): string {
+  if (semantics === 'read') return `${client}’s request ${request} fails.`
+  if (semantics !== 'txn') return `${client}’s request ${request} fails${getNoEffectClause(plan)}.`
+
+  return isEffectKnown(plan)
+    ? `${client}’s transaction is rolled back and has no effect.`
+    : `${client} gets an error for a transaction.`
 }
 
 function findCall(event: TraceEventOf<'return'>, trace: readonly TraceEvent[]): TraceEventOf<'call'> | undefined {
