@@ -59,29 +59,23 @@ export function buildLinkModels(
   world: WorldSnapshot,
   plan: RunPlan,
   nameOf: NodeNameLookup,
-  { getLastContacted = () => [], hidesLinks = false, hidden }: LinkOptions = {},
+  options: LinkOptions = {},
 ): readonly LinkViewModel[] {
-  const successors = new Map<NodeId, NodeId>()
-  for (const { state, client } of world.nodes) {
-    const successor = client ? undefined : getNodeRoleDisplay(plan.protocol, state).successor
-    if (successor !== undefined) successors.set(state.id, successor)
-  }
+  const { hidesLinks = false, hidden } = options
+  const successors = getSuccessors(world, plan)
   const pairs = getCandidatePairs(world, plan, successors)
   if (pairs.length === 0) return NO_LINKS
+
   const busy = new Set(world.inFlight.map(({ messageId }) => unorderedNodePairKey(messageId.from, messageId.to)))
-  const sendsTo = ({ state: from, client }: NodeSnapshot, to: NodeSnapshot): boolean => {
-    if (client || to.client) return client && getLastContacted(from.id).includes(to.state.id)
-    if (successors.size > 0) return successors.get(from.id) === to.state.id
-    if (!plan.protocol.usesLink || getTopology(plan) || hidden?.has(from.id)) return true
-    return plan.protocol.usesLink(from, to.state)
-  }
+  const sendsTo = createUsageTest(plan, successors, options)
   const partition = getEffectivePartition(world, plan)
-  const isDense = world.nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
-  const isMesh = isDense && !usesForceLayout(plan) && !plan.protocol.usesLink
+  const isMesh = isDenseMesh(world, plan)
+
   const models = pairs.map(([a, b]) => {
     const severed = arePartitioned(a.state.id, b.state.id, partition)
     const built = buildLinkModel(a.state.id, b.state.id, a.client || b.client, severed, world, nameOf)
     const model = hidden?.has(built.a) || hidden?.has(built.b) ? withoutFaults(built) : built
+
     const isQuiet = model.faultLabel === '' && !busy.has(model.key)
     const arrowsTo = [model.a, model.b].filter((id) => successors.get(id === model.a ? model.b : model.a) === id)
     return {
@@ -91,11 +85,47 @@ export function buildLinkModels(
       isFaint: isQuiet && isMesh && !model.client && arrowsTo.length === 0,
     }
   })
+  return limitLinks(models, plan, successors)
+}
+
+/** Each server's successor on a one-way ring. Empty if the servers form no ring. */
+type Successors = ReadonlyMap<NodeId, NodeId>
+
+function getSuccessors({ nodes }: WorldSnapshot, { protocol }: RunPlan): Successors {
+  const successors = new Map<NodeId, NodeId>()
+  for (const { state, client } of nodes) {
+    const successor = client ? undefined : getNodeRoleDisplay(protocol, state).successor
+    if (successor !== undefined) successors.set(state.id, successor)
+  }
+  return successors
+}
+
+/** Returns a function that tests whether the algorithm currently sends messages from one node to another. */
+function createUsageTest(plan: RunPlan, successors: Successors, { getLastContacted = () => [], hidden }: LinkOptions) {
+  return ({ state: from, client }: NodeSnapshot, to: NodeSnapshot): boolean => {
+    if (client) return getLastContacted(from.id).includes(to.state.id)
+    if (to.client) return false
+    if (successors.size > 0) return successors.get(from.id) === to.state.id
+    if (!plan.protocol.usesLink || getTopology(plan) || hidden?.has(from.id)) return true
+    return plan.protocol.usesLink(from, to.state)
+  }
+}
+
+function isDenseMesh({ nodes }: WorldSnapshot, plan: RunPlan): boolean {
+  const isDense = nodes.filter(({ client }) => !client).length > MAX_SERVERS_WITHOUT_FADING
+  return isDense && !usesForceLayout(plan) && !plan.protocol.usesLink
+}
+
+/** If there are too many links to draw, keeps those that are in use, or else only those with faults. */
+function limitLinks(models: readonly LinkViewModel[], plan: RunPlan, successors: Successors): readonly LinkViewModel[] {
   const limit = getTopology(plan) || successors.size > 0 ? MAX_TOPOLOGY_LINKS : MAX_DRAWN_LINKS
   if (models.length <= limit) return models
+
   // A client may be linked to every server, but those links are hidden while they are idle.
   const active = models.filter(({ idle }) => !idle)
-  return usesForceLayout(plan) && active.length <= limit ? active : models.filter((model) => model.faultLabel !== '')
+  if (usesForceLayout(plan) && active.length <= limit) return active
+
+  return models.filter(({ faultLabel }) => faultLabel !== '')
 }
 
 const NO_LINKS: readonly LinkViewModel[] = []
@@ -103,11 +133,7 @@ const NO_LINKS: readonly LinkViewModel[] = []
 type Pair = readonly [NodeSnapshot, NodeSnapshot]
 
 /** Returns the pairs of nodes whose link may be drawn. */
-function getCandidatePairs(
-  { nodes, links }: WorldSnapshot,
-  plan: RunPlan,
-  successors: ReadonlyMap<NodeId, NodeId>,
-): readonly Pair[] {
+function getCandidatePairs({ nodes, links }: WorldSnapshot, plan: RunPlan, successors: Successors): readonly Pair[] {
   const allowed = getTopology(plan)
   const isLinked = ([a, b]: Pair) => allowed !== null || !a.client || !b.client
   if (!allowed && !usesRingLayout(nodes.length))

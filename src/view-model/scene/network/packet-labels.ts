@@ -55,60 +55,98 @@ export function placePacketLabels(
   measure: TextWidthMeasurer,
   isPaused: boolean,
 ): readonly LabeledPacket[] {
-  const { pill, small, unit } = sizes
   const lines = fixed.filter(isLineArea)
   const solids = fixed.filter((area) => !isLineArea(area))
-  const occupied = [...solids]
-  let labelsLeft = isPhoneWidthStage(box) ? 1 : Math.max(MIN_LABELS, Math.floor(box.width / (LABEL_WIDTH_EM * pill)))
-  const overlapsLabel = (dot: Rect) => occupied.slice(solids.length).some((area) => rectsOverlap(dot, area))
-  const label = (packet: ScenePacket): LabeledPacket => {
-    const { model, path } = packet
-    const dot = getMessageDotRadius(model.routine, sizes)
-    const unlabeled = { ...packet, text: '', labelOffset: NO_OFFSET, halfSize: { x: dot, y: dot } }
-    // In a ring layout, the label is shown only on hover.
-    if (sizes.crowded)
-      return { ...unlabeled, text: model.text.slice(0, MAX_LABEL_CHARS), labelOffset: { x: 0, y: -dot - small } }
-    if (box.isSmall || model.isRepeated || (model.routine ? !isPaused || isPhoneWidthStage(box) : labelsLeft === 0))
-      return unlabeled
-    const texts = getLabelVariants(model.text)
-    const claim = (found: Omit<LabeledPacket, keyof ScenePacket>, ...rects: readonly Rect[]): LabeledPacket => {
-      occupied.push(...rects)
-      if (!model.routine) labelsLeft--
-      return { ...packet, ...found }
-    }
-    const pills = (model.routine || model.isQueued ? [] : texts).map((text) => ({
-      text,
-      labelOffset: undefined,
-      halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
-    }))
-    const fitsAt = (position: Point, around: readonly OccupiedStageArea[], { halfSize }: (typeof pills)[number]) =>
-      isStageRectUnoccupied(rectAround(position, halfSize.x - 1, halfSize.y - 1), around, box)
-    const findPillAlong = (...fractions: readonly number[]) =>
-      pills.find((shape) =>
-        fractions.every((at) => fitsAt(bendPoint(lerpPoint(path.start, path.end, at), path), solids, shape)),
-      )
-    // Keep the same text along the whole path, and prefer one that stays visible for a good part of it.
-    const moving = isPaused ? undefined : (findPillAlong(0.35, 0.65) ?? findPillAlong(0.5))
-    // A message may pass over a line, such as the crack, but must not rest on it.
-    const obstacles = isPaused || model.heldAt !== undefined ? [...occupied, ...lines] : occupied
-    const here = (moving ? [moving] : pills).find((shape) => fitsAt(packet, obstacles, shape))
-    if (here) return claim(here, rectAround(packet, here.halfSize.x, here.halfSize.y))
-    const body = rectAround(packet, dot, dot)
-    if (moving || overlapsLabel(body)) return unlabeled
-    for (const text of texts) {
-      const placement = placeLabelBeside(packet, unlabeled.halfSize, text, obstacles, { box, sizes }, measure)
-      if (placement)
-        return claim({ text, labelOffset: placement.offset, halfSize: unlabeled.halfSize }, placement.rect, body)
-    }
-    return unlabeled
+  const labelsLeft = isPhoneWidthStage(box)
+    ? 1
+    : Math.max(MIN_LABELS, Math.floor(box.width / (LABEL_WIDTH_EM * sizes.pill)))
+  const space: LabelSpace = { box, sizes, measure, isPaused, lines, solids, occupied: [...solids], labelsLeft }
+
+  // Routine messages get the room that the others leave.
+  const first = packets.map((packet) => (packet.model.routine ? undefined : labelPacket(packet, space)))
+  const all = packets.map((packet, i) => first[i] ?? labelPacket(packet, space))
+
+  const isUnderLabel = (packet: LabeledPacket) =>
+    packet.text === '' && overlapsLabel(rectAround(packet, packet.halfSize.x, packet.halfSize.y), space)
+  return all.map((packet) => (isUnderLabel(packet) ? { ...packet, isUnderLabel: true } : packet))
+}
+
+/** The room for labels in one frame. Each placed label uses up a part of it. */
+interface LabelSpace extends StageMetrics {
+  readonly measure: TextWidthMeasurer
+  readonly isPaused: boolean
+  readonly lines: readonly OccupiedStageArea[]
+  readonly solids: readonly OccupiedStageArea[]
+  /** The solids, followed by the labels that are already placed. */
+  readonly occupied: OccupiedStageArea[]
+  labelsLeft: number
+}
+
+type PacketShape = Pick<LabeledPacket, 'text' | 'labelOffset' | 'halfSize'>
+
+function labelPacket(packet: ScenePacket, space: LabelSpace): LabeledPacket {
+  const { sizes, measure, isPaused, occupied, lines } = space
+  const { model } = packet
+  const radius = getMessageDotRadius(model.routine, sizes)
+  const dot = { ...packet, text: '', labelOffset: NO_OFFSET, halfSize: { x: radius, y: radius } }
+
+  // In a ring layout, the label is shown only on hover.
+  if (sizes.crowded)
+    return { ...dot, text: model.text.slice(0, MAX_LABEL_CHARS), labelOffset: { x: 0, y: -radius - sizes.small } }
+  if (!mayHaveLabel(packet, space)) return dot
+
+  // A message may pass over a line, such as the crack, but must not rest on it.
+  const isResting = isPaused || model.heldAt !== undefined
+  const obstacles = isResting ? [...occupied, ...lines] : occupied
+  const texts = getLabelVariants(model.text)
+
+  const pills = model.routine || model.isQueued ? [] : texts.map((text) => toPill(text, space))
+  const movingPill = isPaused ? undefined : findPillForPath(pills, packet, space)
+  const pill = (movingPill ? [movingPill] : pills).find((shape) => fitsAt(shape, packet, obstacles, space))
+  if (pill) return claim({ ...packet, ...pill }, space, rectAround(packet, pill.halfSize.x, pill.halfSize.y))
+
+  const body = rectAround(packet, radius, radius)
+  if (movingPill || overlapsLabel(body, space)) return dot
+
+  for (const text of texts) {
+    const placement = placeLabelBeside(packet, dot.halfSize, text, obstacles, space, measure)
+    if (placement) return claim({ ...dot, text, labelOffset: placement.offset }, space, placement.rect, body)
   }
-  const first = packets.map((packet) => (packet.model.routine ? undefined : label(packet)))
-  const all = packets.map((packet, i) => first[i] ?? label(packet))
-  return all.map((packet) =>
-    packet.text === '' && overlapsLabel(rectAround(packet, packet.halfSize.x, packet.halfSize.y))
-      ? { ...packet, isUnderLabel: true }
-      : packet,
+  return dot
+}
+
+function mayHaveLabel({ model }: ScenePacket, { box, isPaused, labelsLeft }: LabelSpace): boolean {
+  if (box.isSmall || model.isRepeated) return false
+  return model.routine ? isPaused && !isPhoneWidthStage(box) : labelsLeft !== 0
+}
+
+const toPill = (text: string, { sizes: { pill, unit }, measure }: LabelSpace): PacketShape => ({
+  text,
+  labelOffset: undefined,
+  halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
+})
+
+/** A moving pill keeps the same text along its whole path. Prefers one that stays visible for a good part of it. */
+function findPillForPath(pills: readonly PacketShape[], { path }: ScenePacket, space: LabelSpace) {
+  const fitsAlong = (pill: PacketShape, fraction: number) =>
+    fitsAt(pill, bendPoint(lerpPoint(path.start, path.end, fraction), path), space.solids, space)
+
+  return (
+    pills.find((pill) => fitsAlong(pill, 0.35) && fitsAlong(pill, 0.65)) ?? pills.find((pill) => fitsAlong(pill, 0.5))
   )
+}
+
+const fitsAt = ({ halfSize }: PacketShape, at: Point, obstacles: readonly OccupiedStageArea[], { box }: StageMetrics) =>
+  isStageRectUnoccupied(rectAround(at, halfSize.x - 1, halfSize.y - 1), obstacles, box)
+
+const overlapsLabel = (rect: Rect, { occupied, solids }: LabelSpace): boolean =>
+  occupied.slice(solids.length).some((area) => rectsOverlap(rect, area))
+
+/** Reserves the room for a packet's label, and returns the packet. */
+function claim(packet: LabeledPacket, space: LabelSpace, ...rects: readonly Rect[]): LabeledPacket {
+  space.occupied.push(...rects)
+  if (!packet.model.routine) space.labelsLeft--
+  return packet
 }
 
 /** Puts each message's number, which shows the order without motion, beside it. Omits a number that has no room. */

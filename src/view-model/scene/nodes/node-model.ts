@@ -172,48 +172,74 @@ function buildNodeModel(
   store: readonly CollectionViewModel[],
   { leaders, hasEpochConflict, at, config, nameOf, onDisks, shared, options }: SharedContext,
 ): NodeViewModel {
-  const { state, client, timers, clock } = view
+  const { state, client, clock } = view
   const isDown = state.up === 'down'
+  const name = nameOf(state.id)
   const role = getNodeRoleDisplay(protocol, state)
   const countdown = findCountdown(getCachedNodeVisuals(protocol, state), view, config, nameOf)
-  const leader = role.kind === 'leader' ? getHighestEpochLeader(leaders, role.group) : undefined
-  const stale = !isDown && leader?.epoch !== undefined && leader.epoch > (role.epoch ?? Infinity)
-  const isRingTimer = (timer: TimerSnapshot) =>
-    role.timer === undefined ? timer !== countdown?.timer : timer.name === role.timer
-  const name = nameOf(state.id)
-  const newerLeader = stale ? nameOf(leader.id) : undefined
+
+  const newerLeaderId = isDown ? undefined : findNewerLeader(role, leaders)
+  const newerLeader = newerLeaderId === undefined ? undefined : nameOf(newerLeaderId)
   const inputs = [name, newerLeader, options, view.disk, ...faultKeys.map((key) => view[key])]
   const { label, detail, faultLabel, title } = nodeTexts(state, inputs, () =>
     describeNode(view, role, newerLeader, nameOf, options),
   )
-  return {
+
+  const model: NodeViewModel = {
     id: state.id,
     name,
     client,
     up: state.up,
-    kind: isDown ? 'other' : client ? 'client' : role.kind,
-    stale,
+    kind: client ? 'client' : role.kind,
+    stale: newerLeaderId !== undefined,
     label,
     detail,
-    isDetailEssential: !isDown && (hasEpochConflict || role.isDetailEssential === true),
+    isDetailEssential: hasEpochConflict || role.isDetailEssential === true,
     isByzantine: view.byzantine && true,
-    tint: isDown ? undefined : role.tint,
+    tint: role.tint,
     related: role.related,
-    badge: isDown ? '' : (role.badge ?? ''),
+    badge: role.badge ?? '',
     isBadgeError: role.isBadgeError ?? false,
     store,
     wraps: options.wraps ? true : undefined,
-    storageWarning: isDown ? '' : getAtRiskWritesWarning(store, onDisks, shared),
+    storageWarning: getAtRiskWritesWarning(store, onDisks, shared),
     faultLabel,
-    timer: isDown ? undefined : timers.find(isRingTimer),
+    timer: findRingTimer(view, role, countdown),
     isMainTimer: role.timer !== undefined,
     countdown,
-    clock:
-      clock.offset === 0 && clock.driftPpm === 0 && !clock.slewing && (client || !options.clocks)
-        ? undefined
-        : { ...clock, at },
+    clock: showsClock(view, options) ? { ...clock, at } : undefined,
     title,
   }
+  return isDown ? { ...model, ...WHILE_DOWN } : model
+}
+
+/** A crashed node shows nothing of its role, and has no warning and no timer. */
+const WHILE_DOWN = {
+  kind: 'other',
+  isDetailEssential: false,
+  tint: undefined,
+  badge: '',
+  storageWarning: '',
+  timer: undefined,
+} as const satisfies Partial<NodeViewModel>
+
+/** Returns the leader with a higher epoch, if `role` is that of a stale leader. */
+function findNewerLeader({ kind, epoch, group }: NodeRoleDisplay, leaders: readonly Leader[]): NodeId | undefined {
+  if (kind !== 'leader' || epoch === undefined) return undefined
+
+  const newest = getHighestEpochLeader(leaders, group)
+  return newest?.epoch !== undefined && newest.epoch > epoch ? newest.id : undefined
+}
+
+/** Returns the timer that the role names, or else the next one that is not already shown as a countdown. */
+function findRingTimer({ timers }: NodeSnapshot, role: NodeRoleDisplay, countdown: NodeViewModel['countdown']) {
+  if (role.timer !== undefined) return timers.find(({ name }) => name === role.timer)
+  return timers.find((timer) => timer !== countdown?.timer)
+}
+
+function showsClock({ clock, client }: NodeSnapshot, options: StageDisplayOptions): boolean {
+  const isExact = clock.offset === 0 && clock.driftPpm === 0 && !clock.slewing
+  return !isExact || (!client && Boolean(options.clocks))
 }
 
 /** A step changes only one node, so the texts of the others are reused. */

@@ -60,6 +60,8 @@ export interface ColumnMessage {
   readonly chain: Thread
 }
 
+type Send = TraceEventOf<'send'>
+
 /** Where a partition starts or ends. */
 interface PartitionEdge {
   readonly column: number
@@ -288,18 +290,14 @@ export class ColumnLayout {
     const [first] = events as [TraceEvent]
     const arrival = first.kind === 'deliver' ? this.messages.get(first.send) : undefined
     const hasMarks = events.some((event) => this.isMark(event))
-    const all = events.filter((event) => this.isArrow(event))
-    const isRetry = first.kind === 'timer' && !hasMarks && !this.plan.protocol.rounds
-    const isFutile = isRetry && all.every(({ messageId }) => this.unreachable.has(getRetryKey(messageId)))
-    const showsAll = first.at >= (this.options.showsAllFrom ?? Infinity)
-    const sends = showsAll ? all : isFutile ? [] : all.filter((send) => this.isWorthDrawing(send, arrival))
-    this.hasHidden ||= sends.length < all.length
+    const allSends = events.filter((event) => this.isArrow(event))
+    const sends = this.selectSends(allSends, first, arrival, hasMarks)
+    this.hasHidden ||= sends.length < allSends.length
     if (!arrival && !hasMarks && sends.length === 0) return
 
     if (first.kind === 'deliver') this.inFlight.delete(first.send)
     const stop = this.placeStep(node, first, arrival, hasMarks)
-    const column = this.columns[stop.column] as Column
-    if (arrival) column.hasArrival = true
+    if (arrival) (this.columns[stop.column] as Column).hasArrival = true
     if (first.kind === 'timer') this.timeoutStops.add(stop)
     for (const { id } of events) this.stopsByEvent.set(id, stop)
 
@@ -309,23 +307,49 @@ export class ColumnLayout {
         ? this.startThread(node, first, sends.length > 0)
         : (this.clientThreads.get(node) ?? inherited)
     for (const { id } of events) this.chainsByEvent.set(id, chain)
+
     const headings = this.findNoteHeadings(events)
-    for (const { id, at, arrivesAt, message, messageId } of sends) {
-      const isRoutine = getMessageLabel(this.plan.protocol, message).routine
-      const thread = this.threadOfType(messageId.type) ?? chain
-      const heading = headings.get(id)
-      const shown = this.byzantine.has(node) ? 'byzantine' : thread
-      const drawn: ColumnMessage = { from: stop, thread: shown, chain, isRoutine, heading }
-      this.messages.set(id, drawn)
-      if (this.options.isStandalone) this.originals.set(getOriginalKey(messageId), drawn)
-      this.inFlight.set(id, arrivesAt)
-      this.lastDelay = arrivesAt - at
-      const text = heading ?? getIdLabel(this.plan.protocol, 'messages', messageId.type)
-      const same = column.headings.find((other) => other.text === text)
-      if (!same) column.headings.push({ type: messageId.type, text, thread })
-      else if (same.thread !== thread) same.thread = undefined
-      column.round ??= this.findRound(at)
+    for (const send of sends) this.addMessage(send, stop, chain, headings.get(send.id))
+  }
+
+  /** Returns the sends of a step that get an arrow. A retry gets none if all its receivers are known to be unreachable. */
+  private selectSends(
+    sends: readonly Send[],
+    first: TraceEvent,
+    arrival: ColumnMessage | undefined,
+    hasMarks: boolean,
+  ) {
+    const { showsAllFrom } = this.options
+    if (showsAllFrom !== undefined && first.at >= showsAllFrom) return sends
+
+    const isRetry = first.kind === 'timer' && !hasMarks && !this.plan.protocol.rounds
+    const isFutile = isRetry && sends.every(({ messageId }) => this.unreachable.has(getRetryKey(messageId)))
+    return isFutile ? [] : sends.filter((send) => this.isWorthDrawing(send, arrival))
+  }
+
+  private addMessage(send: Send, from: LaneStop, chain: Thread, heading: string | undefined): void {
+    const { id, node, at, arrivesAt, message, messageId } = send
+    const isRoutine = getMessageLabel(this.plan.protocol, message).routine
+    const thread = this.threadOfType(messageId.type) ?? chain
+    const drawn: ColumnMessage = {
+      from,
+      thread: this.byzantine.has(node) ? 'byzantine' : thread,
+      chain,
+      isRoutine,
+      heading,
     }
+
+    this.messages.set(id, drawn)
+    if (this.options.isStandalone) this.originals.set(getOriginalKey(messageId), drawn)
+    this.inFlight.set(id, arrivesAt)
+    this.lastDelay = arrivesAt - at
+
+    const column = this.columns[from.column] as Column
+    const text = heading ?? getIdLabel(this.plan.protocol, 'messages', messageId.type)
+    const same = column.headings.find((other) => other.text === text)
+    if (!same) column.headings.push({ type: messageId.type, text, thread })
+    else if (same.thread !== thread) same.thread = undefined
+    column.round ??= this.findRound(at)
   }
 
   private placeStep(node: NodeId, first: TraceEvent, arrival: ColumnMessage | undefined, hasMarks: boolean): LaneStop {

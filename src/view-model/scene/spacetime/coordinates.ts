@@ -109,44 +109,74 @@ export function getMessageArrowPixels(
   const from = getLaneY(coords, arrow.messageId.from)
   const to = getLaneY(coords, arrow.messageId.to)
   if (from === undefined || to === undefined) return []
-  const path = getMessageArrowPath(arrow, now)
-  const { end } = arrow
-  const gaps = Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing))
-  const partitionGap = findPartitionGap(arrow, coords.lanes)
 
-  if (!coords.columns) {
-    const points = path.map(({ at, progress }) => ({ x: at * coords.scale, y: from + (to - from) * progress }))
-    const tip = points.at(-1)
-    if (!tip || !end || end.outcome === 'arrived' || end.outcome === 'refused') return points
-
-    // On a lane, the cross would read as a crash of that node, or as a message to it.
-    const lane = Math.round(end.progress * gaps)
-    const isOnLane = lane > 0 && Math.abs(end.progress * gaps - lane) < 2 * LANE_CLEARANCE
-    const gap = partitionGap ?? (isOnLane ? lane - 1 : undefined)
-    if (gap === undefined) return points
-    return [...points.slice(0, -1), { x: tip.x, y: from + ((to - from) * (gap + 0.5)) / gaps }]
-  }
+  const span = { from, to, gaps: Math.max(1, Math.round(Math.abs(to - from) / coords.laneSpacing)) }
+  if (!coords.columns) return getRealTimeArrow(arrow, coords, span, now)
 
   const sent = coords.columns.messages.get(arrow.id)?.from ?? hiddenStop
   if (!sent) return []
+
+  const { end } = arrow
   const start = { x: getStopX(coords, sent), y: from }
   if (end?.outcome === 'arrived') return [start, { x: getEventX(coords, end) ?? start.x, y: to }]
+
   const aim = { x: getColumnX(coords, sent.column) + coords.scale * (getNextColumn(sent) - sent.column), y: to }
-  const progress = path.at(-1)?.progress ?? 0
-  if (!end) {
-    // The tip waits just before a lane. On it, the message would seem to have arrived there.
-    const lane = Math.round(progress * gaps)
-    const isOnLane = lane > 0 && Math.abs(progress * gaps - lane) < LANE_CLEARANCE
-    return [start, lerpPoint(start, aim, isOnLane ? (lane - LANE_CLEARANCE) / gaps : progress)]
-  }
-  // The cross lies between two lanes. On a lane, it would read as a crash of that node.
-  // Refusals from different distances lie at different heights, so that they do not cover each other.
-  const gap = partitionGap ?? Math.min(gaps - 1, Math.floor(progress * gaps))
-  const crossed = end.outcome === 'refused' ? gaps - 0.45 / Math.sqrt(gaps) : gap + 0.5
-  const cross = lerpPoint(start, aim, crossed / gaps)
+  const progress = getMessageArrowPath(arrow, now).at(-1)?.progress ?? 0
+  if (!end) return [start, lerpPoint(start, aim, getTipProgress(progress, span))]
+
   // A message that was in flight when a partition began gets as far as the partition.
+  const cross = lerpPoint(start, aim, getCrossProgress(arrow, coords, span, progress))
   const isCutOff = end.outcome === 'blocked' && coords.columns.edges.get(end.at)?.progress !== undefined
   return [start, isCutOff ? { ...cross, x: Math.max(cross.x, getTimeX(coords, end.at) + MARGIN_PX) } : cross]
+}
+
+/** The heights of an arrow's two lanes, and the number of gaps between lanes that it crosses. */
+interface LaneSpan {
+  readonly from: number
+  readonly to: number
+  readonly gaps: number
+}
+
+function getRealTimeArrow(arrow: MessageArrow, coords: SpaceTimeCoordinates, span: LaneSpan, now: Micros) {
+  const { from, to, gaps } = span
+  const { end } = arrow
+  const path = getMessageArrowPath(arrow, now)
+  const points = path.map(({ at, progress }) => ({ x: at * coords.scale, y: from + (to - from) * progress }))
+  const tip = points.at(-1)
+  if (!tip || !end || end.outcome === 'arrived' || end.outcome === 'refused') return points
+
+  // On a lane, the cross would read as a crash of that node, or as a message to it.
+  const lane = findLaneNear(end.progress, span, 2 * LANE_CLEARANCE)
+  const gap = findPartitionGap(arrow, coords.lanes) ?? (lane === undefined ? undefined : lane - 1)
+  if (gap === undefined) return points
+
+  return [...points.slice(0, -1), { x: tip.x, y: from + ((to - from) * (gap + 0.5)) / gaps }]
+}
+
+/** Returns the lane that is within `clearance` of a point on an arrow. Lanes count from the sender's, which is left out. */
+function findLaneNear(progress: number, { gaps }: LaneSpan, clearance: number): number | undefined {
+  const lane = Math.round(progress * gaps)
+  return lane > 0 && Math.abs(progress * gaps - lane) < clearance ? lane : undefined
+}
+
+/** The tip of a message in flight waits just before a lane. On it, the message would seem to have arrived there. */
+function getTipProgress(progress: number, span: LaneSpan): number {
+  const lane = findLaneNear(progress, span, LANE_CLEARANCE)
+  return lane === undefined ? progress : (lane - LANE_CLEARANCE) / span.gaps
+}
+
+/** The cross of an undelivered message lies between two lanes. On a lane, it would read as a crash of that node. */
+function getCrossProgress(
+  arrow: MessageArrow,
+  coords: SpaceTimeCoordinates,
+  { gaps }: LaneSpan,
+  progress: number,
+): number {
+  // Refusals from different distances lie at different heights, so that they do not cover each other.
+  if (arrow.end?.outcome === 'refused') return (gaps - 0.45 / Math.sqrt(gaps)) / gaps
+
+  const gap = findPartitionGap(arrow, coords.lanes) ?? Math.min(gaps - 1, Math.floor(progress * gaps))
+  return (gap + 0.5) / gaps
 }
 
 /** Returns how many lanes a blocked message passes before it leaves its sender's side of the partition. */

@@ -60,38 +60,29 @@ export function layOutDiagram(
   extent: DiagramExtent,
   view: DiagramViewport,
 ): DiagramLayout {
-  const { plan, lanes } = model
+  const { lanes } = model
   const { isCausal, hidesRoutine, minFontPx = MIN_FONT_PX } = view
   const isNarrow = view.width < NARROW_PX && !view.minFontPx
   const em = Math.max(
     minFontPx,
     Math.min((8.5 + view.width / 115) * view.scale, view.height / (lanes.length * 2.4 + 6)),
   )
-  const longestName = Math.max(...lanes.map((node) => getNodeName(plan, node).length))
-  const namesWidth = Math.round(em * clamp(1 + 0.62 * longestName, view.minFontPx ? 7 : isNarrow ? 4 : 6, 7))
-  const width = Math.max(1, view.width - namesWidth)
+  const figure = { model, extent, view, isNarrow, em }
 
-  const minColumn = Math.max(COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.1), COLUMN_EM.fixedFont * (view.minFontPx ?? 0))
-  const scale = isCausal
-    ? clamp((width - em) / extent.columns, minColumn, COLUMN_EM.max * em)
-    : Math.max(width / extent.span, (MIN_HOP_EM * em) / (getMedianServerDelay(plan) || Infinity))
+  const namesWidth = getNamesWidth(figure)
+  const width = Math.max(1, view.width - namesWidth)
+  const scale = isCausal ? getColumnWidth(figure, width) : getTimeScale(figure, width)
   const fontSize = Math.round(isCausal ? clamp(scale / COLUMN_EM.text, Math.max(minFontPx, em * 0.8), em) : em)
 
-  // Headings or labels are above the first lane, and labels are below the last. A low view has room for few.
-  const minHeightEm = isCausal ? lanes.length * 3.2 + 6 : lanes.length * 2.7 + 9.8
-  const isLow = view.height < em * minHeightEm
-  const top = fontSize * (isCausal ? extent.headingRows * 1.15 + (isLow ? 1.2 : 2.4) : isLow ? 3.2 : 5.2)
-  const legendRoom = isNarrow ? (plan.scenario.stage?.legend ? 2.8 : 1.4) : 0.8
-  const hasLegend = isCausal || Boolean(plan.scenario.stage?.legend)
-  const lowRoom = hasLegend && !isNarrow ? 3 : 1.8
-  // On a slide, the legend has its own row, and the last lane's details are larger.
-  const bottomEm = view.minFontPx ? { low: 3.1, legend: 0 } : { low: lowRoom, legend: legendRoom }
-  const bottom = fontSize * (isLow ? bottomEm.low : bottomEm.legend + (isCausal ? 3.6 : 6.4))
-  const gaps = Math.max(1, lanes.length - 1)
+  const top = fontSize * getTopMarginEm(figure)
+  const bottom = fontSize * getBottomMarginEm(figure)
   const room = view.height - top - bottom
+
+  const gaps = Math.max(1, lanes.length - 1)
   const maxSpacing = isNarrow ? LANE_SPACING_EM.narrowMax : LANE_SPACING_EM.max
   const laneSpacing = Math.floor(clamp(room / gaps, LANE_SPACING_EM.min * em, maxSpacing * em))
   const spare = Math.max(0, room - laneSpacing * gaps)
+
   const coords = {
     ...(isCausal && { columns: model.columns }),
     isFigure: true,
@@ -108,6 +99,62 @@ export function layOutDiagram(
     repeatLabelX: 0,
   }
   return { coords, fontSize, namesWidth }
+}
+
+interface Figure {
+  readonly model: SpaceTimeDiagramModel
+  readonly extent: DiagramExtent
+  readonly view: DiagramViewport
+  readonly isNarrow: boolean
+  /** The full font size. */
+  readonly em: number
+}
+
+function getNamesWidth({ model, view, isNarrow, em }: Figure): number {
+  const longestName = Math.max(...model.lanes.map((node) => getNodeName(model.plan, node).length))
+  const minEm = view.minFontPx ? 7 : isNarrow ? 4 : 6
+  return Math.round(em * clamp(1 + 0.62 * longestName, minEm, 7))
+}
+
+function getColumnWidth({ extent, view, isNarrow, em }: Figure, width: number): number {
+  const minWidth = Math.max(COLUMN_EM.min * em * (isNarrow ? 0.95 : 1.1), COLUMN_EM.fixedFont * (view.minFontPx ?? 0))
+  return clamp((width - em) / extent.columns, minWidth, COLUMN_EM.max * em)
+}
+
+function getTimeScale({ model, extent, em }: Figure, width: number): number {
+  const delay = getMedianServerDelay(model.plan)
+  const minScale = delay ? (MIN_HOP_EM * em) / delay : 0
+  return Math.max(width / extent.span, minScale)
+}
+
+/** A low view has room for few labels above and below its lanes. */
+function isLow({ model: { lanes }, view, em }: Figure): boolean {
+  const minHeightEm = view.isCausal ? lanes.length * 3.2 + 6 : lanes.length * 2.7 + 9.8
+  return view.height < em * minHeightEm
+}
+
+/** The room above the first lane, for headings or labels. */
+function getTopMarginEm(figure: Figure): number {
+  if (figure.view.isCausal) return figure.extent.headingRows * 1.15 + (isLow(figure) ? 1.2 : 2.4)
+  return isLow(figure) ? 3.2 : 5.2
+}
+
+/** The room below the last lane, for its labels and the legend. */
+function getBottomMarginEm(figure: Figure): number {
+  const { model, view, isNarrow } = figure
+  const hasOwnLegend = Boolean(model.plan.scenario.stage?.legend)
+  const labelsEm = view.isCausal ? 3.6 : 6.4
+
+  // On a slide, the legend has its own row, and the last lane's details are larger.
+  if (view.minFontPx) return isLow(figure) ? 3.1 : labelsEm
+
+  if (isLow(figure)) {
+    const hasLegend = view.isCausal || hasOwnLegend
+    return hasLegend && !isNarrow ? 3 : 1.8
+  }
+
+  const narrowLegendEm = hasOwnLegend ? 2.8 : 1.4
+  return labelsEm + (isNarrow ? narrowLegendEm : 0.8)
 }
 
 /**

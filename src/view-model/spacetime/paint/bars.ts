@@ -1,5 +1,6 @@
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros } from '#core/engine/protocol.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Rect } from '#view-model/scene/layout/geometry.ts'
 import { getEventX, getLaneY, getNowX, getTimeRange, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { fillLabel } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
@@ -10,60 +11,72 @@ import type { LabelPlacer } from './label-placer.ts'
 const BAR_OPACITY = 0.22
 const THIN_BAR_OPACITY = 0.35
 
+interface PlacedBar extends Rect {
+  readonly label: string
+  readonly y: number
+  /** Set for a round trip in real time, whose halves each get the label. */
+  readonly midpoint: number | undefined
+}
+
 /** Paints the intervals that the protocol declares, such as being in doubt, as bars behind their lanes. */
 export function paintBars(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
-  const { model, coords, now, palette, fontSize, textWidth } = input
-  const spans = getLaneRoleSpans(model.roleChanges)
-  const xOf = (event: Pick<TraceEvent, 'id' | 'at'>, node: NodeId) =>
-    getEventX(coords, event) ?? getTimeX(coords, event.at, node)
-  const bars = model.bars.all.flatMap(({ spec, node, start, end }) => {
-    if (spec.isRoundTrip && model.trace[end?.id ?? -1]?.kind !== 'note') return []
-    const y = getLaneY(coords, node)
-    const crash = spans.get(node)?.find(({ from, state }) => from >= start.at && state.up === 'down')
-    const ends = [
-      end ? xOf(end, node) : Infinity,
-      getNowX(coords, now),
-      getTimeX(coords, crash?.from ?? Infinity, node),
-    ]
-    const from = xOf(start, node)
-    const to = Math.min(...ends)
-    const left = Math.max(coords.left, from)
-    const right = Math.min(coords.right, to)
-    const midpoint = spec.isRoundTrip && !coords.columns ? (from + to) / 2 : undefined
-    if (y === undefined || right <= left) return []
-    // In columns, labels lie on the lane, so the bar is thinner than they are.
-    const reach = fontSize * (coords.columns ? 0.35 : 0.7)
-    const label = fillLabel(spec.label ?? '', start, model.plan)
-    return [{ label, midpoint, y, left, right, top: y - reach, bottom: y + reach }]
-  })
+  const { coords, palette } = input
+  const bars = placeBars(input)
+
   pen.setOpacity(coords.columns ? THIN_BAR_OPACITY : BAR_OPACITY)
   pen.polygons(bars.map(rectToPolygon), palette.warning)
   pen.setOpacity(1)
   if (!coords.isFigure) return
-  const style = { fontSize: shrinkFont(input, 2), color: palette.warning, weight: 700, box: palette.bg } as const
-  for (const { label, midpoint, y, left, right, top, bottom } of bars) {
-    if (midpoint !== undefined)
+
+  for (const bar of bars) {
+    const { midpoint, top, bottom } = bar
+    if (midpoint === undefined) {
+      labelBar(input, labels, bar)
+    } else {
       pen.lines([lineSegment(midpoint, top - 6, midpoint, bottom + 6)], { color: palette.warning, widthPx: 2.5 })
-    const parts =
-      midpoint === undefined
-        ? [{ from: left, to: right }]
-        : [
-            { from: left, to: midpoint },
-            { from: midpoint, to: right },
-          ]
-    for (const { from, to } of parts) {
-      // What follows a comma is left out if it does not fit.
-      const text = [label, label.split(', ')[0]].find(
-        (one = '') => textWidth(one, style.fontSize) < to - from - fontSize * 1.5,
-      )
-      if (text)
-        labels.place(
-          text,
-          [{ x: (from + to - textWidth(text, style.fontSize)) / 2, y: y + style.fontSize * 0.32 }],
-          style,
-        )
+      labelBar(input, labels, { ...bar, right: midpoint })
+      labelBar(input, labels, { ...bar, left: midpoint })
     }
   }
+}
+
+/** Returns the bars that are in view. A bar stops at its end, at the playhead, or where its node crashes. */
+function placeBars({ model, coords, now, fontSize }: PaintInput): readonly PlacedBar[] {
+  const spans = getLaneRoleSpans(model.roleChanges)
+  // In columns, labels lie on the lane, so the bar is thinner than they are.
+  const reach = fontSize * (coords.columns ? 0.35 : 0.7)
+
+  return model.bars.all.flatMap(({ spec, node, start, end }) => {
+    if (spec.isRoundTrip && model.trace[end?.id ?? -1]?.kind !== 'note') return []
+
+    const xOf = (event: Pick<TraceEvent, 'id' | 'at'>) => getEventX(coords, event) ?? getTimeX(coords, event.at, node)
+    const crash = spans.get(node)?.find((span) => span.from >= start.at && span.state.up === 'down')
+    const crashX = crash ? getTimeX(coords, crash.from, node) : Infinity
+    const from = xOf(start)
+    const to = Math.min(end ? xOf(end) : Infinity, getNowX(coords, now), crashX)
+
+    const y = getLaneY(coords, node)
+    const left = Math.max(coords.left, from)
+    const right = Math.min(coords.right, to)
+    if (y === undefined || right <= left) return []
+
+    const label = fillLabel(spec.label ?? '', start, model.plan)
+    const midpoint = spec.isRoundTrip && !coords.columns ? (from + to) / 2 : undefined
+    return { label, midpoint, y, left, right, top: y - reach, bottom: y + reach }
+  })
+}
+
+function labelBar(input: PaintInput, labels: LabelPlacer, { label, left, right, y }: PlacedBar): void {
+  const { palette, fontSize, textWidth } = input
+  const style = { fontSize: shrinkFont(input, 2), color: palette.warning, weight: 700, box: palette.bg } as const
+
+  // What follows a comma is left out if it does not fit.
+  const [shortLabel = ''] = label.split(', ')
+  const text = [label, shortLabel].find((form) => textWidth(form, style.fontSize) < right - left - fontSize * 1.5)
+  if (!text) return
+
+  const x = (left + right - textWidth(text, style.fontSize)) / 2
+  labels.place(text, [{ x, y: y + style.fontSize * 0.32 }], style)
 }
 
 /**

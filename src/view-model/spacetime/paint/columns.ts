@@ -2,7 +2,7 @@ import { groupBy } from '#lib/lists.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { clamp, lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
 import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
-import type { Column, ColumnLayout, Thread } from '#view-model/scene/spacetime/columns.ts'
+import type { Column, ColumnLayout, LaneStop, Thread } from '#view-model/scene/spacetime/columns.ts'
 import { getColumnX, getLaneY, getStopX, getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeEventMarker } from '#view-model/scene/spacetime/diagram-model.ts'
 import { getFigureLabel, getLabelKind } from '#view-model/scene/spacetime/event-labels.ts'
@@ -143,6 +143,25 @@ interface Pill {
   readonly kind: ReturnType<typeof getLabelKind>
 }
 
+/** The room for the labels of a node's steps in one column. */
+interface PillArea {
+  readonly fontSize: number
+  readonly left: number
+  readonly width: number
+  /** In a narrow column, the labels lie beside the lane, where they can use the whole width. */
+  readonly isNarrow: boolean
+  /** If true, a label may start before its column, which may be the last and too narrow. */
+  readonly staysInView: boolean
+}
+
+/** The rows of pills that fit between the lanes, and the lane that they belong to. */
+interface PillRows {
+  readonly firstRow: number
+  readonly lastRow: number
+  readonly isFirstLane: boolean
+  readonly isLastLane: boolean
+}
+
 /** Places the labels of a node's steps in one column. They lie on the lane after the steps, in rows if they are many. */
 function placeLaneLabels(
   input: PaintInput,
@@ -151,78 +170,121 @@ function placeLaneLabels(
   isRaised: boolean,
 ): void {
   const { model, coords, cone, palette, textWidth, mapHeight = 0 } = input
-  const fontSize = shrinkFont(input, 1)
   const events = marks.map(({ event }) => event).filter(({ id }) => !model.bars.repeats.has(id))
   const stop = coords.columns?.stopOf(events.at(-1)?.id ?? -1)
-  const y = getLaneY(coords, marks[0]?.node ?? '')
+  const node = marks[0]?.node ?? ''
+  const y = getLaneY(coords, node)
   if (!stop || y === undefined) return
-  const gap = fontSize * 1.05
-  const dotX = getStopX(coords, stop)
-  // A fault's handle is wider than a dot.
-  const indent = fontSize * 1.1 + (events.some(({ kind }) => kind === 'script') ? HANDLE_ROOM_PX : 0)
-  const space = Math.min(getColumnX(coords, stop.column + 1), coords.right) - dotX
-  // In a narrow column, the labels lie beside the lane, where they can use the whole width.
-  const isNarrow = coords.scale < fontSize * NARROW_COLUMN_EM && coords.laneSpacing > fontSize * 7 && !stop.progress
-  const left = isNarrow ? getColumnX(coords, stop.column) + 5 : dotX + indent
-  const room = isNarrow ? coords.scale - 6.5 : Math.max(space - indent - fontSize * 0.6, fontSize * 3.2)
-  const shown = events.filter(
-    (event, i) =>
-      getLabelKind(event, model) !== 'state' ||
-      events.slice(i + 1).every((later) => getLabelKind(later, model) !== 'state'),
-  )
 
-  const pills: Pill[] = []
-  let x = 0
-  let row = -1
-  for (const event of shown) {
-    const lines = getFigureLabel(event, model).split('\n').filter(Boolean)
-    for (const line of lines) {
-      const { text, size } = fitText(line, fontSize, room, input)
-      const width = getLabelWidth(text, size, textWidth)
-      const rows = text.split('\n').length
-      if (row < 0 || rows > 1 || x + width > room) {
-        x = 0
-        row = row + 1
-      }
-      pills.push({ event, text, size, x, row, kind: line === lines.at(-1) ? getLabelKind(event, model) : undefined })
-      ;[x, row] = rows > 1 ? [room, row + rows - 1] : [x + width + gap, row]
-    }
-  }
+  const area = getPillArea(input, stop, events)
+  const { pills, lastRow } = arrangePills(input, withoutEarlierStates(events, input), area)
+
   // If the rows do not fit between the lanes, the last ones matter most.
-  const rowHeight = fontSize * 1.45
+  const rowHeight = area.fontSize * 1.45
   const height = mapHeight ? Math.min(coords.laneSpacing - mapHeight, coords.height - y) : coords.laneSpacing
-  const firstRow = Math.max(0, row + 1 - Math.max(1, Math.floor(height / rowHeight)))
-  // Beside the lane, a single row is above the first lane and below any other. Several rows are on both sides.
-  const singleRow = row + (y === coords.firstLaneY ? 0.8 : -0.8)
-  const besideRow = row === firstRow ? singleRow : Math.floor((firstRow + row) / 2) + 0.5
-  const fitting = pills.filter((pill) => pill.row >= firstRow)
+  const firstRow = Math.max(0, lastRow + 1 - Math.max(1, Math.floor(height / rowHeight)))
+  const fitting = pills.filter(({ row }) => row >= firstRow)
+
   /** Returns a pill's label if the row `laneRow` lies on the lane. */
-  const toLabel = ({ event, text, size, kind, ...pill }: Pill, laneRow: number): Label => {
-    // Beside the lane, a label may start before its column, if that is the last and too narrow.
-    const maxX = isNarrow && space > 0 ? coords.right - getLabelWidth(text, size, textWidth) - 4 : Infinity
+  const toLabel = ({ event, text, size, kind, x, row }: Pill, laneRow: number): Label => {
+    const maxX = area.staysInView ? coords.right - getLabelWidth(text, size, textWidth) - 4 : Infinity
     return {
       text,
-      at: { x: Math.min(left + pill.x, maxX), y: y + size * 0.32 + (pill.row - laneRow) * rowHeight },
+      at: { x: Math.min(area.left + x, maxX), y: y + size * 0.32 + (row - laneRow) * rowHeight },
       style: { fontSize: size, ...getPillStyle(kind, palette) },
       opacity: cone?.relationOf(event.id) === 'concurrent' ? DIAGRAM_FADED_OPACITY * 3 : 1,
     }
   }
   const countCovered = (laneRow: number) => labels.countCovered(fitting.map((pill) => toLabel(pill, laneRow)))
-  const usualRow = isNarrow ? besideRow : (firstRow + row) / 2
-  // On the first and the last lane, two rows move outward if they then cover fewer arrows.
-  const outerRow = y === coords.firstLaneY ? row : marks[0]?.node === coords.lanes.at(-1) ? firstRow : usualRow
-  const movesOut = !isNarrow && row === firstRow + 1 && countCovered(outerRow) < countCovered(usualRow)
-  // Labels above the lane go below it if the headings are in their way.
-  const raisedRows = [row + 1 + mapHeight / rowHeight, firstRow - 1]
-  // A crash map stands on the lane, so the labels hang from it.
-  const ownRow = mapHeight ? firstRow - 0.3 : movesOut ? outerRow : usualRow
-  const laneRows = isRaised ? raisedRows : [ownRow]
+
+  const rows = { firstRow, lastRow, isFirstLane: y === coords.firstLaneY, isLastLane: node === coords.lanes.at(-1) }
+  const getLaneRows = (): readonly number[] => {
+    // Labels above the lane go below it if the headings are in their way.
+    if (isRaised) return [lastRow + 1 + mapHeight / rowHeight, firstRow - 1]
+    // A crash map stands on the lane, so the labels hang from it.
+    if (mapHeight) return [firstRow - 0.3]
+    return [area.isNarrow ? getRowBesideLane(rows) : getRowOnLane(rows, countCovered)]
+  }
+
+  const laneRows = getLaneRows()
+  const isSingleRowBeside = area.isNarrow && lastRow === firstRow
   for (const pill of fitting) {
     const candidates = laneRows.map((laneRow) => toLabel(pill, laneRow))
     if (labels.placeBest(candidates)) continue
-    if (isNarrow && row === firstRow && labels.placeBest([toLabel(pill, row - 0.8)])) continue
+    if (isSingleRowBeside && labels.placeBest([toLabel(pill, lastRow - 0.8)])) continue
     if (input.handles?.length || input.highlight?.marks.length) placeNearby(labels, candidates)
   }
+}
+
+function getPillArea(input: PaintInput, stop: LaneStop, events: readonly TraceEvent[]): PillArea {
+  const { coords } = input
+  const fontSize = shrinkFont(input, 1)
+  const dotX = getStopX(coords, stop)
+  const space = Math.min(getColumnX(coords, stop.column + 1), coords.right) - dotX
+
+  const isNarrow = coords.scale < fontSize * NARROW_COLUMN_EM && coords.laneSpacing > fontSize * 7 && !stop.progress
+  if (isNarrow) {
+    const left = getColumnX(coords, stop.column) + 5
+    return { fontSize, left, width: coords.scale - 6.5, isNarrow, staysInView: space > 0 }
+  }
+
+  // A fault's handle is wider than a dot.
+  const indent = fontSize * 1.1 + (events.some(({ kind }) => kind === 'script') ? HANDLE_ROOM_PX : 0)
+  const width = Math.max(space - indent - fontSize * 0.6, fontSize * 3.2)
+  return { fontSize, left: dotX + indent, width, isNarrow, staysInView: false }
+}
+
+/** Only the last state that a node enters in a column gets a label. */
+function withoutEarlierStates(events: readonly TraceEvent[], { model }: PaintInput): readonly TraceEvent[] {
+  const isState = (event: TraceEvent) => getLabelKind(event, model) === 'state'
+  const lastIndex = events.findLastIndex(isState)
+  return events.filter((event, i) => i === lastIndex || !isState(event))
+}
+
+/** Fills rows from left to right, with a pill for each line of each label. A pill that wraps has its rows to itself. */
+function arrangePills(input: PaintInput, events: readonly TraceEvent[], area: PillArea) {
+  const { model, textWidth } = input
+  const gap = area.fontSize * 1.05
+  const pills: Pill[] = []
+  let x = 0
+  let row = -1
+
+  for (const event of events) {
+    const lines = getFigureLabel(event, model).split('\n').filter(Boolean)
+    for (const line of lines) {
+      const { text, size } = fitText(line, area.fontSize, area.width, input)
+      const width = getLabelWidth(text, size, textWidth)
+      const extraRows = text.split('\n').length - 1
+
+      const startsRow = row < 0 || extraRows > 0 || x + width > area.width
+      if (startsRow) {
+        x = 0
+        row++
+      }
+      pills.push({ event, text, size, x, row, kind: line === lines.at(-1) ? getLabelKind(event, model) : undefined })
+
+      x = extraRows > 0 ? area.width : x + width + gap
+      row += extraRows
+    }
+  }
+  return { pills, lastRow: row }
+}
+
+/** A single row is above the first lane and below any other. Several rows are on both sides. */
+function getRowBesideLane({ firstRow, lastRow, isFirstLane }: PillRows): number {
+  if (firstRow === lastRow) return lastRow + (isFirstLane ? 0.8 : -0.8)
+  return Math.floor((firstRow + lastRow) / 2) + 0.5
+}
+
+/** The rows are centered on the lane. On the first and the last lane, two rows move outward to cover fewer arrows. */
+function getRowOnLane(rows: PillRows, countCovered: (laneRow: number) => number): number {
+  const { firstRow, lastRow, isFirstLane, isLastLane } = rows
+  const middle = (firstRow + lastRow) / 2
+  const mayMoveOut = lastRow === firstRow + 1 && (isFirstLane || isLastLane)
+  if (!mayMoveOut) return middle
+
+  const outer = isFirstLane ? lastRow : firstRow
+  return countCovered(outer) < countCovered(middle) ? outer : middle
 }
 
 /** How far a label may move to make way for a handle or a mark, in em. */

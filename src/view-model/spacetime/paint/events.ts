@@ -1,6 +1,6 @@
 import { groupBy } from '#lib/lists.ts'
 import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
-import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
 import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
 import { getEventX, getLaneY, getTimeRange, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeEventMarker } from '#view-model/scene/spacetime/diagram-model.ts'
@@ -146,45 +146,63 @@ function isImportant(event: TraceEvent, { cone }: PaintInput): boolean {
   return event.kind === 'note' && event.significance === 'surprising'
 }
 
+const outline = (color: string) => ({ color, widthPx: 1.75 })
+
 function paintEvent(pen: DrawingBackend, input: PaintInput, event: TraceEvent, at: Point): void {
-  const { palette, model } = input
-  const { bg, ink, client, muted } = palette
+  const { model, coords, palette } = input
+  const { bg, ink, committed } = palette
   const unit = getDiagramIconScale(input)
-  const outline = (color: string) => ({ color, widthPx: 1.75 })
-  const named = findNamedEvent(model, event.id)
+
   // One dot stands for the whole step of a named event. It is hollow once a rollback has undone the event.
-  if (named?.id === event.id)
+  const named = findNamedEvent(model, event.id)
+  if (named) {
+    if (named.id !== event.id) return
     return pen.glyph(circle, at, 4 * unit, getNamedEvents(model).undone.has(named) ? bg : ink, outline(ink))
-  if (named) return
+  }
+
   if (event.kind === 'note' && 'checkpoint' in event.values) {
     const isUndone = getNamedEvents(model).undoneCheckpoints.has(event)
-    return pen.glyph(square, at, 5 * unit, isUndone ? bg : palette.committed, outline(palette.committed))
+    return pen.glyph(square, at, 5 * unit, isUndone ? bg : committed, outline(committed))
   }
+
+  if (event.kind === 'script') return paintIntervention(pen, input, event, at)
+  if (isUnscriptedCrash(event)) return paintCrash(pen, input, at)
+  if (!coords.isFigure) return paintStepSymbol(pen, input, event, at)
+
   // In a figure, labels name the events, so every step is a dot.
-  const isFault = event.kind === 'script' || isUnscriptedCrash(event)
-  if (input.coords.isFigure && !isFault) {
-    const isStep = event.kind !== 'deliver' && !isRoutineTimer(event, model) && getLabelKind(event, model) !== 'ignored'
-    if (isStep) pen.glyph(circle, at, 2.8 * unit, ink)
-    return
-  }
+  const isStep = event.kind !== 'deliver' && !isRoutineTimer(event, model) && getLabelKind(event, model) !== 'ignored'
+  if (isStep) pen.glyph(circle, at, 2.8 * unit, ink)
+}
+
+function paintIntervention(pen: DrawingBackend, input: PaintInput, event: TraceEventOf<'script'>, at: Point): void {
+  const { model, palette } = input
+  const kind = model.plan.script[event.line]?.do
+  if (kind === 'crash' || kind === 'wipe' || kind === 'remove') return paintCrash(pen, input, at)
+
+  // The node's own step follows, with a dot and a label.
+  const causesStep = kind === 'restart' || kind === 'op' || kind === 'timeout'
+  if (causesStep && model.options.isStandalone) return
+
+  pen.glyph(diamond, at, 4.5 * getDiagramIconScale(input), palette.bg, outline(palette.ink))
+}
+
+function paintCrash(pen: DrawingBackend, input: PaintInput, at: Point): void {
+  pen.glyph(cross, at, 5.5 * getDiagramIconScale(input), undefined, { color: input.palette.ink, widthPx: 3 })
+}
+
+function paintStepSymbol(pen: DrawingBackend, input: PaintInput, event: TraceEvent, at: Point): void {
+  const { bg, ink, client, muted } = input.palette
+  const unit = getDiagramIconScale(input)
+
   switch (event.kind) {
     case 'timer':
       return pen.glyph(circle, at, 2.5 * unit, bg, { color: muted, widthPx: 1 })
     case 'note':
-      if (isUnscriptedCrash(event)) return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
       return pen.glyph(diamond, at, 4.5 * unit, event.significance === 'surprising' ? ink : bg, outline(ink))
     case 'call':
       return pen.glyph(square, at, 4 * unit, client)
     case 'return':
       return pen.glyph(square, at, 4 * unit, bg, outline(event.outcome === 'ok' ? client : muted))
-    case 'script': {
-      const kind = model.plan.script[event.line]?.do
-      if (kind === 'crash' || kind === 'wipe' || kind === 'remove')
-        return pen.glyph(cross, at, 5.5 * unit, undefined, { color: ink, widthPx: 3 })
-      // The node's own step follows, with a dot and a label.
-      if (model.options.isStandalone && (kind === 'restart' || kind === 'op' || kind === 'timeout')) return
-      return pen.glyph(diamond, at, 4.5 * unit, bg, outline(ink))
-    }
     default:
   }
 }

@@ -36,74 +36,56 @@ interface Row {
   readonly bottom: number
 }
 
+/** A transaction's column. `left` and `right` are the edges of its steps, without the lanes of its locks. */
+type Column = Schedule['columns'][number] & {
+  readonly left: number
+  readonly right: number
+  /** The width for its heading and its program. */
+  readonly textWidth: number
+  readonly laneWidth: number
+  readonly locks: readonly ScheduleLock[]
+}
+
+/** The vertical layout and the steps, which all columns share. */
+interface Grid {
+  readonly headingY: number
+  readonly top: number
+  readonly bottom: number
+  readonly rows: readonly Row[]
+  readonly boxes: readonly (Row & Rect)[]
+}
+
 /** Draws one column of steps for each transaction, with its locks as bars on the left. Time runs downward. */
 export function drawSteps(schedule: Schedule, area: Rect, em: number, canvas: FigureCanvas): readonly Mark[] {
-  const { title, columns, steps, locks, footnote } = schedule
+  const { title, steps, locks, footnote } = schedule
   const width = area.right - area.left
   const height = area.bottom - area.top
   const hasLegend = height > LEGEND_FROM_EM * em
+  const footnoteLines = footnote ? wrapAtMinFont(footnote, width, canvas) : []
+
   const headingY = area.top + clamp(height / 6, 2.2 * em, 3 * em)
   const top = headingY + 0.9 * em
-  const footnoteLines = footnote ? wrapAtMinFont(footnote, width, canvas) : []
   const bottom = area.bottom - ((hasLegend ? 1.6 : 0) + footnoteLines.length * FOOTNOTE_LINE_EM) * em
   const rows = layOutRows(steps, top, bottom - 0.3 * em, em)
   const firstIndex = rows[0]?.index ?? 0
+
   const shownLocks = locks.filter(({ to = Infinity }) => to >= firstIndex)
-
-  const getKeys = (txn: string) => [...new Set(shownLocks.flatMap((lock) => (lock.txn === txn ? lock.key : [])))]
-  const isNarrow = width / columns.length < NARROW_COLUMN_EM.width * (canvas.box.minFontPx ?? 0)
-  const laneCount = Math.max(isNarrow || columns.length > 3 ? 1 : 2, ...columns.map(({ txn }) => getKeys(txn).length))
-  const columnsWidth = width - (isNarrow ? NARROW_COLUMN_EM.margin * em : 0)
-  const columnWidth = Math.min(columnsWidth / columns.length, MAX_COLUMN_EM * em)
-  const laneWidth = isNarrow
-    ? Math.min(0.9 * em, (0.35 * columnWidth) / laneCount)
-    : Math.min(1.4 * em, (0.23 * columnWidth) / laneCount)
-
-  const placed = columns.map((column, i) => {
-    const columnLeft = area.left + (columnsWidth - columns.length * columnWidth) / 2 + i * columnWidth
-    return { ...column, left: columnLeft + laneCount * laneWidth, right: columnLeft + 0.97 * columnWidth }
-  })
-  const boxes = placed.flatMap(({ txn, node, left, right }) =>
+  const columns = layOutColumns({ ...schedule, locks: shownLocks }, area, em, canvas)
+  const boxes = columns.flatMap(({ txn, node, left, right }) =>
     rows
       .filter(({ step }) => step.txn === txn)
       .map((row) => ({ ...widenToText({ ...row, left, right }, area, em, canvas), node })),
   )
-
-  const columnMarks = placed.flatMap(({ txn, heading, node, isSelected, program, left, right }): readonly Mark[] => {
-    const x = (left + right) / 2
-    const room = isNarrow ? columnWidth : right - left
-    const text = getMinTextWidth(heading, canvas) <= 0.95 * room ? heading : (heading.split(' ')[0] ?? '')
-    const headingMark: TextMark = { text, x, y: headingY, sizePx: 1.1 * em, isBold: true, node }
-    // A transaction that has not begun has no locks, so its program can use their lanes.
-    const programLeft = right - room
-    const intruders = boxes.filter((box) => box.step.txn !== txn && box.left < right && box.right > programLeft)
-    const programTop = Math.max(top, ...intruders.map((box) => box.bottom))
-    const ownLocks = shownLocks.filter((lock) => lock.txn === txn)
-    return [
-      ...(program
-        ? drawProgram(program, { left: programLeft, right, top: programTop, bottom }, em, canvas)
-        : [
-            {
-              path: linePath({ x, y: top }, { x, y: bottom }),
-              tone: isSelected ? 'accent' : 'line',
-              strokePx: 2,
-            } as const,
-          ]),
-      fitLine({ ...headingMark, tone: isSelected ? 'accent' : 'ink' }, 0.95 * room, canvas),
-      ...ownLocks.flatMap((lock) => {
-        const laneLeft = left - (getKeys(txn).indexOf(lock.key) + 1) * laneWidth
-        return drawLock(lock, rows, boxes, { left: laneLeft, width: laneWidth }, em)
-      }),
-    ]
-  })
+  const grid = { headingY, top, bottom, rows, boxes }
 
   const caption = (text: string, y: number, isBold = false) =>
     fitLine<TextMark>({ text, x: area.left, y, sizePx: em, anchor: 'start', tone: 'muted', isBold }, width, canvas)
   const fullTitle = firstIndex > 0 ? `${title} (last ${rows.length} steps)` : title
   const isTitleTooLong = firstIndex > 0 && getMinTextWidth(fullTitle, canvas) > width
+
   return [
     caption(isTitleTooLong ? `Last ${rows.length} steps` : fullTitle, area.top + 0.7 * em, true),
-    ...columnMarks,
+    ...columns.flatMap((column) => drawColumn(column, grid, em, canvas)),
     ...boxes.flatMap((box) => drawStep(box.step, box, em, canvas).map((mark) => ({ ...mark, node: box.node }))),
     ...footnoteLines.map((text, i): Mark => ({
       ...caption(text, bottom + (0.85 + i * FOOTNOTE_LINE_EM) * em),
@@ -111,6 +93,61 @@ export function drawSteps(schedule: Schedule, area: Rect, em: number, canvas: Fi
     })),
     ...(hasLegend ? drawLegend(locks, area, em) : []),
   ]
+}
+
+/** Each key that a transaction locks has a lane. */
+const listLockedKeys = (locks: readonly ScheduleLock[]): readonly string[] => [...new Set(locks.map(({ key }) => key))]
+
+function layOutColumns({ columns, locks }: Schedule, area: Rect, em: number, canvas: FigureCanvas): readonly Column[] {
+  const width = area.right - area.left
+  const isNarrow = width / columns.length < NARROW_COLUMN_EM.width * (canvas.box.minFontPx ?? 0)
+  const columnsWidth = width - (isNarrow ? NARROW_COLUMN_EM.margin * em : 0)
+  const columnWidth = Math.min(columnsWidth / columns.length, MAX_COLUMN_EM * em)
+
+  const locksOf = (txn: string) => locks.filter((lock) => lock.txn === txn)
+  const minLanes = isNarrow || columns.length > 3 ? 1 : 2
+  const laneCount = Math.max(minLanes, ...columns.map(({ txn }) => listLockedKeys(locksOf(txn)).length))
+  const laneWidth = isNarrow
+    ? Math.min(0.9 * em, (0.35 * columnWidth) / laneCount)
+    : Math.min(1.4 * em, (0.23 * columnWidth) / laneCount)
+
+  return columns.map((column, i) => {
+    const columnLeft = area.left + (columnsWidth - columns.length * columnWidth) / 2 + i * columnWidth
+    const left = columnLeft + laneCount * laneWidth
+    const right = columnLeft + 0.97 * columnWidth
+    const textWidth = isNarrow ? columnWidth : right - left
+    return { ...column, left, right, textWidth, laneWidth, locks: locksOf(column.txn) }
+  })
+}
+
+function drawColumn(column: Column, grid: Grid, em: number, canvas: FigureCanvas): readonly Mark[] {
+  const { heading, node, isSelected, left, right, textWidth, laneWidth, locks } = column
+  const text = getMinTextWidth(heading, canvas) <= 0.95 * textWidth ? heading : (heading.split(' ')[0] ?? '')
+  const headingMark: TextMark = { text, x: (left + right) / 2, y: grid.headingY, sizePx: 1.1 * em, isBold: true, node }
+
+  const keys = listLockedKeys(locks)
+  const getLane = ({ key }: ScheduleLock) => ({ left: left - (keys.indexOf(key) + 1) * laneWidth, width: laneWidth })
+
+  return [
+    ...drawLineOrProgram(column, grid, em, canvas),
+    fitLine({ ...headingMark, tone: isSelected ? 'accent' : 'ink' }, 0.95 * textWidth, canvas),
+    ...locks.flatMap((lock) => drawLock(lock, grid.rows, grid.boxes, getLane(lock), em)),
+  ]
+}
+
+function drawLineOrProgram(column: Column, grid: Grid, em: number, canvas: FigureCanvas): readonly Mark[] {
+  const { txn, isSelected, program, left, right, textWidth } = column
+  const { top, bottom, boxes } = grid
+  if (!program) {
+    const x = (left + right) / 2
+    return [{ path: linePath({ x, y: top }, { x, y: bottom }), tone: isSelected ? 'accent' : 'line', strokePx: 2 }]
+  }
+
+  // A transaction that has not begun has no locks, so its program can use their lanes.
+  const programLeft = right - textWidth
+  const intruders = boxes.filter((box) => box.step.txn !== txn && box.left < right && box.right > programLeft)
+  const programTop = Math.max(top, ...intruders.map((box) => box.bottom))
+  return drawProgram(program, { left: programLeft, right, top: programTop, bottom }, em, canvas)
 }
 
 /** Returns the last steps that fit. They lose their second lines before any step is left out. */
