@@ -142,16 +142,21 @@ const FAIRNESS =
   'Liveness assumes fairness: every message in flight is eventually delivered, every request is eventually made, and ' +
   'every running timer eventually fires, unless it is stopped or restarted.'
 
-/** Returns the sentences on how a search has decided liveness. */
-export function describeLiveness({ model, waits, isExhausted, found, mostInFlight }: LivenessFacts): readonly string[] {
+/** An answer must show this beside its bounds, because a counterexample may have more timeouts than they allow. */
+export function listLivenessConditions({ model }: LivenessFacts): readonly string[] {
   const { freeTimers = [] } = model.problem.spec
   const isUnbounded = model.nodes.startedTimers.some((name) => canTimeOut(model, name) && freeTimers.includes(name))
+  if (!isUnbounded) return []
+
+  return ['The bound on timeouts does not apply to liveness: a timer can fire at any moment, any number of times.']
+}
+
+/** Returns the sentences on how a search has decided liveness. */
+export function describeLiveness({ waits, isExhausted, found, mostInFlight }: LivenessFacts): readonly string[] {
   const isPartial = !isExhausted && found.size === 0
 
   return [
     FAIRNESS,
-    isUnbounded &&
-      'The bound on timeouts does not apply to liveness: a timer can fire at any moment, any number of times.',
     isPartial &&
       `Liveness is checked only in the executions that have fewer than ${mostInFlight} messages in flight at once.`,
     waits.hasTurns &&

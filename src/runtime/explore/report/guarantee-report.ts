@@ -3,7 +3,13 @@ import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Invariant } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { describeLiveness, listAssumptions, listConditions, listWarnings } from './assumptions.ts'
+import {
+  describeLiveness,
+  listAssumptions,
+  listConditions,
+  listWarnings,
+  listLivenessConditions,
+} from './assumptions.ts'
 import type { Check } from '../search/checks.ts'
 import type { FixedInput } from '../search/fixed-inputs.ts'
 import type { Model } from '../search/model.ts'
@@ -128,9 +134,9 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
 
   const { checked, unchecked } = splitGuarantees(searches)
   const counterexample = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)?.[1]
-  const conditions = listConditions(model)
   const confirmsLiveness = isExhausted && !counterexample && includesLiveness(checked, facts)
   const decidesLiveness = confirmsLiveness || hasLivelock(searches)
+  const conditions = [...listConditions(model), ...(decidesLiveness ? listLivenessConditions(liveness ?? facts) : [])]
 
   const report = {
     isFinished: isFinished(facts) && !dependsOn,
