@@ -23,8 +23,16 @@ const ARROWS: Readonly<Record<string, Point>> = {
   ArrowUp: { x: 0, y: -1 },
   ArrowDown: { x: 0, y: 1 },
 }
+const ZOOM_KEYS: Readonly<Record<string, keyof ZoomActions>> = {
+  '+': 'zoomIn',
+  '=': 'zoomIn',
+  '-': 'zoomOut',
+  '0': 'reset',
+}
 
+type ZoomActions = Record<'zoomIn' | 'zoomOut' | 'reset', () => void>
 type DraggedNode = Point & { readonly id: NodeId }
+type NodeDragEvent = D3DragEvent<SVGSVGElement, unknown, DraggedNode>
 type Extent = [[number, number], [number, number]]
 
 /** D3 locates the pointer with `getScreenCTM`, which in WebKit leaves out the scale of a slide. */
@@ -41,36 +49,142 @@ function correctScreenMatrix(svg: SVGSVGElement): void {
  */
 export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   correctScreenMatrix(svg)
+  const nodes = createNodeMover(svg, renderer, player)
+  const view = createStageZoom(svg, renderer, nodes.endDrag)
+
+  const actions: ZoomActions = {
+    zoomIn: () => view.zoomBy(ZOOM_STEP, nodes.find(document.activeElement)),
+    zoomOut: () => view.zoomBy(1 / ZOOM_STEP, nodes.find(document.activeElement)),
+    reset: () => (view.isZoomed() ? view.reset() : player.moveNodes([])),
+  }
+  const controls = addStageZoomControls(svg, actions)
+
+  const onKey = (event: KeyboardEvent): void => {
+    const action = findKeyAction(event, nodes, view, actions)
+    if (!action) return
+    event.preventDefault()
+    event.stopPropagation()
+    action()
+  }
+  const onFocus = ({ target }: FocusEvent): void => {
+    const isOnStage = target instanceof SVGElement && svg.contains(target)
+    if (view.isZoomed() && isOnStage && target.matches(':focus-visible')) view.reveal(target)
+  }
+
   const stage = select(svg)
   const controller = new AbortController()
   const { signal } = controller
-  let size = { width: svg.clientWidth, height: svg.clientHeight }
-  const getExtent = (): Extent => [
-    [0, 0],
-    [size.width, size.height],
-  ]
-  const isZoomed = () => zoomTransform(svg).k > 1
+  const observer = new ResizeObserver(view.resize)
+
+  // Zoom comes first, so that a second finger takes over from a node drag.
+  stage.call(view.zooming).on('dblclick.zoom', null).call(nodes.dragging)
+  svg.addEventListener('keydown', onKey, { signal, capture: true })
+  // A wheel gesture ends after a delay, and a press before that needs the final positions.
+  svg.addEventListener('pointerdown', view.endZoom, { signal, capture: true })
+  attachBatchedMessageDots(svg, renderer, player, signal)
+  document.addEventListener('focusin', onFocus, { signal })
+  observer.observe(svg)
+  renderer.addDrawHook(() => {
+    controls.update({
+      isZoomed: view.isZoomed(),
+      hasMovedNodes: player.session().movedNodes.length > 0,
+      isCrowded: renderer.layoutController.layout?.sizes.crowded ?? false,
+    })
+    return []
+  })
+
+  return () => {
+    controller.abort()
+    observer.disconnect()
+    controls.remove()
+    view.endZoom()
+    stage.on('.zoom .drag', null).property('__zoom', null)
+  }
+}
+
+function findKeyAction(
+  { key, altKey, ctrlKey, metaKey, target }: KeyboardEvent,
+  nodes: NodeMover,
+  view: StageZoom,
+  actions: ZoomActions,
+): (() => void) | undefined {
+  if (ctrlKey || metaKey) return undefined
+
+  const zoomAction = ZOOM_KEYS[key]
+  if (zoomAction) return altKey ? undefined : actions[zoomAction]
+
+  const arrow = ARROWS[key]
+  if (!arrow) return undefined
+
+  const { move, pan } = KEY_STEP_PX
+  const node = nodes.find(target)
+  if (altKey && node) return () => nodes.move({ id: node.id, x: node.x + arrow.x * move, y: node.y + arrow.y * move })
+
+  const canPan = view.isZoomed() && target instanceof HTMLButtonElement
+  return canPan ? () => view.panBy(-arrow.x * pan, -arrow.y * pan) : undefined
+}
+
+type NodeMover = ReturnType<typeof createNodeMover>
+
+function createNodeMover(svg: SVGSVGElement, renderer: StageRenderer, player: Player) {
   let dragged: DraggedNode | undefined
 
-  const findNode = (element: EventTarget | null): DraggedNode | undefined => {
+  const find = (element: EventTarget | null): DraggedNode | undefined => {
     const target = findEnclosingStageTarget(element)?.target
     if (target?.kind !== 'node') return undefined
     const position = renderer.layoutController.positions.get(target.id)
     return position && { id: target.id, x: position.x, y: position.y }
   }
+
   const withNodeAt = ({ id, x, y }: DraggedNode): readonly DraggedNodePosition[] => {
     const { width = 1, height = 1 } = renderer.layoutController.layout?.box ?? {}
     const toRange = (fraction: number) => Math.round(clamp(fraction, 0, 1) * MAX_NODE_COORDINATE)
     const others = player.session().movedNodes.filter((node) => node.id !== id)
     return [...others, { id, x: toRange(x / width), y: toRange(y / height) }]
   }
+
+  const move = (node: DraggedNode) => player.moveNodes(withNodeAt(node))
+
   const endDrag = (): void => {
     dragged = undefined
     svg.removeAttribute('data-dragging')
     renderer.previewMovedNodes(undefined)
   }
 
+  const dragging = drag<SVGSVGElement, unknown, DraggedNode | undefined>()
+    .container(svg)
+    .filter((event: MouseEvent | TouchEvent) => {
+      const isPrimary = 'touches' in event ? event.touches.length === 1 : event.button === 0 && !event.ctrlKey
+      return isPrimary && useUiStore.getState().tool !== 'cut'
+    })
+    .subject(({ sourceEvent }: NodeDragEvent) => find((sourceEvent as Event).target))
+    .on('start', ({ subject }: NodeDragEvent) => (dragged = subject))
+    .on('drag', ({ subject, x, y }: NodeDragEvent) => {
+      const isMoving = svg.hasAttribute('data-dragging') || distance(subject, { x, y }) > TARGET_DRAG_THRESHOLD_PX
+      if (subject !== dragged || !isMoving) return
+      svg.toggleAttribute('data-dragging', true)
+      renderer.previewMovedNodes(withNodeAt({ id: subject.id, x, y }))
+    })
+    .on('end', ({ subject, x, y }: NodeDragEvent) => {
+      if (subject === dragged && svg.hasAttribute('data-dragging')) move({ id: subject.id, x, y })
+      endDrag()
+    })
+
+  return { dragging, find, move, endDrag }
+}
+
+type StageZoom = ReturnType<typeof createStageZoom>
+
+function createStageZoom(svg: SVGSVGElement, renderer: StageRenderer, onStart: () => void) {
+  const stage = select(svg)
+  let size = { width: svg.clientWidth, height: svg.clientHeight }
+  const getExtent = (): Extent => [
+    [0, 0],
+    [size.width, size.height],
+  ]
+  const isZoomed = () => zoomTransform(svg).k > 1
   const endZoom = () => renderer.setView(zoomTransform(svg))
+
   const zooming = zoom<SVGSVGElement, unknown>()
     .scaleExtent([1, MAX_ZOOM])
     .extent(getExtent)
@@ -84,120 +198,47 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     .wheelDelta(({ deltaY, deltaMode, ctrlKey }: WheelEvent) =>
       clamp(-deltaY * (deltaMode ? 0.05 : ctrlKey ? 0.02 : 0.003), -0.4, 0.4),
     )
-    .on('start', endDrag)
+    .on('start', onStart)
     .on('zoom', ({ transform }: D3ZoomEvent<SVGSVGElement, unknown>) => renderer.setView(transform, true))
     .on('end', endZoom)
 
-  type NodeDragEvent = D3DragEvent<SVGSVGElement, unknown, DraggedNode>
-  const dragging = drag<SVGSVGElement, unknown, DraggedNode | undefined>()
-    .container(svg)
-    .filter((event: MouseEvent | TouchEvent) => {
-      const isPrimary = 'touches' in event ? event.touches.length === 1 : event.button === 0 && !event.ctrlKey
-      return isPrimary && useUiStore.getState().tool !== 'cut'
-    })
-    .subject(({ sourceEvent }: NodeDragEvent) => findNode((sourceEvent as Event).target))
-    .on('start', ({ subject }: NodeDragEvent) => (dragged = subject))
-    .on('drag', ({ subject, x, y }: NodeDragEvent) => {
-      const isMoving = svg.hasAttribute('data-dragging') || distance(subject, { x, y }) > TARGET_DRAG_THRESHOLD_PX
-      if (subject !== dragged || !isMoving) return
-      svg.toggleAttribute('data-dragging', true)
-      renderer.previewMovedNodes(withNodeAt({ id: subject.id, x, y }))
-    })
-    .on('end', ({ subject, x, y }: NodeDragEvent) => {
-      if (subject === dragged && svg.hasAttribute('data-dragging'))
-        player.moveNodes(withNodeAt({ id: subject.id, x, y }))
-      endDrag()
-    })
+  const reset = () => zooming.transform(stage, zoomIdentity)
 
-  /** Zooms around the focused node, or else around the center. */
-  const zoomBy = (factor: number): void => {
-    const node = findNode(document.activeElement)
+  /** Zooms around `node`, or else around the center. */
+  const zoomBy = (factor: number, node: Point | undefined): void => {
     const { x, y } = zoomTransform(svg)
     zooming.scaleBy(stage, factor, node && [node.x + x, node.y + y])
   }
-  const actions = {
-    zoomIn: () => zoomBy(ZOOM_STEP),
-    zoomOut: () => zoomBy(1 / ZOOM_STEP),
-    reset: () => (isZoomed() ? zooming.transform(stage, zoomIdentity) : player.moveNodes([])),
-  }
-  const keys: Readonly<Record<string, () => void>> = {
-    '+': actions.zoomIn,
-    '=': actions.zoomIn,
-    '-': actions.zoomOut,
-    '0': actions.reset,
-  }
-  const controls = addStageZoomControls(svg, actions)
-  const updateControls = () =>
-    controls.update({
-      isZoomed: isZoomed(),
-      hasMovedNodes: player.session().movedNodes.length > 0,
-      isCrowded: renderer.layoutController.layout?.sizes.crowded ?? false,
-    })
 
-  function findKeyAction({ key, altKey, ctrlKey, metaKey, target }: KeyboardEvent): (() => void) | undefined {
-    const arrow = ARROWS[key]
-    const node = findNode(target)
+  const panBy = (dxPx: number, dyPx: number): void => {
     const { k } = zoomTransform(svg)
-    if (ctrlKey || metaKey) return undefined
-    if (!arrow) return altKey ? undefined : keys[key]
-    const { move, pan } = KEY_STEP_PX
-    if (altKey && node)
-      return () => player.moveNodes(withNodeAt({ id: node.id, x: node.x + arrow.x * move, y: node.y + arrow.y * move }))
-    if (!isZoomed() || !(target instanceof HTMLButtonElement)) return undefined
-    return () => zooming.translateBy(stage, (-arrow.x * pan) / k, (-arrow.y * pan) / k)
+    zooming.translateBy(stage, dxPx / k, dyPx / k)
   }
-  const onKey = (event: KeyboardEvent): void => {
-    const action = findKeyAction(event)
-    if (!action) return
-    event.preventDefault()
-    event.stopPropagation()
-    action()
-  }
-  /** Pans to an element that gets the keyboard focus outside the visible area. */
-  const onFocus = ({ target }: FocusEvent): void => {
-    if (!isZoomed() || !(target instanceof SVGElement) || !svg.contains(target) || !target.matches(':focus-visible'))
-      return
+
+  /** Pans to an element that is outside the visible area. */
+  const reveal = (element: SVGElement): void => {
     const view = getPageRect(svg)
-    const { x, y, width, height } = getPageRect(target)
+    const { x, y, width, height } = getPageRect(element)
     const dx = view.x + view.width / 2 - x - width / 2
     const dy = view.y + view.height / 2 - y - height / 2
-    const { k } = zoomTransform(svg)
-    if (Math.abs(dx) > view.width * 0.45 || Math.abs(dy) > view.height * 0.45)
-      zooming.translateBy(stage, dx / k, dy / k)
+    if (Math.abs(dx) > view.width * 0.45 || Math.abs(dy) > view.height * 0.45) panBy(dx, dy)
   }
-  // Keep the same part of the graph in view when the stage is resized.
-  const observer = new ResizeObserver(() => {
-    const before = size
-    const { x, y, k } = zoomTransform(svg)
+
+  /** Adopts the stage's new size, and keeps the same part of the graph in view. */
+  const resize = (): void => {
     if (svg.clientWidth === 0 || svg.clientHeight === 0) return
+
+    const before = size
     size = { width: svg.clientWidth, height: svg.clientHeight }
     zooming.translateExtent(getExtent())
-    if (k > 1)
-      zooming.transform(
-        stage,
-        zoomIdentity.translate((x * size.width) / before.width, (y * size.height) / before.height).scale(k),
-      )
-  })
+    if (!isZoomed()) return
 
-  // Zoom comes first, so that a second finger takes over from a node drag.
-  stage.call(zooming).on('dblclick.zoom', null).call(dragging)
-  svg.addEventListener('keydown', onKey, { signal, capture: true })
-  // A wheel gesture ends after a delay, and a press before that needs the final positions.
-  svg.addEventListener('pointerdown', endZoom, { signal, capture: true })
-  attachBatchedMessageDots(svg, renderer, player, signal)
-  document.addEventListener('focusin', onFocus, { signal })
-  observer.observe(svg)
-  renderer.addDrawHook(() => {
-    updateControls()
-    return []
-  })
-  return () => {
-    controller.abort()
-    observer.disconnect()
-    controls.remove()
-    endZoom()
-    stage.on('.zoom .drag', null).property('__zoom', null)
+    const { x, y, k } = zoomTransform(svg)
+    const moved = zoomIdentity.translate((x * size.width) / before.width, (y * size.height) / before.height)
+    zooming.transform(stage, moved.scale(k))
   }
+
+  return { zooming, isZoomed, zoomBy, panBy, reset, reveal, resize, endZoom }
 }
 
 /** Returns true if the wheel over `element` would scroll something, including the page around an embedded simulator. */
@@ -216,7 +257,7 @@ interface ZoomControlsState {
 }
 
 /** Adds the zoom and reset buttons to the stage's lower corner. Each is shown only while it is useful. */
-function addStageZoomControls(svg: SVGSVGElement, actions: Record<'zoomIn' | 'zoomOut' | 'reset', () => void>) {
+function addStageZoomControls(svg: SVGSVGElement, actions: ZoomActions) {
   const frame = select(svg).append('foreignObject').attr('width', '100%').attr('height', '100%')
   const bar = frame.append<HTMLElement>('xhtml:div').attr('class', 'zoom-controls')
   // A press on a button must not start a gesture on the stage.

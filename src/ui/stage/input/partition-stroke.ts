@@ -51,28 +51,42 @@ export function drawnLineToInterventions(
   plan: RunPlan,
 ): readonly UntimedIntervention[] {
   const isLarge = usesRingLayout(world.nodes.length)
-  const along = simplifyStroke(stroke.points, stroke.box)
-  const [side] = splitNodesByLine(along, stroke.positions, stroke.box)
   const links = collectLinks(stroke, world, plan, isLarge)
-  const across = links.filter(({ ends: [a, b] }) => side.includes(a) !== side.includes(b))
-  const serverLinks = across.filter(({ hasClient }) => !hasClient)
-  // A large cluster has no visible client links to cut, and an extended line may miss them, so a client is partitioned.
-  const between = (isLarge || stroke.isExtended) && serverLinks.length === 0 ? across : serverLinks
-  const crossedFraction = fractionOf(between, ({ isCrossed }) => isCrossed)
-  const isPartition =
-    between.length > 0 &&
-    (stroke.isExtended || crossedFraction === 1 || (isLarge && crossedFraction > LARGE_PARTITION_FRACTION))
-
   const crossed = links.filter(({ isCrossed }) => isCrossed)
-  const blocked = fractionOf(isPartition ? between : crossed, ({ ends }) => arePartitioned(...ends, world))
-  if (blocked >= (isLarge ? LARGE_HEAL_FRACTION : 1))
-    return buildLinkHeals(endsOf(isPartition ? across : crossed), world)
+  const partition = findPartition(stroke, links, isLarge)
+
+  const blockedFraction = fractionOf(partition?.between ?? crossed, ({ ends }) => arePartitioned(...ends, world))
+  const isHeal = blockedFraction >= (isLarge ? LARGE_HEAL_FRACTION : 1)
+  if (isHeal) return buildLinkHeals(endsOf(partition?.across ?? crossed), world)
 
   // The stage may still show a partition that this line replaces.
   const isHealthy = world.sides.length + world.links.length === 0
-  if (isPartition && (isHealthy || [...between, ...crossed].some(({ isIntact }) => isIntact)))
-    return [buildDrawnPartition(side, along, world)]
+  if (partition && (isHealthy || [...partition.between, ...crossed].some(({ isIntact }) => isIntact)))
+    return [buildDrawnPartition(partition.side, partition.along, world)]
 
+  return cutOrHealVisibleLinks(crossed, world)
+}
+
+/**
+ * Returns the partition that a line draws, if it crosses enough links. `across` has all links from one side to the
+ * other, and `between` has those that the line must cross.
+ */
+function findPartition({ points, box, positions, isExtended }: DrawnPartitionStroke, links: Link[], isLarge: boolean) {
+  const along = simplifyStroke(points, box)
+  const [side] = splitNodesByLine(along, positions, box)
+  const across = links.filter(({ ends: [a, b] }) => side.includes(a) !== side.includes(b))
+
+  const serverLinks = across.filter(({ hasClient }) => !hasClient)
+  // A large cluster has no visible client links to cut, and an extended line may miss them, so a client is partitioned.
+  const between = (isLarge || isExtended) && serverLinks.length === 0 ? across : serverLinks
+  if (between.length === 0) return undefined
+
+  const crossedFraction = fractionOf(between, ({ isCrossed }) => isCrossed)
+  const crossesEnough = isLarge ? crossedFraction > LARGE_PARTITION_FRACTION : crossedFraction === 1
+  return isExtended || crossesEnough ? { side, along, across, between } : undefined
+}
+
+function cutOrHealVisibleLinks(crossed: readonly Link[], world: WorldSnapshot): readonly UntimedIntervention[] {
   const visible = crossed.filter(({ isVisible }) => isVisible)
   const intact = visible.filter(({ isIntact }) => isIntact)
   return intact.length > 0

@@ -4,6 +4,7 @@ import { getFallenCrownPosition, getFallenCrownRect, type LostLeaderCrown } from
 import { lerpPoint, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
 import { overlapsOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import type { StageTargetHighlighter } from '../../input/highlighter.ts'
 import { roundToTenth } from '#view-model/drawing/rounding.ts'
@@ -21,6 +22,16 @@ interface CrownInput {
   readonly layout: StageLayout
   /** The nodes and their text, which the fallen crown must not cover. */
   readonly occupied: readonly OccupiedStageArea[]
+}
+
+/** The crown falls from the old leader at `from` to `rest`, and flies from there to the new leader at `to`. */
+interface CrownRoute {
+  readonly from: Point
+  readonly rest: Point
+  readonly to: Point | undefined
+  /** The crown's rotation while it lies at `rest`. */
+  readonly restDegrees: number
+  readonly sizes: StageElementSizes
 }
 
 /** Animates the crown icon, which falls from a failed leader and later flies to the new leader. */
@@ -46,38 +57,52 @@ export class CrownAnimation {
     this.previous = next
     const { lost, at, layout, occupied } = next
     const isSame = before?.lost?.since === lost?.since && before?.lost?.to === lost?.to
-    const { restRect } = this
-    const coversText = restRect && occupied.some((area) => overlapsOccupiedArea(restRect, area))
-    if (isSame && !coversText && before?.layout === layout && (isLive || before.at === at)) return
-    const rest = lost && getFallenCrownPosition(lost.from, nodes, layout, occupied)
-    const [from, to] = [lost?.from, lost?.to].map((id) => id && layout.positions.get(id))
-    if (!lost || !rest || !from || layout.sizes.crowded) return this.hide()
-    const { radius, unit } = layout.sizes
-    this.restRect = lost.to === undefined ? getFallenCrownRect(rest, from, unit) : undefined
-    const above = ({ x, y }: Point): Point => ({ x, y: y - radius - 5 * unit })
-    const side = Math.sign(rest.x - from.x) || 1
-    const durationMs = lost.to === undefined ? FALL_MS : FLIGHT_MS
+    const isUpToDate = isSame && before?.layout === layout && (isLive || before.at === at)
+    if (isUpToDate && !this.coversAny(occupied)) return
+
+    const route = findRoute(next, nodes)
+    if (!lost || !route) return this.hide()
+
+    const isFalling = lost.to === undefined
+    this.restRect = isFalling ? getFallenCrownRect(route.rest, route.from, layout.sizes.unit) : undefined
+    this.setNextLeader(lost.to)
+
+    const durationMs = isFalling ? FALL_MS : FLIGHT_MS
     const paint = (elapsedMs: number): void => {
       const progress = Math.min(1, Math.max(0, elapsedMs / durationMs))
-      if (lost.to === undefined) {
-        const start = above(from)
-        const x = start.x + (rest.x - start.x) * easeCubicOut(progress)
-        const y = start.y + (rest.y - start.y) * easeBounceOut(progress)
-        return this.drawAt({ x, y }, side * TILT_DEGREES * easeCubicOut(progress), unit)
-      }
-      if (!to || progress === 1) return this.hide()
-      const eased = easeCubicInOut(progress)
-      const { x, y } = lerpPoint(rest, above(to), eased)
-      this.drawAt({ x, y: y - 110 * unit * Math.sin(Math.PI * eased) }, side * TILT_DEGREES * (1 - eased), unit)
+      if (isFalling) this.drawFall(route, progress)
+      else this.drawFlight(route, progress)
     }
-    this.setNextLeader(lost.to)
+
     // If only the layout changed, resume the animation from the playhead's position in it.
     const fromMs = isSame ? (at - lost.since) / speed : 0
     if (isLive && fromMs < durationMs)
       return this.animator.run(durationMs - fromMs, (elapsedMs) => paint(fromMs + elapsedMs))
+
     this.animator.stop()
     // A still picture of the start of the fall would show the crown on a node that is no longer the leader.
     paint(Infinity)
+  }
+
+  private coversAny(areas: readonly OccupiedStageArea[]): boolean {
+    const { restRect } = this
+    return restRect !== undefined && areas.some((area) => overlapsOccupiedArea(restRect, area))
+  }
+
+  private drawFall({ from, rest, restDegrees, sizes }: CrownRoute, progress: number): void {
+    const start = getPointAbove(from, sizes)
+    const x = start.x + (rest.x - start.x) * easeCubicOut(progress)
+    const y = start.y + (rest.y - start.y) * easeBounceOut(progress)
+    this.drawAt({ x, y }, restDegrees * easeCubicOut(progress), sizes.unit)
+  }
+
+  private drawFlight({ rest, to, restDegrees, sizes }: CrownRoute, progress: number): void {
+    if (!to || progress === 1) return this.hide()
+
+    const eased = easeCubicInOut(progress)
+    const { x, y } = lerpPoint(rest, getPointAbove(to, sizes), eased)
+    const lift = 110 * sizes.unit * Math.sin(Math.PI * eased)
+    this.drawAt({ x, y: y - lift }, restDegrees * (1 - eased), sizes.unit)
   }
 
   private drawAt({ x, y }: Point, degrees: number, unit: number): void {
@@ -97,3 +122,18 @@ export class CrownAnimation {
     this.nextLeader?.setAttribute('data-awaiting', 'crown')
   }
 }
+
+function findRoute({ lost, layout, occupied }: CrownInput, nodes: readonly NodeViewModel[]): CrownRoute | undefined {
+  const { positions, sizes } = layout
+  if (!lost || sizes.crowded) return undefined
+
+  const from = positions.get(lost.from)
+  const rest = getFallenCrownPosition(lost.from, nodes, layout, occupied)
+  if (!from || !rest) return undefined
+
+  const to = lost.to === undefined ? undefined : positions.get(lost.to)
+  const side = Math.sign(rest.x - from.x) || 1
+  return { from, rest, to, restDegrees: side * TILT_DEGREES, sizes }
+}
+
+const getPointAbove = ({ x, y }: Point, { radius, unit }: StageElementSizes): Point => ({ x, y: y - radius - 5 * unit })

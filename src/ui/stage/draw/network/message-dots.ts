@@ -16,6 +16,7 @@ import './message-dots.css'
 
 /** Up to this many messages, each has its own element. */
 const MAX_PACKET_ELEMENTS = { playing: 16, resting: 64 }
+const NAVIGATION_KEYS = ['Tab', 'ArrowUp', 'ArrowDown']
 
 /**
  * Draws the many messages of a large cluster as a few paths, because an element for each takes most of a frame. A message
@@ -27,64 +28,105 @@ export function attachBatchedMessageDots(
   player: Player,
   signal: AbortSignal,
 ): void {
-  const layer = new CachedSvgElement('g', 'message-dots')
-  const targets = layer
+  const dots = new DotLayer(svg, renderer, player)
+  renderer.drawMessageDots = (packets, sizes) => dots.draw(packets, sizes)
+
+  const options = { signal, capture: true }
+  for (const type of ['pointerover', 'pointermove', 'pointerdown', 'focusin'])
+    window.addEventListener(type, (event) => dots.pinTarget(event), options)
+  svg.addEventListener('keydown', ({ key }) => NAVIGATION_KEYS.includes(key) && dots.pinAll(), options)
+
+  signal.addEventListener('abort', () => {
+    renderer.drawMessageDots = undefined
+    dots.remove()
+  })
+}
+
+class DotLayer {
+  private readonly svg: SVGSVGElement
+  private readonly renderer: StageRenderer
+  private readonly player: Player
+  private readonly layer = new CachedSvgElement('g', 'message-dots')
+  private readonly targets = this.layer
     .add('path', 'dot-targets')
     .setAll({ 'stroke-width': CROWDED_PACKET_HIT_SIZE, 'stroke-linecap': 'square' })
-  const groups = new Map<string, DotGroup>()
-  const reduced = matchMedia('(prefers-reduced-motion: reduce)')
-  let dots: readonly ScenePacket[] = []
+  private readonly groups = new Map<string, DotGroup>()
+  private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  private dots: readonly ScenePacket[] = []
   /** The keys of the messages that keep their element until they arrive. */
-  let pinned = new Set<string>()
+  private pinned = new Set<string>()
 
-  renderer.drawMessageDots = (packets, sizes) => {
-    if (pinned.size > 0) pinned = new Set(packets.map(({ model }) => model.key).filter((key) => pinned.has(key)))
-    const isResting = player.getState().status !== 'playing'
+  constructor(svg: SVGSVGElement, renderer: StageRenderer, player: Player) {
+    this.svg = svg
+    this.renderer = renderer
+    this.player = player
+  }
+
+  /** Draws the messages that can be dots, and returns the others. */
+  draw(packets: readonly ScenePacket[], sizes: StageElementSizes): readonly ScenePacket[] {
+    this.unpinArrived(packets)
+
+    const isResting = this.player.getState().status !== 'playing'
     const isMany = packets.length > MAX_PACKET_ELEMENTS[isResting ? 'resting' : 'playing']
     // With reduced motion, each message shows its number.
-    const isBulk = sizes.crowded && isMany && !useUiStore.getState().tool && !reduced.matches
-    if (!isBulk && dots.length === 0) return packets
-    if (!layer.node.isConnected) renderer.packetLayer.node.before(layer.node)
-    const isDot = ({ model }: ScenePacket) => isBulk && model.heldAt === undefined && !pinned.has(model.key)
-    dots = packets.filter(isDot)
-    const byStyle = groupBy(
-      dots,
-      ({ model, isDimmed }) => `${model.tone} ${model.routine} ${model.carriesItems} ${isDimmed}`,
-    )
-    for (const [style, [first]] of byStyle)
-      if (first && !groups.has(style)) groups.set(style, new DotGroup(layer, first))
-    targets.set(
-      'd',
-      [...groups].map(([style, group]) => group.draw(byStyle.get(style) ?? [], sizes, isResting)).join(''),
-    )
+    const isBulk = sizes.crowded && isMany && !useUiStore.getState().tool && !this.reducedMotion.matches
+    if (!isBulk && this.dots.length === 0) return packets
+
+    const isDot = ({ model }: ScenePacket) => isBulk && model.heldAt === undefined && !this.pinned.has(model.key)
+    this.dots = packets.filter(isDot)
+    this.drawGroups(sizes, isResting)
     return packets.filter((packet) => !isDot(packet))
   }
 
-  const pin = (packets: readonly ScenePacket[]): void => {
-    for (const { model } of packets) pinned.add(model.key)
-    if (packets.length > 0) renderer.paint()
+  private unpinArrived(inFlight: readonly ScenePacket[]): void {
+    if (this.pinned.size === 0) return
+    this.pinned = new Set(inFlight.map(({ model }) => model.key).filter((key) => this.pinned.has(key)))
   }
-  const onPoint = (event: Event): void => {
-    if (event.target === targets.node && event instanceof MouseEvent) {
-      const pointer = DOMPoint.fromPoint(getLocalPoint(event, svg)).matrixTransform(layer.node.getCTM()?.inverse())
-      const [nearest] = dots.toSorted((a, b) => distance(a, pointer) - distance(b, pointer))
-      if (!nearest) return
-      // The other listeners then handle the event as if its target were that message.
-      setElementStageTarget(targets.node, { kind: 'message', messageId: nearest.model.messageId })
-      return pin([nearest])
-    }
+
+  private drawGroups(sizes: StageElementSizes, hasTails: boolean): void {
+    const { layer, groups } = this
+    if (!layer.node.isConnected) this.renderer.packetLayer.node.before(layer.node)
+
+    const byStyle = groupBy(this.dots, getStyleKey)
+    for (const [style, [first]] of byStyle)
+      if (first && !groups.has(style)) groups.set(style, new DotGroup(layer, first))
+
+    const paths = [...groups].map(([style, group]) => group.draw(byStyle.get(style) ?? [], sizes, hasTails))
+    this.targets.set('d', paths.join(''))
+  }
+
+  /** Pins the message that the user points at or focuses. */
+  pinTarget(event: Event): void {
+    if (event.target === this.targets.node && event instanceof MouseEvent) return this.pinNearest(event)
+
     const target = findEnclosingStageTarget(event.target)?.target
-    if (target?.kind === 'message') pinned.add(messageIdToKey(target.messageId))
+    if (target?.kind === 'message') this.pinned.add(messageIdToKey(target.messageId))
   }
-  const options = { signal, capture: true }
-  for (const type of ['pointerover', 'pointermove', 'pointerdown', 'focusin'])
-    window.addEventListener(type, onPoint, options)
-  svg.addEventListener('keydown', ({ key }) => ['Tab', 'ArrowUp', 'ArrowDown'].includes(key) && pin(dots), options)
-  signal.addEventListener('abort', () => {
-    renderer.drawMessageDots = undefined
-    layer.node.remove()
-  })
+
+  private pinNearest(event: MouseEvent): void {
+    const toLayer = this.layer.node.getCTM()?.inverse()
+    const pointer = DOMPoint.fromPoint(getLocalPoint(event, this.svg)).matrixTransform(toLayer)
+    const [nearest] = this.dots.toSorted((a, b) => distance(a, pointer) - distance(b, pointer))
+    if (!nearest) return
+
+    // The other listeners then handle the event as if its target were that message.
+    setElementStageTarget(this.targets.node, { kind: 'message', messageId: nearest.model.messageId })
+    this.pinned.add(nearest.model.key)
+    this.renderer.paint()
+  }
+
+  pinAll(): void {
+    for (const { model } of this.dots) this.pinned.add(model.key)
+    if (this.dots.length > 0) this.renderer.paint()
+  }
+
+  remove(): void {
+    this.layer.node.remove()
+  }
 }
+
+const getStyleKey = ({ model, isDimmed }: ScenePacket): string =>
+  `${model.tone} ${model.routine} ${model.carriesItems} ${isDimmed}`
 
 /** The dots that look the same as one message. */
 class DotGroup {

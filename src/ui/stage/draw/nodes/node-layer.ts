@@ -35,6 +35,8 @@ import { ArrivalPulse } from '../animations/arrival-pulse.ts'
 import { addShownTextToLabel, getAriaLabel } from '../aria-labels.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 
+type NodeChanges = Pick<StageFrameDiff, 'isLive' | 'deliveries'>
+
 const NO_CHANGES = { isLive: false, deliveries: new Map<NodeId, readonly string[]>() }
 
 export class NodeLayer {
@@ -216,66 +218,90 @@ class NodeRenderer {
     node: SceneNode,
     layout: StageLayout,
     detail: ReservedSpace | undefined,
-    { isLive, deliveries }: Pick<StageFrameDiff, 'isLive' | 'deliveries'> = NO_CHANGES,
+    { isLive, deliveries }: NodeChanges = NO_CHANGES,
   ): readonly OccupiedStageArea[] {
-    const { model, x, y, clock, timerFractionLeft, isDimmed } = node
+    const { model } = node
     const { sizes } = layout
     const position = layout.positions.get(model.id)
     const slots = detail ?? layout.slots.get(model.id)
     if (!position || !slots) return []
+
     const { last } = this
     const isChanged = !isSameNodeIgnoringTime(model, last?.model) || layout !== this.layout || slots !== this.slots
-    const isMoved = x !== last?.x || y !== last.y
-    if (isChanged || isMoved || clock !== last.clock) this.areLabelsStale = true
-    if (isMoved) for (const part of [this.group, this.store]) part.moveTo(x, y)
-    if (isDimmed !== last?.isDimmed)
-      for (const part of [this.group, this.store, this.labels.group]) part.set('data-dimmed', String(isDimmed))
-    if (node.isRinged !== last?.isRinged) this.element.toggleAttribute('data-ringed', node.isRinged)
+    const isMoved = node.x !== last?.x || node.y !== last.y
+    if (isChanged || isMoved || node.clock !== last.clock) this.areLabelsStale = true
     this.last = node
-    const rim = model.client ? sizes.client : sizes.radius
-    // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
-    const hasRing = !sizes.crowded || detail !== undefined || (model.isMainTimer && rim > 2.2 * sizes.small)
-    this.timerRing.draw(hasRing ? timerFractionLeft : undefined, rim + 6 * sizes.unit, model)
-    const offset = model.clock && model.clock.wall - model.clock.at
-    this.clockFace.draw(sizes.crowded ? undefined : offset, rim * (model.detail ? 0.82 : 0.74), sizes.unit, isLive)
+
+    const isDetailed = detail !== undefined
     const deliveredOps = isLive ? deliveries.get(model.id) : undefined
-    // A pulse would cover the neighbours of a node that is smaller than the text.
-    if (deliveredOps && (!sizes.crowded || detail || rim >= sizes.small)) this.pulse.play(rim, !model.client, sizes)
+    if (isMoved) for (const part of [this.group, this.store]) part.moveTo(node.x, node.y)
+    this.drawHighlight(node, last)
+    this.drawTimerAndClock(node, sizes, isDetailed, isLive)
+    if (deliveredOps) this.playPulse(model, sizes, isDetailed)
+
     if (isChanged) {
       const layOut = model.wraps ? layOutWrappedCollections : layOutNodeCollections
-      if (model.store !== last?.model.store || slots !== this.slots)
-        this.collectionLayouts = layOut(model.store, slots.cells, position, sizes)
-      const { collectionLayouts } = this
-      this.store.show(!sizes.crowded || collectionLayouts.length > 0)
+      const isStoreChanged = model.store !== last?.model.store || slots !== this.slots
+      if (isStoreChanged) this.collectionLayouts = layOut(model.store, slots.cells, position, sizes)
       this.layout = layout
       this.slots = slots
-      const look = getNodeLook(model)
-      this.group.setAll({
-        'aria-label': getAriaLabel(this.group, model.title),
-        'data-kind': model.kind,
-        'data-up': model.up,
-        'data-look': look,
-        // A Byzantine node keeps the rim of its role.
-        'data-mark': nodeLooks[look].mark ?? nodeLooks[getNodeLook({ up: model.up, kind: model.kind })].mark ?? '',
-        'data-tint': model.isByzantine ? '' : (model.tint ?? ''),
-        'data-stale': String(model.stale),
-        'data-badge-error': String(model.isBadgeError),
-        'data-client': String(model.client),
-      })
-      const ringSlot = layout.ringSlots?.get(model.id)
-      this.hit.show(ringSlot !== undefined)
-      if (ringSlot) this.hit.set('d', getRingHitPath(ringSlot, sizes))
-      this.occupancy = [
-        ...this.shape.draw(model, sizes, isLive, getBoundsAround(position, layout)),
-        ...collectionLayouts
-          .flatMap((collection) => getOccupiedAreas(collection, sizes))
-          .map((area) => ({ ...area, nodeId: model.id })),
-      ]
-      addShownTextToLabel(this.element)
-      this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && (deliveredOps ?? [])), isLive)
+
+      this.store.show(!sizes.crowded || this.collectionLayouts.length > 0)
+      this.drawBody(model, layout, position, isLive)
+      this.drawCollections(sizes, isLive, deliveredOps)
     }
+
     // Ring layouts place labels in fixed slots, so they do not need the covered areas.
-    return sizes.crowded ? [] : this.occupancy.map((area) => translateOccupiedArea(area, { x, y }))
+    return sizes.crowded ? [] : this.occupancy.map((area) => translateOccupiedArea(area, node))
+  }
+
+  private drawHighlight({ isDimmed, isRinged }: SceneNode, last: SceneNode | undefined): void {
+    if (isDimmed !== last?.isDimmed)
+      for (const part of [this.group, this.store, this.labels.group]) part.set('data-dimmed', String(isDimmed))
+    if (isRinged !== last?.isRinged) this.element.toggleAttribute('data-ringed', isRinged)
+  }
+
+  private drawTimerAndClock(node: SceneNode, sizes: StageElementSizes, isDetailed: boolean, isLive: boolean): void {
+    const { model, timerFractionLeft } = node
+    const rim = getRadius(model, sizes)
+
+    // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
+    const hasRing = !sizes.crowded || isDetailed || (model.isMainTimer && rim > 2.2 * sizes.small)
+    this.timerRing.draw(hasRing ? timerFractionLeft : undefined, rim + 6 * sizes.unit, model)
+
+    const offset = model.clock && model.clock.wall - model.clock.at
+    this.clockFace.draw(sizes.crowded ? undefined : offset, rim * (model.detail ? 0.82 : 0.74), sizes.unit, isLive)
+  }
+
+  private playPulse(model: NodeViewModel, sizes: StageElementSizes, isDetailed: boolean): void {
+    const rim = getRadius(model, sizes)
+    // A pulse would cover the neighbours of a node that is smaller than the text.
+    const hasRoom = !sizes.crowded || isDetailed || rim >= sizes.small
+    if (hasRoom) this.pulse.play(rim, !model.client, sizes)
+  }
+
+  /** Draws the node's shape and click area, and records the areas that the node and its collections cover. */
+  private drawBody(model: NodeViewModel, layout: StageLayout, position: Point, isLive: boolean): void {
+    const { sizes } = layout
+    this.group.set('aria-label', getAriaLabel(this.group, model.title))
+    this.group.setAll(getStyleAttributes(model))
+
+    const ringSlot = layout.ringSlots?.get(model.id)
+    this.hit.show(ringSlot !== undefined)
+    if (ringSlot) this.hit.set('d', getRingHitPath(ringSlot, sizes))
+
+    this.occupancy = [
+      ...this.shape.draw(model, sizes, isLive, getBoundsAround(position, layout)),
+      ...this.collectionLayouts
+        .flatMap((collection) => getOccupiedAreas(collection, sizes))
+        .map((area) => ({ ...area, nodeId: model.id })),
+    ]
+    addShownTextToLabel(this.element)
+  }
+
+  private drawCollections(sizes: StageElementSizes, isLive: boolean, deliveredOps: readonly string[] = []): void {
+    const { collectionLayouts } = this
+    this.pulse.runAfter(() => this.collections.draw(collectionLayouts, sizes, isLive && deliveredOps), isLive)
   }
 
   /** Draws the node's badge clear of the `occupied` areas, if possible, and returns its area. */
@@ -319,7 +345,7 @@ class NodeRenderer {
       return undefined
     }
     const rimWidth = isRinged ? getRingExtent(sizes) + 2 : NODE_RIM_WIDTH * sizes.unit
-    const rim = (model.client ? sizes.client : sizes.radius) + rimWidth
+    const rim = getRadius(model, sizes) + rimWidth
     const above = Math.max(rim, ...[...this.occupancy, ...this.badgeAreas].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
     const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
@@ -327,6 +353,24 @@ class NodeRenderer {
     const placed = placeNodeCaption(lines, extent, occupied, layout, textWidth, links, getCrackAreas(layout))
     this.labels.draw(model, placed, sizes, false)
     return placed && getTextSlotRect(placed.slot, sizes)
+  }
+}
+
+const getRadius = ({ client }: NodeViewModel, sizes: StageElementSizes): number =>
+  client ? sizes.client : sizes.radius
+
+function getStyleAttributes(model: NodeViewModel) {
+  const look = getNodeLook(model)
+  return {
+    'data-kind': model.kind,
+    'data-up': model.up,
+    'data-look': look,
+    // A Byzantine node keeps the rim of its role.
+    'data-mark': nodeLooks[look].mark ?? nodeLooks[getNodeLook({ up: model.up, kind: model.kind })].mark ?? '',
+    'data-tint': model.isByzantine ? '' : (model.tint ?? ''),
+    'data-stale': String(model.stale),
+    'data-badge-error': String(model.isBadgeError),
+    'data-client': String(model.client),
   }
 }
 
