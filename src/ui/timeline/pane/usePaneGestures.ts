@@ -24,40 +24,10 @@ const DRAG_THRESHOLD_PX = 5
  * item or seeks, a drag scrubs, and the plain wheel zooms if the pane has no vertical overflow.
  */
 export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestHandlers<Item> | undefined) {
-  const { pane, labelWidth, zoomBy, scrollOffset, scale, visibleWidth } = time
+  const { scrollOffset, scale, visibleWidth } = time
   const press = useRef<{ readonly x: number; isDrag: boolean }>(null)
   const hovered = useRef<Item>(undefined)
-
-  const zoom = useStableCallback((factor: number, x: number) =>
-    zoomBy(factor, toPagePx(x - (pane.current?.getBoundingClientRect().left ?? 0)) - labelWidth),
-  )
-  const onWheel = useStableCallback((event: WheelEvent) => {
-    const { scrollHeight = 0, clientHeight = 0 } = pane.current ?? {}
-    const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
-    const isScroll = !picking || isSideways || scrollHeight > clientHeight + 1
-    if (!event.ctrlKey && isScroll) return
-    event.preventDefault()
-    zoom(Math.exp(-event.deltaY / (event.ctrlKey ? 200 : 300)), event.clientX)
-  })
-  useEffect(() => {
-    const element = pane.current
-    if (!element) return undefined
-    let lastDistance = 0
-    const onTouch = (event: TouchEvent) => {
-      const [first, second] = event.touches
-      if (!first || !second) return
-      event.preventDefault()
-      const distance = Math.hypot(first.clientX - second.clientX, first.clientY - second.clientY)
-      if (event.type === 'touchmove') zoom(distance / lastDistance, (first.clientX + second.clientX) / 2)
-      lastDistance = distance
-    }
-    const controller = new AbortController()
-    const options = { passive: false, signal: controller.signal }
-    element.addEventListener('wheel', onWheel, options)
-    element.addEventListener('touchstart', onTouch, options)
-    element.addEventListener('touchmove', onTouch, options)
-    return () => controller.abort()
-  }, [pane, zoom, onWheel])
+  useZoomGestures(time, picking !== undefined)
 
   const isScrubbing = () => press.current?.isDrag === true
   if (!picking) return { isScrubbing }
@@ -75,6 +45,7 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
     const { left } = scrollOffset()
     player.seek(Math.round(Math.min(left + visibleWidth, Math.max(left, getPoint(event).x)) / scale))
   }
+
   return {
     ...picking.handlers,
     isScrubbing,
@@ -106,4 +77,41 @@ export function usePaneGestures<Item>(time: TimeAxisZoomState, picking: HitTestH
     },
     onPointerLeave: () => hover(undefined),
   }
+}
+
+function useZoomGestures({ pane, labelWidth, zoomBy }: TimeAxisZoomState, zoomsOnPlainWheel: boolean): void {
+  const zoom = useStableCallback((factor: number, x: number) =>
+    zoomBy(factor, toPagePx(x - (pane.current?.getBoundingClientRect().left ?? 0)) - labelWidth),
+  )
+
+  const onWheel = useStableCallback((event: WheelEvent) => {
+    const { scrollHeight = 0, clientHeight = 0 } = pane.current ?? {}
+    const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
+    const isScroll = !zoomsOnPlainWheel || isSideways || scrollHeight > clientHeight + 1
+    if (!event.ctrlKey && isScroll) return
+    event.preventDefault()
+    zoom(Math.exp(-event.deltaY / (event.ctrlKey ? 200 : 300)), event.clientX)
+  })
+
+  useEffect(() => {
+    const element = pane.current
+    if (!element) return undefined
+
+    let lastDistance = 0
+    const onTouch = (event: TouchEvent) => {
+      const [first, second] = event.touches
+      if (!first || !second) return
+      event.preventDefault()
+      const distance = Math.hypot(first.clientX - second.clientX, first.clientY - second.clientY)
+      if (event.type === 'touchmove') zoom(distance / lastDistance, (first.clientX + second.clientX) / 2)
+      lastDistance = distance
+    }
+
+    const controller = new AbortController()
+    const options = { passive: false, signal: controller.signal }
+    element.addEventListener('wheel', onWheel, options)
+    element.addEventListener('touchstart', onTouch, options)
+    element.addEventListener('touchmove', onTouch, options)
+    return () => controller.abort()
+  }, [pane, zoom, onWheel])
 }

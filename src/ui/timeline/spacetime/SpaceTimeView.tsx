@@ -1,4 +1,4 @@
-import { useEffect, useReducer, useRef, useState } from 'react'
+import { useEffect, useReducer, useRef, useState, type ReactNode } from 'react'
 import { offers } from '#core/engine/capabilities.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
 import {
@@ -7,7 +7,7 @@ import {
   hasPreview,
   type SpaceTimeDiagramModel,
 } from '#view-model/scene/spacetime/diagram-model.ts'
-import { getCausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
+import { getCausalCone, type CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import { describeConcurrentEvents } from '#view-model/scene/spacetime/concurrent-events.ts'
 import { describeCausalOrder, findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
 import { hasQuestionAhead } from '#runtime/player/spoilers.ts'
@@ -39,6 +39,169 @@ const ActionMenu = lazyComponent<'ActionMenu', ActionMenuProps>(
   'ActionMenu',
 )
 
+export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
+  const player = usePlayer()
+  const { version } = usePreviewState()
+  const highlight = useHighlight(player)
+  const { plan } = player.run()
+  const { diagram, cut } = plan.scenario.stage ?? {}
+
+  const [isCausal, setCausal] = useState(diagram === 'causal')
+  const isFigure = isCausal || Boolean(diagram)
+  const { model, modelStep, frontier, loadedChunks } = useDiagramModel(player, isFigure)
+
+  const [hidesRoutine, setHidesRoutine] = useState(diagram !== true)
+  const [showsCut, setShowsCut] = useState(cut !== undefined)
+  const [cutStatus, setCutStatus] = useState<HTMLElement | null>(null)
+  const canCut = size === 'main' && !isCausal && (hasNamedEvents(model) || showsCut)
+  const { mapSwitch, mapLegend, faultMap } = useFaultMapSwitch(size === 'main')
+
+  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
+  const viewRef = useRef<DiagramView>(null)
+  const download = async (format: 'svg' | 'tikz') => {
+    const { downloadDiagram } = await import('./export.ts')
+    if (viewRef.current) downloadDiagram(player, model, viewRef.current, format)
+  }
+
+  const { selected, onSelect } = useSelectedEvent(player, model, isFigure)
+  const [hovered, setHovered] = useState<number>()
+  const caption = getEventCaption(player, model, selected, hovered)
+  const hint = caption ? caption.hint : getIdleHint(player, model, { isFigure, isCausal })
+
+  const chart = {
+    player,
+    model,
+    cone: selected?.cone,
+    highlight,
+    size,
+    hidesRoutine,
+    faultMap,
+    viewRef,
+    onSelect,
+    onHover: setHovered,
+    // The model of a long run is built in chunks; re-render after each.
+    version: version + loadedChunks,
+    frontierAt: frontier.at,
+    modelStep,
+  }
+
+  const actions: ActionMenuProps['actions'] = [
+    { title: isCausal ? 'Arrange by real time' : 'Arrange in columns', onAction: () => setCausal(!isCausal) },
+    !isCausal && {
+      title: `${hidesRoutine ? 'Show' : 'Hide'} heartbeats and acks`,
+      onAction: () => setHidesRoutine(!hidesRoutine),
+    },
+    canCut && { title: showsCut ? 'Hide the cut' : 'Show a cut', onAction: () => setShowsCut(!showsCut) },
+    !isEmbedded &&
+      offers(plan.protocol, 'serverState') && { title: 'Show a server’s statechart', onAction: showStatechart },
+    !isEmbedded && { title: 'Open in worksheet', onAction: () => navigate('/practice/worksheet/#run') },
+    { title: 'Download as SVG', onAction: () => void download('svg') },
+    { title: 'Download as TikZ', onAction: () => void download('tikz') },
+  ]
+
+  return (
+    <div className="spacetime" data-size={size}>
+      <div className="spacetime-bar">
+        <p className="spacetime-text" aria-live="polite">
+          <Prose text={caption?.text} /> <span className="text-muted">{hint}</span>
+        </p>
+        {mapSwitch}
+        <MenuButton Menu={ActionMenu} menuProps={{ label: 'Diagram', actions }} className="text-14 whitespace-nowrap">
+          Diagram
+          <Icon name="chevron" size={16} />
+        </MenuButton>
+      </div>
+      {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
+      {mapLegend}
+      {isFigure ? <FigureChart {...chart} {...{ isCausal, cutStatus }} /> : <TimeChart {...chart} />}
+    </div>
+  )
+}
+
+const hasNamedEvents = (model: SpaceTimeDiagramModel): boolean => getNamedEvents(model).byLane.size > 0
+
+/** Builds the model one chunk per frame, until it reaches the last moment that is drawn. */
+function useDiagramModel(player: Player, isFigure: boolean) {
+  const frontier = getDrawnMoment(player, isFigure)
+  const model = getSpaceTimeDiagram(player.run().timeline, frontier, isFigure ? 'figure' : 'timeline')
+  const modelStep = model.step
+
+  const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
+  useEffect(() => {
+    if (modelStep >= frontier.step) return undefined
+    const frame = requestAnimationFrame(loadNextChunk)
+    return () => cancelAnimationFrame(frame)
+  }, [modelStep, frontier.step])
+
+  return { model, modelStep, frontier, loadedChunks }
+}
+
+interface SelectedEvent {
+  readonly id: number
+  readonly cone: CausalCone
+  /** The event that was selected before the user clicked this one. */
+  readonly previous: number | undefined
+}
+
+function useSelectedEvent(player: Player, model: SpaceTimeDiagramModel, isFigure: boolean) {
+  const { timeline } = player.run()
+  // A menu selects its target, but must not change the picture in which the user has just clicked.
+  const selection = useUiStore((ui) => (ui.menu ? null : ui.selection))
+  const picked = useDiagramSelection((state) => state.picked)
+
+  const eventId = picked?.selection === selection ? picked.id : findSelectedEvent(selection, model)
+  const isDrawn = eventId !== undefined && eventId < model.order.size
+  const previous = eventId === picked?.id ? picked?.previous : undefined
+  const selected = isDrawn ? { id: eventId, cone: getCausalCone(model, eventId), previous } : undefined
+
+  const onSelect = (id: number | undefined) => {
+    const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
+    useDiagramSelection.setState({
+      picked: event && { id: event.id, selection: selectEvent(player, model, event), previous: selected?.id },
+    })
+    if (!event) useUiStore.getState().select(null)
+    // A figure ends at the playhead, so seeking would hide the event's effects.
+    else if (!isFigure) player.seek(event.at)
+  }
+  return { selected, onSelect }
+}
+
+/** Describes the hovered event, or else the selected one. Two named events that were selected in turn are compared. */
+function getEventCaption(
+  player: Player,
+  model: SpaceTimeDiagramModel,
+  selected: SelectedEvent | undefined,
+  hovered: number | undefined,
+): { readonly text: string; readonly hint?: ReactNode } | undefined {
+  const { timeline, plan } = player.run()
+  const pointed = findNamedEvent(model, hovered)?.id ?? hovered
+  const event = timeline.trace[pointed ?? selected?.id ?? -1]
+  if (!event) return undefined
+
+  const text = narrateEvent(event, { plan, trace: timeline.trace })
+  if (event.id !== selected?.id) return { text }
+
+  const named = findNamedEvent(model, selected.id)
+  if (!named) return { text, hint: describeConcurrentEvents(model, selected.cone) }
+  if (hasQuestionAhead(player)) return { text }
+
+  const other = findNamedEvent(model, selected.previous)
+  if (other && other !== named) return { text: describeCausalOrder(model, other, named) }
+  return { text, hint: toUsageHint('Select another event to compare the two.') }
+}
+
+function getIdleHint(
+  player: Player,
+  model: SpaceTimeDiagramModel,
+  { isFigure, isCausal }: { readonly isFigure: boolean; readonly isCausal: boolean },
+): ReactNode {
+  const { timeline, plan } = player.run()
+  const canCompare = hasNamedEvents(model)
+  if (isFigure && (plan.scenario.stage?.legend || !canCompare)) return describeFigure(timeline, model, isCausal)
+  if (canCompare) return toUsageHint('Select two events to see whether they are ordered or concurrent.')
+  return toUsageHint('Select an event to highlight its possible causes and effects.')
+}
+
 function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCausal: boolean): string {
   const { plan, columns } = model
   const hasColumnHint = isCausal && !plan.protocol.rounds
@@ -56,120 +219,6 @@ function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCaus
 }
 
 const toUsageHint = (text: string) => <span className="usage-hint">{text}</span>
-
-export function SpaceTimeView({ size }: Pick<ChartProps, 'size'>) {
-  const player = usePlayer()
-  const { version } = usePreviewState()
-  const highlight = useHighlight(player)
-  const { timeline, plan } = player.run()
-  const { diagram, cut, legend } = plan.scenario.stage ?? {}
-  const [isCausal, setCausal] = useState(diagram === 'causal')
-  const isFigure = isCausal || Boolean(diagram)
-  const frontier = getDrawnMoment(player, isFigure)
-  const model = getSpaceTimeDiagram(timeline, frontier, isFigure ? 'figure' : 'timeline')
-  const [loadedChunks, loadNextChunk] = useReducer((count: number) => count + 1, 0)
-  const { step } = model
-  useEffect(() => {
-    if (step >= frontier.step) return undefined
-    const frame = requestAnimationFrame(loadNextChunk)
-    return () => cancelAnimationFrame(frame)
-  }, [step, frontier.step])
-
-  const [hidesRoutine, setHidesRoutine] = useState(diagram !== true)
-  const [showsCut, setShowsCut] = useState(cut !== undefined)
-  const [cutStatus, setCutStatus] = useState<HTMLElement | null>(null)
-  const hasNamedEvents = getNamedEvents(model).byLane.size > 0
-  const canCut = size === 'main' && !isCausal && (hasNamedEvents || showsCut)
-  const { mapSwitch, mapLegend, faultMap } = useFaultMapSwitch(size === 'main')
-  const isEmbedded = useUiStore((ui) => ui.isEmbedded)
-  const viewRef = useRef<DiagramView>(null)
-  const download = async (format: 'svg' | 'tikz') => {
-    const { downloadDiagram } = await import('./export.ts')
-    if (viewRef.current) downloadDiagram(player, model, viewRef.current, format)
-  }
-
-  // A menu selects its target, but must not change the picture in which the user has just clicked.
-  const selection = useUiStore((ui) => (ui.menu ? null : ui.selection))
-  const picked = useDiagramSelection((state) => state.picked)
-  const [hovered, setHovered] = useState<number>()
-  const eventId = picked?.selection === selection ? picked?.id : findSelectedEvent(selection, model)
-  const selected = eventId !== undefined && eventId < model.order.size ? eventId : undefined
-  const cone = selected === undefined ? undefined : getCausalCone(model, selected)
-  const onSelect = (id: number | undefined) => {
-    const event = timeline.trace[findNamedEvent(model, id)?.id ?? id ?? -1]
-    useDiagramSelection.setState({
-      picked: event && { id: event.id, selection: selectEvent(player, model, event), previous: selected },
-    })
-    if (!event) useUiStore.getState().select(null)
-    // A figure ends at the playhead, so seeking would hide the event's effects.
-    else if (!isFigure) player.seek(event.at)
-  }
-
-  const [named, other] = [selected, selected === picked?.id ? picked?.previous : undefined].map((id) =>
-    findNamedEvent(model, id),
-  )
-  const pointed = findNamedEvent(model, hovered)?.id ?? hovered
-  const described = timeline.trace[pointed ?? selected ?? -1]
-  const isSelected = cone !== undefined && described?.id === cone.id
-  const canCompare = isSelected && named && !hasQuestionAhead(player)
-  const order = canCompare && other && other !== named ? describeCausalOrder(model, other, named) : undefined
-  const getHint = () => {
-    if (!described && isFigure && (legend || !hasNamedEvents)) return describeFigure(timeline, model, isCausal)
-    if (!described && hasNamedEvents)
-      return toUsageHint('Select two events to see whether they are ordered or concurrent.')
-    if (!described) return toUsageHint('Select an event to highlight its possible causes and effects.')
-    if (named) return canCompare && !order && toUsageHint('Select another event to compare the two.')
-    return isSelected && describeConcurrentEvents(model, cone)
-  }
-  const chart = {
-    player,
-    model,
-    cone,
-    highlight,
-    size,
-    hidesRoutine,
-    faultMap,
-    viewRef,
-    onSelect,
-    onHover: setHovered,
-    // The model of a long run is built in chunks; re-render after each.
-    version: version + loadedChunks,
-    frontierAt: frontier.at,
-    modelStep: step,
-  }
-
-  const actions: ActionMenuProps['actions'] = [
-    { title: isCausal ? 'Arrange by real time' : 'Arrange in columns', onAction: () => setCausal(!isCausal) },
-    !isCausal && {
-      title: `${hidesRoutine ? 'Show' : 'Hide'} heartbeats and acks`,
-      onAction: () => setHidesRoutine(!hidesRoutine),
-    },
-    canCut && { title: showsCut ? 'Hide the cut' : 'Show a cut', onAction: () => setShowsCut(!showsCut) },
-    !isEmbedded &&
-      offers(plan.protocol, 'serverState') && { title: 'Show a server’s statechart', onAction: showStatechart },
-    !isEmbedded && { title: 'Open in worksheet', onAction: () => navigate('/practice/worksheet/#run') },
-    { title: 'Download as SVG', onAction: () => void download('svg') },
-    { title: 'Download as TikZ', onAction: () => void download('tikz') },
-  ]
-  return (
-    <div className="spacetime" data-size={size}>
-      <div className="spacetime-bar">
-        <p className="spacetime-text" aria-live="polite">
-          <Prose text={order ?? (described && narrateEvent(described, { plan, trace: timeline.trace }))} />{' '}
-          <span className="text-muted">{getHint()}</span>
-        </p>
-        {mapSwitch}
-        <MenuButton Menu={ActionMenu} menuProps={{ label: 'Diagram', actions }} className="text-14 whitespace-nowrap">
-          Diagram
-          <Icon name="chevron" size={16} />
-        </MenuButton>
-      </div>
-      {canCut && showsCut && <p ref={setCutStatus} className="spacetime-cut" aria-live="polite" />}
-      {mapLegend}
-      {isFigure ? <FigureChart {...chart} {...{ isCausal, cutStatus }} /> : <TimeChart {...chart} />}
-    </div>
-  )
-}
 
 function getEventSelection(event: TraceEvent, { plan }: SpaceTimeDiagramModel): UiSelection | null {
   switch (event.kind) {

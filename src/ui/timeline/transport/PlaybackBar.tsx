@@ -23,16 +23,9 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
   const player = usePlayer()
   const { status, beside } = usePlayerState()
   const isPlaying = status === 'playing'
-  const view = useUiStore((ui) => ui.timeView)
-  const isExpanded = useUiStore((ui) => ui.isTimeViewExpanded)
-  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
-  // A fault tool needs the graph.
-  const hasTool = useUiStore((ui) => ui.tool !== null)
-  // Narrow screens show every view but the lanes over the stage.
-  const isInline = isWide && !isExpanded && view !== 'lanes'
-  const isTimelineOpen = useUiStore((ui) => ui.isTimelineOpen)
-  const hasLanes = view === 'lanes' ? isTimelineOpen && (isWide || !beside) : isWide && isExpanded
-  const isOpen = hasLanes || isInline
+  const { view, isWide, hasLanes, inlineView, expandedView } = useTimelineLayout(Boolean(beside))
+  const isOpen = hasLanes || inlineView !== undefined
+
   return (
     <section aria-label="Playback controls" className="page-timeline timeline" data-open={isOpen || undefined}>
       <div className="timeline-controls">
@@ -55,7 +48,7 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
         {isOpen && isWide && <TimelineViewSwitch />}
         {isOpen && title}
       </div>
-      {isInline && <InlineTimelineView view={view} />}
+      {inlineView && <InlineTimelineView view={inlineView} />}
       <Scrubber isCompact={!hasLanes} />
       <FastForwardBadge />
       {(isWide || isOpen) && (
@@ -68,9 +61,24 @@ export function PlaybackBar({ children, title }: { children?: ReactNode; title?:
           <Icon name="chevron" size={16} className={isOpen ? '' : 'rotate-180'} />
         </Button>
       )}
-      {view !== 'lanes' && !isInline && !hasTool && <ExpandedTimelineView view={view} />}
+      {expandedView && <ExpandedTimelineView view={expandedView} />}
     </section>
   )
+}
+
+/** Decides whether the lanes are shown, and whether another view is inside the bar or expanded over the stage. */
+function useTimelineLayout(isComparing: boolean) {
+  const view = useUiStore((ui) => ui.timeView)
+  const isExpanded = useUiStore((ui) => ui.isTimeViewExpanded)
+  const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
+  const hasTool = useUiStore((ui) => ui.tool !== null)
+  const isTimelineOpen = useUiStore((ui) => ui.isTimelineOpen)
+
+  if (view === 'lanes') return { view, isWide, hasLanes: isTimelineOpen && (isWide || !isComparing) }
+  // Narrow screens show every view but the lanes over the stage.
+  if (isWide && !isExpanded) return { view, isWide, hasLanes: false, inlineView: view }
+  // A fault tool needs the graph.
+  return { view, isWide, hasLanes: isWide, expandedView: hasTool ? undefined : view }
 }
 
 function StepButton({ direction }: { direction: 1 | -1 }) {
