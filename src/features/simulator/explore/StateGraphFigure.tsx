@@ -2,7 +2,7 @@ import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, t
 import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
 import { capitalize } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
-import type { OutcomeReport } from '#runtime/explore/search/outcomes.ts'
+import type { OutcomeReport, RunPath } from '#runtime/explore/search/outcomes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -74,57 +74,32 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
   const [canvas, size] = useGraphSize()
   const layout = useMemo(() => size && layOutStateGraph(report, size), [report, size])
   const position = usePlayerSelector(() => getRunPosition(path ?? undefined, microsToMs(player.getState().at), names))
-  const [pointedId, setPointedId] = useState<number>()
-  const pointed = layout?.dots.get(pointedId ?? -1)
-  const lastOpen = path?.points.slice(0, position.step + 1).findLast(({ state }) => layout?.dots.has(state))?.state ?? 0
 
-  const findDot = (event: MouseEvent) => {
-    const point = getLocalPoint(event, event.currentTarget)
-    return findNearestDot([...(layout?.dots.values() ?? [])], point, MAX_POINTER_DISTANCE_PX)
-  }
-  const select = (dot: Dot | undefined) => {
-    setPointedId(undefined)
-    if (dot) void goToState(player, dot.state.id)
-  }
-  const onKeyDown = (event: KeyboardEvent) => {
-    const from = pointed ?? layout?.dots.get(lastOpen)
-    const direction = arrowKeys[event.key]
-    if (!layout || !from || (!direction && event.key !== 'Enter')) return
-    event.preventDefault()
-    if (direction) setPointedId(findAdjacentDot(layout, from, ...direction).state.id)
-    else select(from)
-  }
+  const lastOpen = path && layout ? findLastOpenState(path, position.step, layout) : 0
+  const { pointed, handlers } = usePointedDot(layout, lastOpen)
+
   const pointedText = pointed && capitalize(describeOpenState(pointed.state.depth, pointed.state.outcomes, names))
   const noReturn = path && getPointOfNoReturn(path)
-  // A run that leaves the bounds need not have the one outcome that was left within them.
-  const drawn =
-    path && (noReturn ? path : { ...path, points: path.points.filter(({ outcomes }) => outcomes.length > 1) })
   const openName = explored.problem.spec.nameOpenStates?.(report.outcomes.map(({ name }) => name))
+
   return (
     <>
       <p className="executions-legend">
         <b>All executions.</b> {describeOpenStates(report, openName)}
       </p>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- one control for thousands of dots */}
       <div
         ref={canvas}
         role="application"
         aria-label="States. Choose one with the arrow keys, and press Enter to go there."
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- as above
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one control for thousands of dots
         tabIndex={0}
         className="executions-canvas"
         data-pointing={pointed && ''}
-        onMouseMove={(event) => setPointedId(findDot(event)?.state.id)}
-        onMouseLeave={() => setPointedId(undefined)}
-        onBlur={() => setPointedId(undefined)}
-        onClick={(event) => select(findDot(event))}
-        onKeyDown={onKeyDown}
+        {...handlers}
       >
         {layout && <Background {...{ layout, names }} hiddenCount={report.openCount - report.open.length} />}
         <svg aria-hidden="true">
-          {layout && drawn && (
-            <RunLine places={placeRunPath(layout, drawn)} band={layout.bands[noReturn?.outcome ?? -1]} {...position} />
-          )}
+          {layout && path && <RunLine {...placeRun(path, layout)} {...position} />}
           {pointed && <circle className="executions-pointed" cx={pointed.x} cy={pointed.y} r={8} />}
         </svg>
       </div>
@@ -145,6 +120,55 @@ function Executions({ report, explored }: { report: OutcomeReport; explored: Cas
       </div>
     </>
   )
+}
+
+/** Returns the last state up to `step` that has a dot, or else the start. */
+const findLastOpenState = ({ points }: RunPath, step: number, { dots }: GraphLayout): number =>
+  points.slice(0, step + 1).findLast(({ state }) => dots.has(state))?.state ?? 0
+
+function placeRun(path: RunPath, layout: GraphLayout): Pick<RunLineProps, 'places' | 'band'> {
+  const noReturn = getPointOfNoReturn(path)
+  if (noReturn) return { places: placeRunPath(layout, path), band: layout.bands[noReturn.outcome ?? -1] }
+
+  // A run that leaves the bounds need not have the one outcome that was left within them.
+  const points = path.points.filter(({ outcomes }) => outcomes.length > 1)
+  return { places: placeRunPath(layout, { ...path, points }), band: undefined }
+}
+
+/** Lets the user point at a dot and go to its state. The arrow keys start from `startState`. */
+function usePointedDot(layout: GraphLayout | undefined, startState: number) {
+  const player = usePlayer()
+  const [pointedId, setPointedId] = useState<number>()
+  const pointed = layout?.dots.get(pointedId ?? -1)
+
+  const findDot = (event: MouseEvent) => {
+    const point = getLocalPoint(event, event.currentTarget)
+    return findNearestDot([...(layout?.dots.values() ?? [])], point, MAX_POINTER_DISTANCE_PX)
+  }
+
+  const select = (dot: Dot | undefined) => {
+    setPointedId(undefined)
+    if (dot) void goToState(player, dot.state.id)
+  }
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const from = pointed ?? layout?.dots.get(startState)
+    const direction = arrowKeys[event.key]
+    if (!layout || !from || (!direction && event.key !== 'Enter')) return
+
+    event.preventDefault()
+    if (direction) setPointedId(findAdjacentDot(layout, from, ...direction).state.id)
+    else select(from)
+  }
+
+  const handlers = {
+    onMouseMove: (event: MouseEvent) => setPointedId(findDot(event)?.state.id),
+    onMouseLeave: () => setPointedId(undefined),
+    onBlur: () => setPointedId(undefined),
+    onClick: (event: MouseEvent) => select(findDot(event)),
+    onKeyDown,
+  }
+  return { pointed, handlers }
 }
 
 function useGraphSize() {

@@ -63,10 +63,9 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
   const isOff = (line: PseudocodeLine) => isLineDisabled(line, config) && !isCovered(line)
   const lines = outline.flatMap(({ handlers }) => handlers.flatMap((handler) => handler.lines))
   const offLines = lines.filter(isOff)
-  const slug = plan.scenario.sandbox ?? ''
-  const isEditable = covered.length === 0 && changeableProtocolIds.includes(slug)
-  const hasStarter = covered.length === 0 && starterSlugs.includes(slug)
-  const editCode = () => (hasStarter ? navigate(`/write/?starter=${slug}`) : openCodeEditor(player))
+
+  const hasCoveredRules = covered.length > 0
+  const isEditable = !hasCoveredRules && changeableProtocolIds.includes(plan.scenario.sandbox ?? '')
   const actions: PseudocodeLineActions = {
     runTo: (line) => {
       player.pause()
@@ -81,15 +80,15 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
     },
     editCode: isEditable ? (line) => openCodeEditor(player, line.functions) : undefined,
   }
-  const explore = () => openExplore(offLines.find((off) => off === openLine)?.rule)
-  const renderLine = (line: PseudocodeLine, outcome: PseudocodeLineOutcome | undefined) =>
-    isCovered(line) ? (
-      (line.depth === 0 || !isCovered(lines[lines.indexOf(line) - 1])) && (
-        <div key={line.index} className="pseudocode-line" data-depth={line.depth}>
-          <p className="pseudocode-covered">This line appears after you answer.</p>
-        </div>
-      )
-    ) : (
+
+  const renderLine = (line: PseudocodeLine, outcome: PseudocodeLineOutcome | undefined) => {
+    if (isCovered(line)) {
+      const startsCoveredBlock = line.depth === 0 || !isCovered(lines[lines.indexOf(line) - 1])
+      return startsCoveredBlock && <CoveredLines key={line.index} depth={line.depth} />
+    }
+
+    const isUnreached = unreached?.line === line && unreached.key === `${version} ${node}`
+    return (
       <PseudocodeRow
         key={line.index}
         {...{ line, outcome, isTouch, isExpanded, actions }}
@@ -97,28 +96,22 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
         isOff={isOff(line)}
         isOpen={line === openLine}
       >
-        {unreached?.line === line && unreached.key === `${version} ${node}` && (
-          <Unreached message={unreached.message} previous={unreached.previous} />
-        )}
+        {isUnreached && <Unreached message={unreached.message} previous={unreached.previous} />}
       </PseudocodeRow>
     )
+  }
+
   // A phone or a projector has few lines to spare.
   const isFooterFixed = (isWide && !isPresenting) || offLines.length > 0
-  // A sandbox offers Explore below its limits.
-  const offersExplore = covered.length === 0 && (offLines.length > 0 || !player.run().plan.scenario.sandbox)
   const footer = (
     <div className="pseudocode-footer">
       <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
         {isExpanded ? 'Show less' : 'Show all'}
       </Button>
-      {(isEditable || hasStarter) && !offersExplore && <Button onClick={editCode}>Edit code</Button>}
-      {offersExplore && (
-        <Button {...(offLines.length > 0 && { variant: 'filled' })} onClick={explore}>
-          Explore
-        </Button>
-      )}
+      {!hasCoveredRules && <FooterAction {...{ offLines, openLine }} />}
     </div>
   )
+
   return (
     <>
       {node !== undefined && (
@@ -139,6 +132,42 @@ function Algorithm({ pseudocode }: { pseudocode: Pseudocode }) {
       </PseudocodeListing>
       {isFooterFixed && footer}
     </>
+  )
+}
+
+const CoveredLines = ({ depth }: { depth: number }) => (
+  <div className="pseudocode-line" data-depth={depth}>
+    <p className="pseudocode-covered">This line appears after you answer.</p>
+  </div>
+)
+
+interface FooterActionProps {
+  readonly offLines: readonly PseudocodeLine[]
+  readonly openLine: PseudocodeLine | undefined
+}
+
+/** Offers Explore, or else the code. A sandbox offers Explore below its limits, so here only if a rule is off. */
+function FooterAction({ offLines, openLine }: FooterActionProps) {
+  const player = usePlayer()
+  const slug = player.run().plan.scenario.sandbox
+  const hasRuleOff = offLines.length > 0
+
+  if (hasRuleOff || !slug) {
+    const openRule = offLines.find((line) => line === openLine)?.rule
+    return (
+      <Button key="explore" variant={hasRuleOff ? 'filled' : 'quiet'} onClick={() => openExplore(openRule)}>
+        Explore
+      </Button>
+    )
+  }
+
+  const hasStarter = starterSlugs.includes(slug)
+  if (!hasStarter && !changeableProtocolIds.includes(slug)) return null
+
+  return (
+    <Button key="edit" onClick={() => (hasStarter ? navigate(`/write/?starter=${slug}`) : openCodeEditor(player))}>
+      Edit code
+    </Button>
   )
 }
 

@@ -32,95 +32,126 @@ const MARKS = { passed: '✓', failed: '✗' }
 export function PseudocodeRow(props: PseudocodeRowProps) {
   const { line, outcome, rule, isOff, isOpen, isTouch, isExpanded, actions, children } = props
   const { editCode } = actions
-  const opensOnTap = isTouch && rule !== undefined
-  const { result, values } = (isOff ? undefined : outcome) ?? {}
-  const Text = isOff ? 's' : 'span'
-  const text = <Text translate="no">{line.text}</Text>
-  const ruleSwitch = rule && (
-    <input
-      type="checkbox"
-      role="switch"
-      className="pseudocode-switch"
-      data-rule={rule.id}
-      aria-label={rule.title}
-      title={`Without this rule: ${rule.why}`}
-      aria-checked={!isOff}
-      checked={!isOff}
-      onChange={({ target }) => actions.switchRule(line, target.checked)}
-    />
-  )
+  const shownOutcome = isOff ? undefined : outcome
+
   return (
-    <div className="pseudocode-line" data-depth={line.depth} data-result={result}>
+    <div className="pseudocode-line" data-depth={line.depth} data-result={shownOutcome?.result}>
       <div className="pseudocode-code">
-        {isExpanded || opensOnTap ? (
-          <button
-            type="button"
-            className="pseudocode-text"
-            tabIndex={line.depth === 0 || !isExpanded ? 0 : -1}
-            title={opensOnTap || isOff ? undefined : 'Run to this line'}
-            aria-expanded={opensOnTap ? isOpen : undefined}
-            onClick={() => (opensOnTap || isOff ? actions.toggleDetails(line) : actions.runTo(line))}
-          >
-            {text}
-            {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
-          </button>
-        ) : (
-          <p className="pseudocode-text">{text}</p>
-        )}
-        {editCode && !isTouch && (
-          <button type="button" className="pseudocode-edit" onClick={() => editCode(line)}>
-            Edit code
-          </button>
-        )}
-        {rule && !isTouch && (isExpanded || isOpen) && (
-          <button
-            type="button"
-            className="pseudocode-why"
-            aria-label={`Why is this rule needed? ${rule.title}`}
-            title={`Without this rule: ${rule.why}`}
-            aria-expanded={isOpen}
-            onClick={() => actions.toggleDetails(line)}
-          >
-            ?
-          </button>
-        )}
-        {!isTouch && ruleSwitch}
-      </div>
-      <p className="pseudocode-values">
-        {result === 'ran' && values === undefined && <span className="sr-only">This line ran.</span>}
-        {result && result !== 'ran' && (
+        <LineText {...props} />
+        {!isTouch && (
           <>
-            <span aria-hidden="true">{MARKS[result]} </span>
-            <span className="sr-only">{result === 'passed' ? 'True:' : 'False:'} </span>
+            {editCode && (
+              <button type="button" className="pseudocode-edit" onClick={() => editCode(line)}>
+                Edit code
+              </button>
+            )}
+            {rule && (isExpanded || isOpen) && <WhyButton {...props} rule={rule} />}
+            {rule && <RuleSwitch {...props} rule={rule} />}
           </>
         )}
-        {values !== undefined && <span translate="no">{values}</span>}
-      </p>
-      {rule && isOpen && (
-        <div className="pseudocode-card">
-          {isTouch ? (
-            <label className="flex min-h-11 items-center justify-between gap-3 font-semibold">
-              {rule.title}
-              {ruleSwitch}
-            </label>
-          ) : (
-            <p className="font-semibold">{rule.title}</p>
-          )}
-          <p>{`Without this rule: ${rule.why}`}</p>
-          <cite className="block text-muted">{rule.source}</cite>
-          {isTouch && !isOff && (
-            <Button variant="outline" className="mt-2" onClick={() => actions.runTo(line)}>
-              Run to this line
-            </Button>
-          )}
-          {isTouch && editCode && (
-            <Button variant="outline" className="ms-2 mt-2" onClick={() => editCode(line)}>
-              Edit code
-            </Button>
-          )}
-        </div>
-      )}
+      </div>
+      <p className="pseudocode-values">{shownOutcome && <LineOutcome outcome={shownOutcome} />}</p>
+      {rule && isOpen && <RuleCard {...props} rule={rule} />}
       {children}
+    </div>
+  )
+}
+
+function LineText({ line, rule, isOff, isOpen, isTouch, isExpanded, actions }: PseudocodeRowProps) {
+  const Text = isOff ? 's' : 'span'
+  const text = <Text translate="no">{line.text}</Text>
+
+  const opensOnTap = isTouch && rule !== undefined
+  if (!isExpanded && !opensOnTap) return <p className="pseudocode-text">{text}</p>
+
+  const togglesDetails = opensOnTap || isOff
+  return (
+    <button
+      type="button"
+      className="pseudocode-text"
+      tabIndex={line.depth === 0 || !isExpanded ? 0 : -1}
+      title={togglesDetails ? undefined : 'Run to this line'}
+      aria-expanded={opensOnTap ? isOpen : undefined}
+      onClick={() => (togglesDetails ? actions.toggleDetails(line) : actions.runTo(line))}
+    >
+      {text}
+      {opensOnTap && <span className="pseudocode-switch" data-off={isOff || undefined} />}
+    </button>
+  )
+}
+
+const LineOutcome = ({ outcome: { result, values } }: { outcome: PseudocodeLineOutcome }) => (
+  <>
+    {result === 'ran' && values === undefined && <span className="sr-only">This line ran.</span>}
+    {result !== 'ran' && (
+      <>
+        <span aria-hidden="true">{MARKS[result]} </span>
+        <span className="sr-only">{result === 'passed' ? 'True:' : 'False:'} </span>
+      </>
+    )}
+    {values !== undefined && <span translate="no">{values}</span>}
+  </>
+)
+
+interface RuleProps extends PseudocodeRowProps {
+  readonly rule: SafetyRule
+}
+
+const explainRule = ({ why }: SafetyRule): string => `Without this rule: ${why}`
+
+const WhyButton = ({ line, rule, isOpen, actions }: RuleProps) => (
+  <button
+    type="button"
+    className="pseudocode-why"
+    aria-label={`Why is this rule needed? ${rule.title}`}
+    title={explainRule(rule)}
+    aria-expanded={isOpen}
+    onClick={() => actions.toggleDetails(line)}
+  >
+    ?
+  </button>
+)
+
+const RuleSwitch = ({ line, rule, isOff, actions }: RuleProps) => (
+  <input
+    type="checkbox"
+    role="switch"
+    className="pseudocode-switch"
+    data-rule={rule.id}
+    aria-label={rule.title}
+    title={explainRule(rule)}
+    aria-checked={!isOff}
+    checked={!isOff}
+    onChange={({ target }) => actions.switchRule(line, target.checked)}
+  />
+)
+
+/** The details of a rule. On a touch screen, they also have the line's controls. */
+function RuleCard(props: RuleProps) {
+  const { line, rule, isOff, isTouch, actions } = props
+  const { editCode } = actions
+  return (
+    <div className="pseudocode-card">
+      {isTouch ? (
+        <label className="flex min-h-11 items-center justify-between gap-3 font-semibold">
+          {rule.title}
+          <RuleSwitch {...props} />
+        </label>
+      ) : (
+        <p className="font-semibold">{rule.title}</p>
+      )}
+      <p>{explainRule(rule)}</p>
+      <cite className="block text-muted">{rule.source}</cite>
+      {isTouch && !isOff && (
+        <Button variant="outline" className="mt-2" onClick={() => actions.runTo(line)}>
+          Run to this line
+        </Button>
+      )}
+      {isTouch && editCode && (
+        <Button variant="outline" className="ms-2 mt-2" onClick={() => editCode(line)}>
+          Edit code
+        </Button>
+      )}
     </div>
   )
 }

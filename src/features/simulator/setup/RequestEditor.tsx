@@ -20,7 +20,7 @@ import {
   getServerArgumentChoices,
 } from './edits/workload.ts'
 import { SelectFieldRow, CommitOnBlurTextField, NumberFieldRow } from '#ui/components/form-fields.tsx'
-import type { ServerIdArgumentSpec } from '#core/engine/protocol/operations.ts'
+import type { ProtocolOperationSpec, ServerIdArgumentSpec } from '#core/engine/protocol/operations.ts'
 import { CheckboxGroup } from '#ui/components/CheckboxGroup.tsx'
 
 interface RequestEditorProps {
@@ -31,19 +31,14 @@ interface RequestEditorProps {
 /** Shows one workload request as a sentence that expands into a form. */
 export function RequestEditor({ spec, index }: RequestEditorProps) {
   const { plan, change } = useRunSetup()
-  const { scenario, protocol, nodes } = plan
+  const { scenario, protocol } = plan
   const operation = protocol.operations.find(({ op }) => op === spec.op)
   const operations = [...new Set([...getAddableOpTypes(scenario, protocol), ...(operation ? [operation] : [])])]
+
   const replace = (next: WorkloadOpSpec) => change((current) => updateWorkloadOp(current, index, () => next))
   const set = (next: WorkloadOpSpec) => replace(operation ? fillMissingRequestArgs(scenario, operation, next) : next)
-  const isClientOp = operation?.by === 'client'
-  // In a protocol without failover, the first server is always the leader.
-  const isFirstServerOnly = operation?.leaderOnly && protocol.leaderTitle === null
-  const senders = nodes.filter(({ client }) => client === isClientOp).slice(0, isFirstServerOnly ? 1 : undefined)
-  const recipients = nodes.filter(
-    ({ id, client }) =>
-      !client && (id === spec.to || canClientTargetServer(spec.client ?? senders[0]?.id ?? '', id, plan, plan.config)),
-  )
+  const request = { plan, spec, operation, set }
+
   return (
     <details className="border-b border-line">
       <summary className="flex min-h-11 cursor-pointer items-center gap-2 text-14">
@@ -51,51 +46,18 @@ export function RequestEditor({ spec, index }: RequestEditorProps) {
         {formatSummary(spec, plan)}
       </summary>
       <div className="mb-3 rounded-card border border-line bg-bg px-3">
-        <SelectFieldRow
-          label={isClientOp ? 'Sender' : 'Node'}
-          value={(isClientOp ? spec.client : spec.node) ?? ''}
-          choices={senders.map(toNodeSelectOption)}
-          onChange={(id) => set({ ...spec, ...(isClientOp ? { client: id } : { node: id }) })}
-        />
+        <SenderField {...request} />
         <SelectFieldRow
           label="Request"
           value={spec.op}
-          choices={operations.map(({ op, label }) => ({ value: op, label: label }))}
+          choices={operations.map(({ op, label }) => ({ value: op, label }))}
           onChange={(op) => {
             const next = operations.find((candidate) => candidate.op === op)
             if (next) replace(setWorkloadOpType(scenario, spec, next))
           }}
         />
-        {operation?.serverArgument && (
-          <ServerArgumentField
-            argument={operation.serverArgument}
-            servers={getServerArgumentChoices(operation, spec, scenario)}
-            {...{ plan, spec, set }}
-          />
-        )}
-        {operation?.takes.includes('key') && (!operation.serverArgument || operation.serverArgument.in === 'value') && (
-          <CommitOnBlurTextField
-            label="Key"
-            value={spec.key ?? ''}
-            onChange={(key) => set(key === '' ? omit(spec, 'key') : { ...spec, key })}
-          />
-        )}
-        {operation?.takes.includes('value') && operation.serverArgument?.in !== 'value' && (
-          <CommitOnBlurTextField
-            label="Value"
-            value={spec.value === undefined ? '' : formatOpValue(spec.value)}
-            placeholder="automatic"
-            onChange={(text) => set(text === '' ? omit(spec, 'value') : { ...spec, value: parseOpValue(text) })}
-          />
-        )}
-        {isClientOp && recipients.length > 0 && (
-          <SelectFieldRow
-            label="Send to"
-            value={spec.to ?? ''}
-            choices={[{ value: '', label: 'default server' }, ...recipients.map(toNodeSelectOption)]}
-            onChange={(to) => set(to === '' ? omit(spec, 'to') : { ...spec, to })}
-          />
-        )}
+        {operation && <ArgumentFields {...request} operation={operation} />}
+        {operation?.by === 'client' && <RecipientField {...request} />}
         <TimingFields spec={spec} endMs={isEndlessRun(plan) ? undefined : scenario.endMs} set={set} />
         <Button className="-ms-3 text-14" onClick={() => change((current) => removeWorkloadOp(current, index))}>
           <Icon name="trash" size={18} />
@@ -103,6 +65,85 @@ export function RequestEditor({ spec, index }: RequestEditorProps) {
         </Button>
       </div>
     </details>
+  )
+}
+
+interface RequestFieldProps {
+  readonly plan: RunPlan
+  readonly spec: WorkloadOpSpec
+  /** Absent if the protocol does not have the request's operation. */
+  readonly operation: ProtocolOperationSpec | undefined
+  readonly set: (spec: WorkloadOpSpec) => void
+}
+
+function listSenders({ nodes, protocol }: RunPlan, operation: ProtocolOperationSpec | undefined) {
+  const isClientOp = operation?.by === 'client'
+  const senders = nodes.filter(({ client }) => client === isClientOp)
+
+  // In a protocol without failover, the first server is always the leader.
+  const isFirstServerOnly = operation?.leaderOnly && protocol.leaderTitle === null
+  return isFirstServerOnly ? senders.slice(0, 1) : senders
+}
+
+function SenderField({ plan, spec, operation, set }: RequestFieldProps) {
+  const field = operation?.by === 'client' ? 'client' : 'node'
+  return (
+    <SelectFieldRow
+      label={field === 'client' ? 'Sender' : 'Node'}
+      value={spec[field] ?? ''}
+      choices={listSenders(plan, operation).map(toNodeSelectOption)}
+      onChange={(id) => set({ ...spec, [field]: id })}
+    />
+  )
+}
+
+function ArgumentFields({ plan, spec, operation, set }: RequestFieldProps & { operation: ProtocolOperationSpec }) {
+  const { takes, serverArgument } = operation
+  const hasServersInValue = serverArgument?.in === 'value'
+  const hasServersInKey = serverArgument !== undefined && !hasServersInValue
+
+  return (
+    <>
+      {serverArgument && (
+        <ServerArgumentField
+          argument={serverArgument}
+          servers={getServerArgumentChoices(operation, spec, plan.scenario)}
+          {...{ plan, spec, set }}
+        />
+      )}
+      {takes.includes('key') && !hasServersInKey && (
+        <CommitOnBlurTextField
+          label="Key"
+          value={spec.key ?? ''}
+          onChange={(key) => set(key === '' ? omit(spec, 'key') : { ...spec, key })}
+        />
+      )}
+      {takes.includes('value') && !hasServersInValue && (
+        <CommitOnBlurTextField
+          label="Value"
+          value={spec.value === undefined ? '' : formatOpValue(spec.value)}
+          placeholder="automatic"
+          onChange={(text) => set(text === '' ? omit(spec, 'value') : { ...spec, value: parseOpValue(text) })}
+        />
+      )}
+    </>
+  )
+}
+
+function RecipientField({ plan, spec, operation, set }: RequestFieldProps) {
+  const sender = spec.client ?? listSenders(plan, operation)[0]?.id ?? ''
+  const recipients = plan.nodes.filter(
+    ({ id, client }) => !client && (id === spec.to || canClientTargetServer(sender, id, plan, plan.config)),
+  )
+  if (recipients.length === 0) return null
+
+  return (
+    <SelectFieldRow
+      label="Send to"
+      value={spec.to ?? ''}
+      choices={[{ value: '', label: 'default server' }, ...recipients.map(toNodeSelectOption)]}
+      onChange={(to) => set(to === '' ? omit(spec, 'to') : { ...spec, to })}
+    />
   )
 }
 

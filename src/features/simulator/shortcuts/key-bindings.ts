@@ -139,27 +139,47 @@ const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | 
 
 function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
   const name = getKeyName(event)
-  const { tool, toolTargets, isPresenting, setPresenting, drawer, openDrawer } = useUiStore.getState()
-  // A drawer that is still loading cannot close itself.
-  if (drawer && name === 'Escape' && !document.querySelector('.panel, dialog[open]')) return () => openDrawer(null)
+  if (name === 'Escape') return findEscapeHandler(focused)
+  if (/^\d$/.test(name)) return findDigitHandler(name, focused)
 
-  // A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop.
-  const arrows = [...document.querySelectorAll<HTMLElement>('.message-target[aria-keyshortcuts]')]
-  if (arrows.length > 0 && /^\d$/.test(name))
-    return () => arrows.find((arrow) => arrow.ariaKeyShortcuts === name)?.click()
-  const target = tool && toolTargets[Number(name) - 1]
-  if (target) return (player) => void applyActiveFaultTool(player, target, getFocusCenter())
-  if (tool && /^\d$/.test(name)) return undefined
-  const answer = /^[1-9]$/.test(name) && document.querySelectorAll<HTMLElement>('.answer')[Number(name) - 1]
-  if (answer && !isTextField(focused)) return () => answer.click()
-  if (tool && name === 'Escape') return deactivateFaultTool
-  const { why } = useWhyStore.getState()
-  if (why && name === 'Escape' && isInStageArea(focused)) return () => closeWhy(why)
-  // Escape ends the presentation, as in slide software.
-  if (isPresenting && name === 'Escape' && isInStageArea(focused)) return () => setPresenting(false)
   const playbackHandler = playbackKeys[name]
   if (playbackHandler && !focusedControlHandlesKey(focused, event.key)) return playbackHandler
+  return findSingleKeyHandler(name, focused)
+}
+
+function findEscapeHandler(focused: Element): Handler | undefined {
+  const { drawer, openDrawer, tool, isPresenting, setPresenting } = useUiStore.getState()
+  // A drawer that is still loading cannot close itself.
+  if (drawer && !document.querySelector('.panel, dialog[open]')) return () => openDrawer(null)
+  if (tool) return deactivateFaultTool
+  if (!isInStageArea(focused)) return undefined
+
+  const { why } = useWhyStore.getState()
+  if (why) return () => closeWhy(why)
+  // Escape ends the presentation, as in slide software.
+  return isPresenting ? () => setPresenting(false) : undefined
+}
+
+/** A digit selects a tool target if a tool is active, otherwise a quiz answer, otherwise a stop. */
+function findDigitHandler(digit: string, focused: Element): Handler | undefined {
+  const arrows = [...document.querySelectorAll<HTMLElement>('.message-target[aria-keyshortcuts]')]
+  if (arrows.length > 0) return () => arrows.find((arrow) => arrow.ariaKeyShortcuts === digit)?.click()
+
+  const index = Number(digit) - 1
+  const { tool, toolTargets } = useUiStore.getState()
+  if (tool) {
+    const target = toolTargets[index]
+    return target && ((player) => void applyActiveFaultTool(player, target, getFocusCenter()))
+  }
+
+  const answer = document.querySelectorAll<HTMLElement>('.answer')[index]
+  if (answer && !isTextField(focused)) return () => answer.click()
+  return findSingleKeyHandler(digit, focused)
+}
+
+function findSingleKeyHandler(name: string, focused: Element): Handler | undefined {
   if (!isInStageArea(focused) || !useUiStore.getState().letterKeys) return undefined
+
   const edit = editingShortcuts[name]
   if (!edit) return letterShortcuts[name]
   return (player, navigate) => (runOffers(player, 'editing') ? edit(player, navigate) : showReadOnlyToast())

@@ -74,66 +74,102 @@ export function buildStateTableModels(source: StateTableSource): readonly StateT
   const nodes = world.nodes.filter(({ state }) => !secret.has(state.id))
   const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
   if (servers.length === 0) return []
+
   const { config, at, operations } = world
   const input: StateTableInput = { servers, nodes, config, at, selected, ...(secret.size === 0 && { operations }) }
   const tables = definition?.tables(input as never) ?? deriveTables(plan.protocol, servers)
 
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const shown = new Map(withoutHiddenNodes(world, plan).nodes.map(({ state }) => [state.id, state]))
+  const context = { source, shown, format: createNameFormatter(names) }
+  const isRowShown = ({ label }: StateTableRow) => !names.has(label) || (shown.has(label) && !secret.has(label))
+
+  return tables
+    .filter(({ rows }) => rows.length === 0 || rows.some(isRowShown))
+    .map((table) => {
+      // A footnote may summarize all servers, which is untrue if some are missing.
+      const footnote = secret.size > 0 ? '' : (table.footnote ?? '')
+      return toTableModel({ ...table, rows: table.rows.filter(isRowShown), footnote }, context)
+    })
+}
+
+/** Replaces the node ids in a text with names. */
+type NameFormatter = (text: string) => string
+
+interface TableContext {
+  readonly source: StateTableSource
+  /** The states of the nodes that are not hidden. */
+  readonly shown: ReadonlyMap<NodeId, NodeState>
+  readonly format: NameFormatter
+}
+
+function createNameFormatter(names: ReadonlyMap<NodeId, string>): NameFormatter {
   // Replicas mostly hold the same values.
   const formatted = new Map<string, string>()
-  const format = (text: string): string => {
+  return (text) => {
     const result = formatted.get(text) ?? replaceNodeIdsWithNames(text, (id) => names.get(id) ?? id)
     formatted.set(text, result)
     return result
   }
-  const formatCell = ({ text, detail, description, ...style }: StateTableCell): StateTableCell => ({
-    text: format(text),
-    ...style,
-    ...(detail && { detail: format(detail) }),
-    ...(description && { description: format(description) }),
-  })
-  return tables.flatMap(({ title, isLog, columns, rows: allRows, legend = {}, footnote = '' }) => {
-    const rows = allRows
-      .filter(({ label }) => !names.has(label) || (shown.has(label) && !secret.has(label)))
-      .map(({ label, cells, marks, isForClients }): StateTableRowModel => {
-        const state = shown.get(label)
-        const risks = state && isLog ? getRisksByIndex(plan.protocol, state, source.getRisks?.()) : undefined
-        return {
-          label: format(label),
-          ...(marks && { marks }),
-          ...(isForClients && { isForClients }),
-          ...(state && {
-            node: {
-              id: state.id,
-              up: state.up,
-              kind: getNodeRoleDisplay(plan.protocol, state).kind,
-              ...(state.byzantine && { isByzantine: true }),
-            },
-          }),
-          cells: cells.map((cell, i) => {
-            if (cell === null) return null
-            const model = formatCell(typeof cell === 'string' ? { text: cell } : cell)
-            const risk = risks?.get(columns[i]?.label ?? '')
-            return risk ? { ...model, risk } : model
-          }),
-        }
-      })
-    if (rows.length === 0 && allRows.length > 0) return []
-    const statuses = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell?.status)))
-    return {
-      title: format(title),
-      ...(isLog && { isLog }),
-      columns: columns.map((column) => ({ ...column, label: format(column.label) })),
-      rows,
-      legend: (Object.entries(legend) as [CollectionItemStatus, string][])
-        .filter(([status]) => statuses.has(status))
-        .map(([status, meaning]) => [status, format(meaning)] as const),
-      // A footnote may summarize all servers, which is untrue if some are missing.
-      footnote: secret.size > 0 ? '' : format(footnote),
-    }
-  })
 }
+
+function toTableModel(table: StateTable, context: TableContext): StateTableModel {
+  const { title, isLog, columns, legend = {}, footnote = '' } = table
+  const { format } = context
+  const rows = table.rows.map((row) => toRowModel(row, table, context))
+  const statuses = new Set(rows.flatMap(({ cells }) => cells.map((cell) => cell?.status)))
+
+  return {
+    title: format(title),
+    ...(isLog && { isLog }),
+    columns: columns.map((column) => ({ ...column, label: format(column.label) })),
+    rows,
+    legend: (Object.entries(legend) as [CollectionItemStatus, string][])
+      .filter(([status]) => statuses.has(status))
+      .map(([status, meaning]) => [status, format(meaning)] as const),
+    footnote: format(footnote),
+  }
+}
+
+function toRowModel(
+  { label, cells, marks, isForClients }: StateTableRow,
+  { isLog, columns }: StateTable,
+  { source, shown, format }: TableContext,
+): StateTableRowModel {
+  const { protocol } = source.plan
+  const state = shown.get(label)
+  const risks = state && isLog ? getRisksByIndex(protocol, state, source.getRisks?.()) : undefined
+
+  return {
+    label: format(label),
+    ...(marks && { marks }),
+    ...(isForClients && { isForClients }),
+    ...(state && { node: toRowNode(protocol, state) }),
+    cells: cells.map((cell, i) => {
+      if (cell === null) return null
+      const model = formatCell(typeof cell === 'string' ? { text: cell } : cell, format)
+      const risk = risks?.get(columns[i]?.label ?? '')
+      return risk ? { ...model, risk } : model
+    }),
+  }
+}
+
+const toRowNode = (protocol: Protocol, state: NodeState) => ({
+  id: state.id,
+  up: state.up,
+  kind: getNodeRoleDisplay(protocol, state).kind,
+  ...(state.byzantine && { isByzantine: true }),
+})
+
+const formatCell = (
+  { text, detail, description, ...style }: StateTableCell,
+  format: NameFormatter,
+): StateTableCell => ({
+  text: format(text),
+  ...style,
+  ...(detail && { detail: format(detail) }),
+  ...(description && { description: format(description) }),
+})
 
 /** Returns the entries of a server's log that the graph would mark as at risk or lost, by their index. */
 function getRisksByIndex(protocol: Protocol, state: NodeState, risks: AckedWriteRiskByOp | undefined) {

@@ -3,7 +3,7 @@ import type { Protocol } from '#core/engine/protocol.ts'
 import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
 import { connectToAllNodes } from './network-links.ts'
 import {
   nextFreeNodeId,
@@ -165,44 +165,65 @@ interface NodeRefs {
 /** Removes all references to a node from the workload, script, network, captions and goal. */
 function withoutReferences(scenario: Scenario, id: string): Scenario {
   const { workload, script, network, beats, stage, lesson } = scenario
-  const [first] = expandNodeCounts(scenario).clients
+  const [firstClient] = expandNodeCounts(scenario).clients
+
   const isOther = (nodeId: string | undefined) => nodeId === undefined || !isSameNodeId(nodeId, id)
   const isUnrelated = (entry: object) => {
     const { op, client, node, from, to }: NodeRefs = entry
     // A request without a client is sent by the first client.
-    const sender = op !== undefined && node === undefined ? (client ?? first?.id) : client
+    const sender = op !== undefined && node === undefined ? (client ?? firstClient?.id) : client
     return [sender, node, from, to].every(isOther)
   }
-  const links = network?.links?.filter(isUnrelated) ?? []
+  const filter = { isOther, isUnrelated }
+
   return {
     ...scenario,
     ...(workload && { workload: workload.filter(isUnrelated) }),
-    script: script.flatMap((entry): readonly Intervention[] => {
-      if (entry.do === 'send') {
-        const recipients = entry.recipients.filter(isOther)
-        return isOther(entry.node) && recipients.length > 0 ? [{ ...entry, recipients }] : []
-      }
-      if (entry.do === 'crash' && entry.reaching && isOther(entry.node))
-        return [{ ...entry, reaching: entry.reaching.filter(isOther) }]
-      if (entry.do !== 'partition') return isUnrelated(entry) ? [entry] : []
-      const sides = entry.sides.map((side) => side.filter(isOther)).filter(({ length }) => length > 0)
-      return sides.length > 1 ? [{ ...entry, sides }] : []
-    }),
-    ...(network && {
-      network: {
-        ...omit(network, 'links'),
-        ...(links.length > 0 && { links }),
-        ...(network.topology && { topology: network.topology.filter((pair) => pair.every(isOther)) }),
-      },
-    }),
+    script: script.map((entry) => filterIntervention(entry, filter)).filter((entry) => entry !== undefined),
+    ...(network && { network: filterNetwork(network, filter) }),
     ...(stage?.covered && { stage: { ...stage, covered: stage.covered.filter(isOther) } }),
     ...(lesson && { lesson: omit(lesson, 'goal', 'reached', 'hint', 'solution') }),
-    ...(beats && {
-      beats: beats.map(({ hides, eye, ...rest }) => ({
-        ...rest,
-        ...(hides && { hides: hides.filter(isOther) }),
-        ...(eye && { eye: { ...eye, ...(eye.nodes && { nodes: eye.nodes.filter(isOther) }) } }),
-      })),
-    }),
+    ...(beats && { beats: beats.map((beat) => filterBeat(beat, filter)) }),
   }
 }
+
+/** Accepts the ids and the entries that do not refer to a removed node. */
+interface NodeFilter {
+  readonly isOther: (id: string | undefined) => boolean
+  readonly isUnrelated: (entry: object) => boolean
+}
+
+/** Returns `undefined` if the intervention has no meaning without the removed node. */
+function filterIntervention(entry: Intervention, { isOther, isUnrelated }: NodeFilter): Intervention | undefined {
+  if (entry.do === 'send') {
+    const recipients = entry.recipients.filter(isOther)
+    return isOther(entry.node) && recipients.length > 0 ? { ...entry, recipients } : undefined
+  }
+
+  if (entry.do === 'partition') {
+    const sides = entry.sides.map((side) => side.filter(isOther)).filter(({ length }) => length > 0)
+    return sides.length > 1 ? { ...entry, sides } : undefined
+  }
+
+  if (entry.do === 'crash' && entry.reaching && isOther(entry.node))
+    return { ...entry, reaching: entry.reaching.filter(isOther) }
+
+  return isUnrelated(entry) ? entry : undefined
+}
+
+function filterNetwork(network: NetworkSpec, { isOther, isUnrelated }: NodeFilter): NetworkSpec {
+  const links = network.links?.filter(isUnrelated) ?? []
+  return {
+    ...omit(network, 'links'),
+    ...(links.length > 0 && { links }),
+    ...(network.topology && { topology: network.topology.filter((pair) => pair.every(isOther)) }),
+  }
+}
+
+type Beat = NonNullable<Scenario['beats']>[number]
+
+const filterBeat = ({ hides, eye, ...rest }: Beat, { isOther }: NodeFilter): Beat => ({
+  ...rest,
+  ...(hides && { hides: hides.filter(isOther) }),
+  ...(eye && { eye: { ...eye, ...(eye.nodes && { nodes: eye.nodes.filter(isOther) }) } }),
+})
