@@ -31,25 +31,11 @@ const isBaselineRun = (entry: RunListEntry | undefined) => entry?.variant === BA
 
 /** Replaces the timeline at the end of a lesson. Offers the fix, a goal to try and the next step or part. */
 export function LessonNextSteps({ onBack }: { onBack: () => void }) {
-  const workspace = useWorkspace()
-  const { player, origin } = workspace
-  // An embed has no opener: it cannot open other scenarios or show a goal.
-  const opener = use(WorkspaceOpenerContext)
-  const fix = useScenarioFix()
-  const { runs, shown, beside } = usePlayerState()
-
-  // In the course, Continue displaces the choices that the side panel and the timeline also have.
+  const { player, origin } = useWorkspace()
+  const isEmbed = use(WorkspaceOpenerContext) === null
   const isInCourse = useRunStep() !== undefined
-  const nextPhase = isInCourse ? findNextLessonPhase(workspace)?.phase : undefined
-  const canCompare = opener && !beside && !isBaselineRun(runs[shown])
-  const baseline = canCompare && origin.variants?.find(({ id }) => id === BASELINE)
 
-  const { lecture, part: partIndex } = useLecturePosition()
-  const isInLecture = lecture !== null && isLectureWorkspace(workspace)
-  const nextPart = isInLecture && lecture.parts[partIndex + 1]
-  const goal = getCurrentGoal(workspace)?.say
-
-  const hasOutagePanel = opener && origin.outage
+  const hasOutagePanel = !isEmbed && origin.outage
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   const playAgain = () => {
@@ -65,23 +51,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
         </div>
       ) : (
         <div className="next-steps-list">
-          <RunContinueLink />
-          {fix?.show && nextPhase !== 'fix' && (
-            <StepButton name="See the fix" detail={fix.title} isPrimary={!isInCourse} onClick={fix.show} />
-          )}
-          {baseline && (
-            <StepButton name="Compare" detail={baseline.title} onClick={() => showBaseline(workspace, baseline)} />
-          )}
-          {goal !== undefined && opener && nextPhase !== 'attempt' && (
-            <StepButton name="Your turn" detail={goal} onClick={() => startGoalAttempt(workspace)} />
-          )}
-          {nextPart && opener && (
-            <NextPart
-              part={nextPart}
-              onClick={() => void goToLecturePart(lecture, partIndex + 1, createWorkspaceSwitcher(workspace, opener))}
-            />
-          )}
-          {!opener && <FullAppLink fix={fix?.title} />}
+          <NextStepChoices isInCourse={isInCourse} />
         </div>
       )}
       <p className="next-steps-footer">
@@ -111,6 +81,47 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
         )}
       </p>
     </section>
+  )
+}
+
+function NextStepChoices({ isInCourse }: { isInCourse: boolean }) {
+  const workspace = useWorkspace()
+  // An embed has no opener: it cannot open other scenarios or show a goal.
+  const opener = use(WorkspaceOpenerContext)
+  const fix = useScenarioFix()
+  const goal = getCurrentGoal(workspace)?.say
+
+  // In the course, Continue displaces the choices that the side panel and the timeline also have.
+  const nextPhase = isInCourse ? findNextLessonPhase(workspace)?.phase : undefined
+
+  const { runs, shown, beside } = usePlayerState()
+  const canCompare = opener && !beside && !isBaselineRun(runs[shown])
+  const baseline = canCompare && workspace.origin.variants?.find(({ id }) => id === BASELINE)
+
+  const { lecture, part: partIndex } = useLecturePosition()
+  const isInLecture = lecture !== null && isLectureWorkspace(workspace)
+  const nextPart = isInLecture && lecture.parts[partIndex + 1]
+
+  return (
+    <>
+      <RunContinueLink />
+      {fix?.show && nextPhase !== 'fix' && (
+        <StepButton name="See the fix" detail={fix.title} isPrimary={!isInCourse} onClick={fix.show} />
+      )}
+      {baseline && (
+        <StepButton name="Compare" detail={baseline.title} onClick={() => showBaseline(workspace, baseline)} />
+      )}
+      {goal !== undefined && opener && nextPhase !== 'attempt' && (
+        <StepButton name="Your turn" detail={goal} onClick={() => startGoalAttempt(workspace)} />
+      )}
+      {nextPart && opener && (
+        <NextPart
+          part={nextPart}
+          onClick={() => void goToLecturePart(lecture, partIndex + 1, createWorkspaceSwitcher(workspace, opener))}
+        />
+      )}
+      {!opener && <FullAppLink fix={fix?.title} />}
+    </>
   )
 }
 

@@ -8,18 +8,22 @@ import {
   getWelcomeTourMessage,
   type WelcomeTourMessage,
 } from '#view-model/narration/welcome-tour.ts'
+import type { Player } from '#runtime/player/player.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Link } from 'wouter'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
 import { clearMissedGestures, setOnboardingStep } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { FIRST_STEP_PATH } from '#features/course/path/first-step.ts'
 import { readPathText, subscribeToPath } from '#features/course/path/storage.ts'
 import { getFirstSession } from './onboarding.ts'
 import './welcome.css'
+
+type TourStep = WelcomeTourMessage['step']
 
 const predictionFeedback = {
   kept: 'Like Ana, you assumed that an OK meant the data was safe.',
@@ -65,14 +69,11 @@ export function WelcomeCaption() {
   const misses = useUiStore((ui) => ui.missedGestures)
   const isTouch = useMediaQuery('(pointer: coarse)')
   const hasBegunCourse = useSyncExternalStore(subscribeToPath, readPathText, () => null) !== null
-  const isLost = step === 'lost' || step === 'splitBrain'
-  if (prediction && step !== 'healed' && step !== 'predict' && !isLost) setPrediction(undefined)
-  useEffect(() => {
-    if (step !== 'predict' && step !== 'splitBrain' && step !== 'safe') return undefined
-    player.holdPlayback(PAUSE_DELAY_MS)
-    const timer = setTimeout(() => player.pause(), PAUSE_DELAY_MS)
-    return () => clearTimeout(timer)
-  }, [step, player])
+
+  const keepsPrediction = step === 'predict' || step === 'healed' || isLost(step)
+  if (prediction && !keepsPrediction) setPrediction(undefined)
+
+  usePauseAt(step)
   useEffect(() => {
     if (misses === 0) return undefined
     const timer = setTimeout(clearMissedGestures, MISS_HINT_MS)
@@ -93,17 +94,10 @@ export function WelcomeCaption() {
       {label}
     </Button>
   )
-  const heal = (answer: typeof prediction) => () => {
+
+  const predict = (answer: typeof prediction) => () => {
     setPrediction(answer)
-    const hasCrash = player.world().nodes.some(({ state }) => state.up !== 'up')
-    applyUserInterventions(player, { do: 'heal', ...(hasCrash && { all: true }) })
-  }
-  const prevent = () => {
-    const firstFaultAt = msToMicros(getUserScriptEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
-    const fixed = getRunWithFixApplied(player.run(), workspace)
-    if (fixed) player.addRun(fixed, { title: 'with the fix', kind: 'fix' })
-    player.seek(firstFaultAt - FIX_LEAD_TIME)
-    player.play()
+    healFaults(player)
   }
   const experiment = () => {
     setOnboardingStep('tools')
@@ -111,6 +105,7 @@ export function WelcomeCaption() {
     player.editScript([])
     player.play()
   }
+
   const courseLink = (
     <Link
       key="course"
@@ -121,32 +116,33 @@ export function WelcomeCaption() {
       Continue to the course
     </Link>
   )
-  const ending = [renderButton('Prevent it', 'filled', prevent), courseLink]
-  const buttons: Partial<Record<WelcomeTourMessage['step'], ReactNode>> = {
+  const ending = [renderButton('Prevent it', 'filled', () => playWithFix(workspace)), courseLink]
+  const buttons: Partial<Record<TourStep, ReactNode>> = {
     invite: [
       renderButton('Show me', 'outline', () => applyUserInterventions(player, welcomeTourPartition)),
       courseLink,
     ],
     predict: [
-      renderButton(plural(count, 'It survives', 'They survive'), 'outline', heal('kept')),
-      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', heal('lost')),
+      renderButton(plural(count, 'It survives', 'They survive'), 'outline', predict('kept')),
+      renderButton(plural(count, 'It is lost', 'They are lost'), 'outline', predict('lost')),
     ],
     lost: ending,
     splitBrain: ending,
     safe: [courseLink, renderButton('Experiment freely', 'outline', experiment)],
   }
-  const gestures = isTouch
-    ? 'Draw a line to partition the network, or tap a server and choose Kill.'
-    : 'Draw a line to partition the network, or click a server and choose Kill.'
+
+  const hasMissed = misses > 0
+  const feedback = prediction && isLost(step) && predictionFeedback[prediction]
+
   return (
     <section ref={section} tabIndex={-1} aria-label="Welcome" className="page-caption welcome" data-step={step}>
       <output>
         <span key={text} className="welcome-text">
           {text}
         </span>{' '}
-        <span className="welcome-detail" data-missed={misses > 0 || undefined}>
-          {misses > 0 ? 'Draw across the links to cut them.' : detail || gestures}{' '}
-          {misses === 0 && isLost && prediction && predictionFeedback[prediction]}
+        <span className="welcome-detail" data-missed={hasMissed || undefined}>
+          {hasMissed ? 'Draw across the links to cut them.' : detail || describeGestures(isTouch)}{' '}
+          {!hasMissed && feedback}
         </span>
       </output>
       <div className="welcome-actions">
@@ -156,4 +152,39 @@ export function WelcomeCaption() {
       </div>
     </section>
   )
+}
+
+const isLost = (step: TourStep): boolean => step === 'lost' || step === 'splitBrain'
+
+const describeGestures = (isTouch: boolean): string =>
+  isTouch
+    ? 'Draw a line to partition the network, or tap a server and choose Kill.'
+    : 'Draw a line to partition the network, or click a server and choose Kill.'
+
+const PAUSING_STEPS: ReadonlySet<TourStep> = new Set(['predict', 'splitBrain', 'safe'])
+
+function usePauseAt(step: TourStep): void {
+  const player = usePlayer()
+  useEffect(() => {
+    if (!PAUSING_STEPS.has(step)) return undefined
+
+    player.holdPlayback(PAUSE_DELAY_MS)
+    const timer = setTimeout(() => player.pause(), PAUSE_DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [step, player])
+}
+
+function healFaults(player: Player): void {
+  const hasCrash = player.world().nodes.some(({ state }) => state.up !== 'up')
+  applyUserInterventions(player, { do: 'heal', ...(hasCrash && { all: true }) })
+}
+
+function playWithFix(workspace: Workspace): void {
+  const { player } = workspace
+  const firstFaultAt = msToMicros(getUserScriptEdits(player.run().plan)[0]?.intervention.atMs ?? 0)
+  const fixed = getRunWithFixApplied(player.run(), workspace)
+  if (fixed) player.addRun(fixed, { title: 'with the fix', kind: 'fix' })
+
+  player.seek(firstFaultAt - FIX_LEAD_TIME)
+  player.play()
 }

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, type ComponentProps } from 'react'
 import { countWithNoun } from '#lib/format-text.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { recordScenarioProgress } from '../progress.ts'
@@ -62,80 +62,76 @@ function showGoalPanel(): void {
   revealInspectorTab('evidence')
 }
 
+function playWithNarration(workspace: Workspace): void {
+  updateLessonState(workspace, { wantsNarration: true })
+  workspace.player.reveal(undefined)
+  workspace.player.seekToStart()
+}
+
 function GoalControls() {
   const workspace = useWorkspace()
   const { origin, isPreset } = workspace
-  const task = getCurrentGoal(workspace)
-  const { hint, solution, isExercise = false } = task ?? {}
-  const { narration, shown, isPreview } = usePlayerState()
-  const ownRun = findEditedAttemptIndex(workspace)
+  const isExercise = getCurrentGoal(workspace)?.isExercise ?? false
+  const { isPreview } = usePlayerState()
   const status = useGoalStatus()
+
   const isReached = hasReached(status)
   useEffect(() => {
     if (isReached && !isPreview && isPreset && !isExercise) recordScenarioProgress(origin.id, { reached: true })
   }, [isReached, isPreview, isPreset, isExercise, origin.id])
-  const isSolution = status.kind === 'solution'
+
   const isInExercise = useIsInExercise()
-  const showsLimits = status.kind === 'attempt' && status.isUntouched
   const isPanelShown = useUiStore((ui) => ui.tab === 'evidence' && !ui.drawer)
   const hasSidePanel = useUiStore((ui) => !ui.isEmbedded && !ui.isPresenting && !ui.hasProgramEditor)
+
+  const isUntouched = status.kind === 'attempt' && status.isUntouched
   // The projector shows only the goal, because the status names controls on the students' screens.
-  if (isExercise && !isInExercise && status.kind === 'attempt' && status.isUntouched) return null
+  if (isExercise && !isInExercise && isUntouched) return null
+
   return (
     <section aria-label="Goal" className="goal" data-has-panel={(isPanelShown && hasSidePanel) || undefined}>
-      <output data-reached={isReached || undefined} data-limits={showsLimits || undefined}>
+      <output data-reached={isReached || undefined} data-limits={isUntouched || undefined}>
         {describeGoalStatus(status, workspace)}
       </output>
-      {isInExercise && ownRun >= 0 && ownRun !== shown && (
-        <Button variant="link" className="goal-action" onClick={() => switchToRun(workspace.player, ownRun)}>
-          Back to your run
-        </Button>
-      )}
-      {!isPanelShown && !isReached && (
-        <Button variant="link" className="goal-action max-laptop:hidden" onClick={showGoalPanel}>
-          Show goal
-        </Button>
-      )}
-      {hint && !isReached && !isSolution && (
-        <Button
-          variant="link"
-          className="goal-action"
-          onClick={() => updateLessonState(workspace, { isHintOpen: true })}
-        >
-          Hint
-        </Button>
-      )}
-      {status.kind !== 'attempt' && (
-        <Button variant="link" className="goal-action" onClick={() => startGoalAttempt(workspace)}>
-          Start
-        </Button>
-      )}
-      {solution && !isReached && !isSolution && (
-        <Button variant="link" className="goal-action" onClick={() => showGoalSolutionRun(workspace)}>
-          Give up
-        </Button>
-      )}
-      {narration === 'none' && (
-        <Button
-          variant="link"
-          className="goal-action"
-          onClick={() => {
-            updateLessonState(workspace, { wantsNarration: true })
-            workspace.player.reveal(undefined)
-            workspace.player.seekToStart()
-          }}
-        >
-          Play with narration
-        </Button>
-      )}
-      {(isReached || isSolution) && !isExercise && (
-        <Button variant="link" className="goal-action" onClick={() => closeGoal(workspace)}>
-          Close
-        </Button>
-      )}
+      <GoalActions {...{ status, isInExercise, isPanelShown }} />
     </section>
   )
 }
+
+interface GoalActionsProps {
+  readonly status: GoalAttemptStatus
+  readonly isInExercise: boolean
+  readonly isPanelShown: boolean
+}
+
+function GoalActions({ status, isInExercise, isPanelShown }: GoalActionsProps) {
+  const workspace = useWorkspace()
+  const { narration, shown } = usePlayerState()
+  const { hint, solution, isExercise } = getCurrentGoal(workspace) ?? {}
+
+  const ownRun = findEditedAttemptIndex(workspace)
+  const hasLeftOwnRun = isInExercise && ownRun >= 0 && ownRun !== shown
+  const isReached = hasReached(status)
+  const isFinished = isReached || status.kind === 'solution'
+
+  return (
+    <>
+      {hasLeftOwnRun && <Action onClick={() => switchToRun(workspace.player, ownRun)}>Back to your run</Action>}
+      {!isPanelShown && !isReached && (
+        <Action className="goal-action max-laptop:hidden" onClick={showGoalPanel}>
+          Show goal
+        </Action>
+      )}
+      {hint && !isFinished && <Action onClick={() => updateLessonState(workspace, { isHintOpen: true })}>Hint</Action>}
+      {status.kind !== 'attempt' && <Action onClick={() => startGoalAttempt(workspace)}>Start</Action>}
+      {solution && !isFinished && <Action onClick={() => showGoalSolutionRun(workspace)}>Give up</Action>}
+      {narration === 'none' && <Action onClick={() => playWithNarration(workspace)}>Play with narration</Action>}
+      {isFinished && !isExercise && <Action onClick={() => closeGoal(workspace)}>Close</Action>}
+    </>
+  )
+}
+
+const Action = (props: ComponentProps<'button'>) => <Button variant="link" className="goal-action" {...props} />
 
 /** Describes whether the learner reached the goal or, before the first change, what may be changed. */
 export function describeGoalStatus(status: GoalAttemptStatus, workspace: Workspace): string {

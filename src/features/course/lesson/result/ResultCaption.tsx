@@ -1,4 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react'
+import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import {
   getAddedInterventions,
@@ -23,6 +24,7 @@ import { PredictionPrompt } from './Prompts.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
 import { useFaultAnswer } from './useFaultAnswer.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -32,21 +34,7 @@ export interface CaptionProps {
 /** The caption after the user's fault, repair or other edit, in a sandbox, a scenario or a goal. */
 export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & CaptionProps) {
   const workspace = useWorkspace()
-  const { player, sharedScript } = workspace
-  const { answer, isStale } = useFaultAnswer(explained)
-  const isPresenting = useUiStore((ui) => ui.isPresenting)
-  const getEdit = () => getUserScriptEdits(getCaptionPlan(workspace))[explained.index]
-  const isPrepared = ({ intervention, isRemoved }: UserScriptEdit) => {
-    const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
-    return isAuthored || sharedScript?.includes(intervention) === true
-  }
-  const model = usePlayerSelector((): ResultCaptionModel => {
-    const edit = getEdit()
-    if (!edit) return buildNarration(player)
-    if (isStale) return buildStaleCaption(player, edit, answer)
-
-    return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit), isPresenting })
-  })
+  const { model, isStale } = useResultCaptionModel(explained)
   const { heading, text, result, headline } = model
 
   // A violation that reaches the goal is no failure.
@@ -54,16 +42,13 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isGoalReached = usePlayerSelector(() => hasGoal && hasReached(getGoalAttemptStatus(workspace)))
   const tone = isGoalReached ? 'plain' : model.tone
 
-  const { plan } = player.run()
+  const { plan } = workspace.player.run()
   const isSandbox = isEndlessRun(plan)
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
-  const isMain = result?.line === 'text'
-  const edit = isMain ? getEdit() : undefined
-  const icon = edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
-  const kind = result?.kind
-  const isSafe = kind !== undefined && kind !== 'pending' && !UNSAFE_KINDS.has(kind) && tone === 'plain'
-  const nextStep = isSafe && !hasGoal && afterResult
+  const isMain = result?.line === 'text'
+  const editIcon = isMain && tone === 'plain' ? getEditIcon(findEdit(workspace, explained)) : undefined
+  const nextStep = tone === 'plain' && !hasGoal && isSafe(result?.kind) && afterResult
 
   const feedback = [usePredictionFeedback(), useAdHocFeedback()]
   const detail = [...(isSandbox ? [] : feedback), model.detail].filter(Boolean).join(' ')
@@ -74,7 +59,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
       isAfterFault={isSandbox}
       isStale={isStale}
       tone={tone}
-      editIcon={tone === 'plain' ? icon : undefined}
+      editIcon={editIcon}
       heading={
         (heading || nextStep) && (
           <>
@@ -97,6 +82,37 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
     </CaptionBox>
   )
 }
+
+function useResultCaptionModel(explained: ExplainedEdit) {
+  const workspace = useWorkspace()
+  const { answer, isStale } = useFaultAnswer(explained)
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+
+  const model = usePlayerSelector((): ResultCaptionModel => {
+    const { player } = workspace
+    const edit = findEdit(workspace, explained)
+    if (!edit) return buildNarration(player)
+    if (isStale) return buildStaleCaption(player, edit, answer)
+
+    return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit, workspace), isPresenting })
+  })
+  return { model, isStale }
+}
+
+const findEdit = (workspace: Workspace, { index }: ExplainedEdit): UserScriptEdit | undefined =>
+  getUserScriptEdits(getCaptionPlan(workspace))[index]
+
+/** Returns true if the edit came with the scenario or with a shared link. */
+function isPrepared({ intervention, isRemoved }: UserScriptEdit, { player, sharedScript }: Workspace): boolean {
+  const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
+  return isAuthored || sharedScript?.includes(intervention) === true
+}
+
+const getEditIcon = (edit: UserScriptEdit | undefined) =>
+  edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
+
+const isSafe = (kind: ResultKind | undefined): boolean =>
+  kind !== undefined && kind !== 'pending' && !UNSAFE_KINDS.has(kind)
 
 /** Says why a run reaches the goal: in the author's words, or else by its last result. */
 export function ReachedCaption() {
