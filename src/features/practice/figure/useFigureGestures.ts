@@ -46,11 +46,9 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
     const { target, start, from } = press.current
     const distance = Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY)
     if (!hasDragged.current && distance < DRAG_THRESHOLD_PX) return undefined
+
     hasDragged.current = true
-    const over = document
-      .elementsFromPoint(event.clientX, event.clientY)
-      .flatMap((element) => (svg.current?.contains(element) ? (element.getAttribute('data-target') ?? []) : []))
-      .find((id) => id !== target)
+    const over = listTargetsAt(event, svg.current).find((id) => id !== target)
     return { type: 'drag', target, from, to: toFigurePoint(event), ...(over !== undefined && { over }) }
   }
 
@@ -59,20 +57,19 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
     setDrag(undefined)
   }
 
-  function handleKey(event: KeyboardEvent, { id, isDraggable }: FigureClickTarget) {
+  function findKeyAction(event: KeyboardEvent, { id, isDraggable }: FigureClickTarget): (() => void) | undefined {
     const { key, currentTarget } = event
+    if (event.ctrlKey || event.metaKey || event.altKey) return undefined
+    if (key === 'Escape' && press.current) return endPress
+    if (key === 'Enter' || key === ' ') return () => onGesture({ type: 'tap', target: id })
+    if (key === 'Delete' || key === 'Backspace') return () => onGesture({ type: 'delete', target: id })
+
     const arrow = arrowKeys[key]
-    if (event.ctrlKey || event.metaKey || event.altKey) return
-    if (key === 'Escape' && press.current) endPress()
-    else if (key === 'Enter' || key === ' ') onGesture({ type: 'tap', target: id })
-    else if (key === 'Delete' || key === 'Backspace') onGesture({ type: 'delete', target: id })
-    else if (!arrow) return
-    else if (isDraggable) onGesture({ type: 'nudge', target: id, dx: arrow[0], dy: arrow[1] })
-    else {
-      const next = arrow[0] + arrow[1] > 0 ? currentTarget.nextElementSibling : currentTarget.previousElementSibling
-      if (next instanceof SVGElement) next.focus()
-    }
-    event.preventDefault()
+    if (!arrow) return undefined
+
+    const [dx, dy] = arrow
+    if (isDraggable) return () => onGesture({ type: 'nudge', target: id, dx, dy })
+    return () => focusSibling(currentTarget, dx + dy)
   }
 
   const svgProps = {
@@ -97,7 +94,12 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
     'data-target': target.id,
     'data-draggable': target.isDraggable || undefined,
     'data-over': drag?.over === target.id || undefined,
-    onKeyDown: (event: KeyboardEvent) => handleKey(event, target),
+    onKeyDown(event: KeyboardEvent) {
+      const action = findKeyAction(event, target)
+      if (!action) return
+      action()
+      event.preventDefault()
+    },
     onPointerDown(event: PointerEvent) {
       hasDragged.current = false
       if (!target.isDraggable || event.button !== 0 || !event.isPrimary) return
@@ -112,4 +114,17 @@ export function useFigureGestures(onGesture: (gesture: FigureGesture) => void) {
   })
 
   return { drag, svgProps, getTargetProps }
+}
+
+/** Returns the ids of the figure's targets under the pointer, topmost first. */
+const listTargetsAt = ({ clientX, clientY }: PointerEvent, figure: SVGSVGElement | null): readonly string[] =>
+  document
+    .elementsFromPoint(clientX, clientY)
+    .filter((element) => figure?.contains(element))
+    .map((element) => element.getAttribute('data-target'))
+    .filter((id) => id !== null)
+
+function focusSibling(element: Element, direction: number): void {
+  const sibling = direction > 0 ? element.nextElementSibling : element.previousElementSibling
+  if (sibling instanceof SVGElement) sibling.focus()
 }

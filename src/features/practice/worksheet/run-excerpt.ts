@@ -128,75 +128,104 @@ function takeActions({ actions }: RunDiagramEvents, { first, length }: RunExcerp
 
 /** Prints an excerpt as a space-time case. Each message is followed to its receiver, even after the last send. */
 export function serializeExcerpt(run: RunDiagramEvents, excerpt: RunExcerptRange): string {
-  const { plan, ends } = run
+  const { plan } = run
   const actions = takeActions(run, excerpt)
-  const getName = (node: NodeId) => getNodeName(plan, node)
-  const getLabel = ({ message }: Send) => formatMessageLabel(plan.protocol, message, getName)
-  const getDeliveries = ({ sends }: RunDiagramEvent) =>
-    sends.flatMap(({ id }) => ends.get(id) ?? []).filter(({ kind }) => kind === 'deliver')
-  const points = actions
-    .flatMap((action): Point[] => [
-      { ...action, action, isReceive: false },
-      ...getDeliveries(action).map(({ id, step, node }) => ({ id, step, node, action, isReceive: true })),
-    ])
-    .toSorted((a, b) => a.id - b.id)
+  const { events, names } = nameEvents(listPoints(actions, run), run)
 
-  const nameEvent = createNamer()
-  const nameProcess = createNamer()
-  let unreceived = 0
-  const ownNames = new Set(points.map(({ step }) => run.eventNames.get(step)))
-  const letters = Array.from('abcdefghijklmnopqrstuvwxyz').filter((letter) => !ownNames.has(letter))
-  const names = new Map<number, string>()
-  const items: { readonly node: NodeId; readonly text: string }[] = []
-  for (const [index, { id, step, node, action, isReceive }] of points.entries()) {
-    const previous = points[index - 1]
-    const [send] = action.sends
-    if (!isReceive && send && getDeliveries(action).length === 0) {
-      names.set(id, `send ${action.sends.every((one) => ends.has(one.id)) ? 'lost' : 'm'}${++unreceived}`)
-    } else if (!isReceive && previous?.isReceive && previous.step === step && previous.node === node) {
-      // The node receives and replies in one event.
-      names.set(id, names.get(previous.id) ?? '')
-      continue
-    } else {
-      const own = run.eventNames.get(step) ?? ''
-      names.set(
-        id,
-        nameEvent(/^[a-z]\d{0,3}$/.test(own) ? own : (letters[(items.length - unreceived) % letters.length] ?? 'e')),
-      )
-    }
-    items.push({ node, text: names.get(id) ?? '' })
-  }
-
-  const describe = (action: RunDiagramEvent): string[] => {
-    const [send] = action.sends
-    if (!send) return []
-    const arrows = getDeliveries(action).map(({ id }) => `${names.get(action.id)} -> ${names.get(id)}`)
-    const count = (kind?: 'undelivered') => action.sends.filter(({ id }) => ends.get(id)?.kind === kind).length
-    const outcomes = (
-      [
-        [count('undelivered'), 'lost'],
-        [count(), 'in flight'],
-      ] as const
-    ).flatMap(([number, outcome]) =>
-      number === 0 ? [] : action.sends.length > 1 ? ` (${number} ${outcome})` : ` (${outcome})`,
-    )
-    const label = getLabel(send)
-    if (arrows.length === 0) return [`${toComment(`${names.get(action.id)}: ${label}`, 48)}${outcomes.join('')}`]
-    const [first, ...others] = arrows
-    const line = [`${first} ${shortenLabel(label)}`, ...others].join(', ')
-    if (label === shortenLabel(label) && outcomes.length === 0) return [line]
-    return [`${line} ${toComment(label, 32)}${outcomes.join('')}`]
-  }
-  const rank = (node: NodeId) => plan.nodes.findIndex(({ id }) => id === node) + 1 || plan.nodes.length + 1
-  const rows = [...groupBy(items, ({ node }) => node)]
-    .toSorted(([a], [b]) => rank(a) - rank(b))
-    .map(([node, events]) => `${nameProcess(getName(node))}: ${events.map(({ text }) => text).join(' ')}`)
   return [
     'space-time',
     toComment(plan.scenario.title, 80),
     `# From ${formatTime(actions[0]?.at ?? 0, plan)}, without routine messages`,
-    ...rows,
+    ...formatProcesses(events, names, plan),
     '',
-    ...actions.flatMap(describe),
+    ...actions.map((action) => formatMessage(action, names, run)).filter((line) => line !== undefined),
   ].join('\n')
+}
+
+const getDeliveries = ({ sends }: RunDiagramEvent, { ends }: RunDiagramEvents) =>
+  sends.flatMap(({ id }) => ends.get(id) ?? []).filter(({ kind }) => kind === 'deliver')
+
+/** Returns the actions and the deliveries of their messages, in the order of the trace. */
+const listPoints = (actions: readonly RunDiagramEvent[], run: RunDiagramEvents): readonly Point[] =>
+  actions
+    .flatMap((action): Point[] => [
+      { ...action, action, isReceive: false },
+      ...getDeliveries(action, run).map(({ id, step, node }) => ({ id, step, node, action, isReceive: true })),
+    ])
+    .toSorted((a, b) => a.id - b.id)
+
+const isUnreceivedSend = ({ action, isReceive }: Point, run: RunDiagramEvents): boolean =>
+  !isReceive && action.sends.length > 0 && getDeliveries(action, run).length === 0
+
+const isReplyTo = (point: Point, previous: Point): boolean =>
+  !point.isReceive && previous.isReceive && previous.step === point.step && previous.node === point.node
+
+/** The names of points, by trace id. */
+type PointNames = ReadonlyMap<number, string>
+
+/** Names every point. `events` leaves out the replies, because a node receives and replies in one event. */
+function nameEvents(points: readonly Point[], run: RunDiagramEvents): { events: readonly Point[]; names: PointNames } {
+  const toUniqueName = createNamer()
+  const ownNames = new Set(points.map(({ step }) => run.eventNames.get(step)))
+  const letters = Array.from('abcdefghijklmnopqrstuvwxyz').filter((letter) => !ownNames.has(letter))
+
+  const events: Point[] = []
+  const names = new Map<number, string>()
+  let unreceived = 0
+  for (const [index, point] of points.entries()) {
+    const previous = points[index - 1]
+    if (isUnreceivedSend(point, run)) {
+      const isLost = point.action.sends.every(({ id }) => run.ends.has(id))
+      names.set(point.id, `send ${isLost ? 'lost' : 'm'}${++unreceived}`)
+      events.push(point)
+    } else if (previous && isReplyTo(point, previous)) {
+      names.set(point.id, names.get(previous.id) ?? '')
+    } else {
+      const own = run.eventNames.get(point.step) ?? ''
+      const letter = letters[(events.length - unreceived) % letters.length] ?? 'e'
+      names.set(point.id, toUniqueName(/^[a-z]\d{0,3}$/.test(own) ? own : letter))
+      events.push(point)
+    }
+  }
+  return { events, names }
+}
+
+/** Returns one line for each node, with its events. */
+function formatProcesses(events: readonly Point[], names: PointNames, plan: RunPlan): readonly string[] {
+  const toUniqueName = createNamer()
+  const rank = (node: NodeId) => plan.nodes.findIndex(({ id }) => id === node) + 1 || plan.nodes.length + 1
+
+  return [...groupBy(events, ({ node }) => node)]
+    .toSorted(([a], [b]) => rank(a) - rank(b))
+    .map(([node, own]) => `${toUniqueName(getNodeName(plan, node))}: ${own.map(({ id }) => names.get(id)).join(' ')}`)
+}
+
+/** Returns the arrows of an action's message, or only a comment if no node receives it. */
+function formatMessage(action: RunDiagramEvent, names: PointNames, run: RunDiagramEvents): string | undefined {
+  const { plan } = run
+  const [send] = action.sends
+  if (!send) return undefined
+
+  const sendName = names.get(action.id)
+  const label = formatMessageLabel(plan.protocol, send.message, (node) => getNodeName(plan, node))
+  const missing = formatMissingDeliveries(action, run)
+  const [first, ...others] = getDeliveries(action, run).map(({ id }) => `${sendName} -> ${names.get(id)}`)
+  if (first === undefined) return `${toComment(`${sendName}: ${label}`, 48)}${missing}`
+
+  const shortLabel = shortenLabel(label)
+  const arrows = [`${first} ${shortLabel}`, ...others].join(', ')
+  const needsComment = label !== shortLabel || missing !== ''
+  return needsComment ? `${arrows} ${toComment(label, 32)}${missing}` : arrows
+}
+
+/** Returns a suffix such as ` (2 lost) (1 in flight)`, which is empty if every message is delivered. */
+function formatMissingDeliveries({ sends }: RunDiagramEvent, { ends }: RunDiagramEvents): string {
+  const lost = sends.filter(({ id }) => ends.get(id)?.kind === 'undelivered')
+  const inFlight = sends.filter(({ id }) => !ends.has(id))
+
+  const format = (count: number, outcome: string) => {
+    if (count === 0) return ''
+    return sends.length > 1 ? ` (${count} ${outcome})` : ` (${outcome})`
+  }
+  return format(lost.length, 'lost') + format(inFlight.length, 'in flight')
 }

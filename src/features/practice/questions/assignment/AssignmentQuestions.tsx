@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, type MouseEvent, type ReactNode } from 'react'
+import { useMemo, useRef, useState, type MouseEvent, type ReactNode, type Ref } from 'react'
 import { flushSync } from 'react-dom'
 import { derivePracticeQuestions } from '#grading/practice/questions.ts'
 import { allowsEmptySelection, isQuestionAnswered, isWellFormedAnswer } from '#grading/practice/answer.ts'
@@ -113,13 +113,7 @@ interface QuestionPagerProps extends AnswersProps {
 /** Shows one question at a time, without feedback. */
 export function QuestionPager(props: QuestionPagerProps) {
   const { questions, answers, showsMarks, renderWritten, initialIndex = 0, onChange, onHandIn, children } = props
-  const [index, setIndex] = useState(() => {
-    // The student comes back from the simulator.
-    const building = questions.findIndex(
-      ({ type, address }) => type.execution && findDraft(getDraftId(address))?.isPending,
-    )
-    return building >= 0 ? building : initialIndex
-  })
+  const [index, setIndex] = useState(() => findQuestionInSimulator(questions) ?? initialIndex)
   const [isWarned, setWarned] = useState(false)
   const [isRefused, setRefused] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
@@ -128,20 +122,22 @@ export function QuestionPager(props: QuestionPagerProps) {
     () => questions.flatMap((question, i) => (isComplete(question, answers[i]) ? [] : i + 1)),
     [questions, answers],
   )
+
   const question = questions[index]
   if (!question) return null
-  const { entry, type, given } = question
-  const fields = type.getFields(given)
-  const marks = `${countWithNoun(entry.marks, 'mark')}${type.written ? ', self-assessed' : ''}`
+
   const count = questions.length
+  const fields = question.type.getFields(question.given)
   const isValid = isWellFormedAnswer(fields, answers[index] ?? {})
   const answer = (isValid && answers[index]) || {}
   const isAnswered = isQuestionAnswered(fields, answer)
+
   const changeAnswer = (next: QuestionAnswer) => {
     setWarned(false)
     setRefused(false)
     onChange?.(index, next)
   }
+
   const show = (next: number) => {
     flushSync(() => {
       setIndex(next)
@@ -150,18 +146,22 @@ export function QuestionPager(props: QuestionPagerProps) {
     numbers.current?.children[next]?.scrollIntoView({ block: 'nearest', inline: 'center' })
     heading.current?.focus()
   }
+
   const handIn = ({ detail }: MouseEvent) => {
     // A double click must not skip the warning.
     if (detail > 1) return
+
     const unreadable = questions.findIndex((other, i) =>
       describeUnreadableField(other.type.getFields(other.given), answers[i] ?? {}),
     )
     setRefused(unreadable >= 0)
     if (unreadable >= 0) return show(unreadable)
+
     const mustWarn = incomplete.length > 0 && !isWarned
     setWarned(mustWarn)
     if (!mustWarn) onHandIn?.()
   }
+
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles the keys of its fields
     <form
@@ -170,42 +170,16 @@ export function QuestionPager(props: QuestionPagerProps) {
       onKeyDown={focusEmptyInputOnEnter}
     >
       <div className="question-body">
-        {count > 1 && (
-          <nav ref={numbers} aria-label="Questions" className="assignment-numbers">
-            {questions.map(({ address }, i) => (
-              <button
-                key={`${address.type}/${address.seed}`}
-                type="button"
-                aria-current={i === index || undefined}
-                aria-label={`Question ${i + 1}, ${incomplete.includes(i + 1) ? 'not answered or incomplete' : 'answered'}`}
-                data-answered={incomplete.includes(i + 1) ? undefined : ''}
-                onClick={() => show(i)}
-              >
-                {i + 1}
-              </button>
-            ))}
-          </nav>
-        )}
+        {count > 1 && <QuestionNumbers ref={numbers} {...{ questions, index, incomplete }} onShow={show} />}
         <h2 ref={heading} tabIndex={-1} className="py-1 text-14 font-semibold text-muted outline-none">
-          {`Question ${index + 1} of ${count}: ${entry.title}${showsMarks ? ` (${marks})` : ''}`}
+          {`Question ${index + 1} of ${count}: ${formatTitle(question, showsMarks)}`}
         </h2>
-        {type.written ? (
+        {question.type.written ? (
           renderWritten?.(question, answer, changeAnswer)
         ) : (
           <QuestionContent key={index} {...{ question, answer }} onChange={onChange && changeAnswer}>
             {allowsEmptySelection(fields) && (
-              <fieldset className="answer-options" disabled={!onChange}>
-                <label className="site-chip">
-                  <input
-                    type="checkbox"
-                    checked={isAnswered && fields.every(({ id }) => getListAnswer(answer, id).length === 0)}
-                    onChange={({ target }) =>
-                      changeAnswer(target.checked ? Object.fromEntries(fields.map(({ id }) => [id, []])) : {})
-                    }
-                  />
-                  None of them
-                </label>
-              </fieldset>
+              <EmptySelectionOption {...{ question, answer }} isDisabled={!onChange} onChange={changeAnswer} />
             )}
           </QuestionContent>
         )}
@@ -214,26 +188,10 @@ export function QuestionPager(props: QuestionPagerProps) {
         {onChange && <SaveWarning kind="answers" className="mb-2" />}
         <output className="assignment-status">
           {isRefused && describeUnreadableField(fields, answer)}
-          {isWarned &&
-            plural(
-              incomplete.length,
-              `Question ${incomplete.join(', ')} is not answered or is incomplete.`,
-              `Questions ${incomplete.join(', ')} are not answered or are incomplete.`,
-            )}
+          {isWarned && describeIncomplete(incomplete)}
           {!onChange && !isAnswered && (isValid ? 'Not answered.' : 'The answer does not fit this question.')}
         </output>
-        {count > 1 && (
-          <>
-            <Button variant="outline" disabled={index === 0} onClick={() => show(index - 1)}>
-              <Icon name="chevron" size={18} className="rotate-90" />
-              <span className="max-tablet:sr-only">Previous</span>
-            </Button>
-            <Button variant="outline" disabled={index === count - 1} onClick={() => show(index + 1)}>
-              Next
-              <Icon name="chevron" size={18} className="-rotate-90" />
-            </Button>
-          </>
-        )}
+        {count > 1 && <PageButtons {...{ index, count }} onShow={show} />}
         {children}
         {onHandIn && (
           <Button variant="filled" className={children ? '' : 'ms-auto'} onClick={handIn}>
@@ -244,3 +202,87 @@ export function QuestionPager(props: QuestionPagerProps) {
     </form>
   )
 }
+
+/** Returns the index of the question that the student left for the simulator, and now comes back to. */
+function findQuestionInSimulator(questions: readonly PosedQuestion[]): number | undefined {
+  const index = questions.findIndex(({ type, address }) => type.execution && findDraft(getDraftId(address))?.isPending)
+  return index >= 0 ? index : undefined
+}
+
+function formatTitle({ entry, type }: PosedQuestion, showsMarks = false): string {
+  if (!showsMarks) return entry.title
+  return `${entry.title} (${countWithNoun(entry.marks, 'mark')}${type.written ? ', self-assessed' : ''})`
+}
+
+const describeIncomplete = (numbers: readonly number[]): string =>
+  plural(
+    numbers.length,
+    `Question ${numbers.join(', ')} is not answered or is incomplete.`,
+    `Questions ${numbers.join(', ')} are not answered or are incomplete.`,
+  )
+
+interface QuestionNumbersProps {
+  readonly ref: Ref<HTMLElement>
+  readonly questions: readonly PosedQuestion[]
+  readonly index: number
+  /** The numbers of the incomplete questions, which start at 1. */
+  readonly incomplete: readonly number[]
+  readonly onShow: (index: number) => void
+}
+
+const QuestionNumbers = ({ ref, questions, index, incomplete, onShow }: QuestionNumbersProps) => (
+  <nav ref={ref} aria-label="Questions" className="assignment-numbers">
+    {questions.map(({ address }, i) => (
+      <button
+        key={`${address.type}/${address.seed}`}
+        type="button"
+        aria-current={i === index || undefined}
+        aria-label={`Question ${i + 1}, ${incomplete.includes(i + 1) ? 'not answered or incomplete' : 'answered'}`}
+        data-answered={incomplete.includes(i + 1) ? undefined : ''}
+        onClick={() => onShow(i)}
+      >
+        {i + 1}
+      </button>
+    ))}
+  </nav>
+)
+
+interface EmptySelectionOptionProps {
+  readonly question: PosedQuestion
+  readonly answer: QuestionAnswer
+  readonly isDisabled: boolean
+  readonly onChange: (answer: QuestionAnswer) => void
+}
+
+function EmptySelectionOption({ question, answer, isDisabled, onChange }: EmptySelectionOptionProps) {
+  const fields = question.type.getFields(question.given)
+  const isChecked =
+    isQuestionAnswered(fields, answer) && fields.every(({ id }) => getListAnswer(answer, id).length === 0)
+  const emptySelection = Object.fromEntries(fields.map(({ id }) => [id, []]))
+
+  return (
+    <fieldset className="answer-options" disabled={isDisabled}>
+      <label className="site-chip">
+        <input
+          type="checkbox"
+          checked={isChecked}
+          onChange={({ target }) => onChange(target.checked ? emptySelection : {})}
+        />
+        None of them
+      </label>
+    </fieldset>
+  )
+}
+
+const PageButtons = ({ index, count, onShow }: { index: number; count: number; onShow: (index: number) => void }) => (
+  <>
+    <Button variant="outline" disabled={index === 0} onClick={() => onShow(index - 1)}>
+      <Icon name="chevron" size={18} className="rotate-90" />
+      <span className="max-tablet:sr-only">Previous</span>
+    </Button>
+    <Button variant="outline" disabled={index === count - 1} onClick={() => onShow(index + 1)}>
+      Next
+      <Icon name="chevron" size={18} className="-rotate-90" />
+    </Button>
+  </>
+)
