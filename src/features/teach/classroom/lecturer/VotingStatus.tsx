@@ -22,7 +22,7 @@ import {
 import { updateAskedQuestion, getVoteCounts, useLecturerRoomStore } from './room-store.ts'
 import { useHasRoomStayedEmpty } from './room-errors.ts'
 import { RoomInvitation } from './RoomInvitation.tsx'
-import type { AskedPollQuestion } from './room-storage.ts'
+import type { AskedPollQuestion, RoomExercise } from './room-storage.ts'
 
 /** Shows the room code and turnout next to the stage, and the vote chart once voting has closed. */
 export function VotingStatus() {
@@ -35,8 +35,11 @@ export function VotingStatus() {
   useEffect(() => broadcastRun(workspace), [workspace])
 
   const isVotingEnabled = lecturer !== null || isCountingHands
-  const { asked, isOpen = false } =
-    (isVotingEnabled && !sent && status !== 'playing' && stop?.at === at && getCurrentQuestion(workspace)) || {}
+  const isAtStop = status !== 'playing' && stop?.at === at
+  const question = isVotingEnabled && isAtStop && !sent ? getCurrentQuestion(workspace) : undefined
+  const asked = question?.asked
+  const openQuestion = question?.isOpen ? asked : undefined
+
   const advance = () =>
     status === 'asking'
       ? void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), 1)
@@ -61,8 +64,9 @@ export function VotingStatus() {
       </aside>
     )
   }
+
   const counts = asked ? getVoteCounts(asked, inbox) : []
-  if (asked && !isOpen && sum(counts) > 0) {
+  if (asked && !openQuestion && sum(counts) > 0) {
     const { options = [] } = asked.stop
     const previous = getPreviousClassVotes(asked)
     return (
@@ -81,18 +85,15 @@ export function VotingStatus() {
       </>
     )
   }
-  const openQuestion = isOpen ? asked : undefined
+
   const exercise = lecturer && !openQuestion ? getCurrentExercise(workspace) : undefined
-  const isTooLarge = lecturer && !exercise && getReachedExercise(workspace) !== undefined
-  if (!openQuestion && !exercise && !isTooLarge && !(lecturer && isCodeVisible)) return null
-  const assignment = exercise && getRoomAssignment(exercise)
-  // Until playback starts, the caption already shows the goal.
-  const isCaptioned = !sent && assignment?.kind === 'goal' && at === 0
+  const isTooLarge = lecturer !== null && !exercise && getReachedExercise(workspace) !== undefined
+  const showsCode = lecturer !== null && isCodeVisible
+  if (!openQuestion && !exercise && !isTooLarge && !showsCode) return null
+
   return (
     <aside aria-label="Live voting" className="voting-status" data-voting={openQuestion && ''}>
-      {assignment && !isCaptioned && (
-        <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
-      )}
+      {exercise && <ExerciseDescription exercise={exercise} isGoalInCaption={!sent && at === 0} />}
       {isTooLarge && (
         <p className="text-14 font-semibold">
           This exercise is too large to send to phones. Share its link or file instead.
@@ -116,6 +117,14 @@ export function VotingStatus() {
       )}
     </aside>
   )
+}
+
+/** Until playback starts, the caption already shows the goal of a lecture's exercise. */
+function ExerciseDescription({ exercise, isGoalInCaption }: { exercise: RoomExercise; isGoalInCaption: boolean }) {
+  const assignment = getRoomAssignment(exercise)
+  if (!assignment || (assignment.kind === 'goal' && isGoalInCaption)) return null
+
+  return <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
 }
 
 const CONTROLS = 'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'

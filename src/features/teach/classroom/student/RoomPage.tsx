@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, type ReactNode } from 'react'
 import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '#runtime/classroom/room-code.ts'
 import { getCurrentVoteChoice, isStudentVoteCounted, type StudentPhoneState } from '#runtime/classroom/student.ts'
 import { decodePollQuestionLink } from '#runtime/classroom/poll-links.ts'
+import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Logo } from '#ui/components/Icon.tsx'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
@@ -102,61 +103,68 @@ function RoomContent({ phone }: { phone: StudentPhoneState }) {
   const { status, broadcast, dropped } = phone
   const { link, votes } = broadcast?.question ?? {}
   const stop = useMemo(() => (link === undefined ? undefined : decodePollQuestionLink(link)), [link])
-  const choice = getCurrentVoteChoice(phone)
   const slide = broadcast?.slide
+
+  const choice = getCurrentVoteChoice(phone)
   const isVoting = stop !== undefined && !votes
-  const problem =
-    status === 'joined'
-      ? undefined
-      : status === 'lecturerOffline'
-        ? 'Your lecturer is offline. Your answers will be sent when they reconnect.'
-        : 'Connection lost. Retrying… Your answers will be sent when the connection is restored.'
+  const isVoteLate = votes && choice !== undefined && !isStudentVoteCounted(phone)
+
   return (
-    <FocusedHeading text={stop ? (stop.ask ?? '') : slide ? getTextSlideTitle(slide) : 'You have joined.'}>
-      {slide && (
-        <div dir="auto" className="text-18">
-          <SlideText text={slide.text ?? ''} />
-          {slide.image && (
-            <p className="pt-2 text-muted">{`The projector shows an image. ${slide.image.description}`}</p>
-          )}
-        </div>
-      )}
+    <FocusedHeading text={getRoomHeading(stop, slide)}>
+      {slide && <SlideContent slide={slide} />}
       {!stop && !slide && <p className="text-18 text-muted">The next question will appear here.</p>}
-      {!stop && isSpoofable() && (
-        <p className="text-14 text-muted">
-          If you type the room code, your phone cannot verify the lecturer’s identity. It trusts the first lecturer it
-          finds in the room, who could be an impostor if the server has no access control. Scan the QR code to avoid
-          this risk.
-        </p>
-      )}
+      {!stop && isSpoofable() && <ImpostorWarning />}
       {isVoting && <p className="-mt-2 text-14 text-muted">{stop.say}</p>}
       {isVoting && <StudentPollBallot stop={stop} choice={choice} />}
       {stop && votes && <StudentPollResultView stop={stop} votes={votes} choice={choice} />}
-      {votes && choice !== undefined && !isStudentVoteCounted(phone) && (
+      {isVoteLate && (
         <p className="text-14 font-semibold">
           Your answer did not reach your lecturer in time, so it is not included in the results.
         </p>
       )}
-      <output className={`text-center text-14 font-semibold ${problem ? '' : 'text-muted'}`}>
-        {problem ??
-          (isVoting &&
-            (choice === undefined
-              ? 'Your answer is anonymous.'
-              : 'Answer sent. You can change it until voting closes.'))}
+      <output className={`text-center text-14 font-semibold ${status === 'joined' ? 'text-muted' : ''}`}>
+        {describeConnectionProblem(status) ?? (isVoting && describeVote(choice))}
       </output>
       <RoomActions phone={phone} isVoting={isVoting} />
-      {dropped > 0 && (
-        <p className="text-13 text-muted">
-          {plural(
-            dropped,
-            'One message was discarded because it was corrupted, was forged or exceeded a limit.',
-            `${dropped} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
-          )}
-        </p>
-      )}
+      {dropped > 0 && <p className="text-13 text-muted">{describeDropped(dropped)}</p>}
     </FocusedHeading>
   )
 }
+
+function getRoomHeading(stop: PausePoint | undefined, slide: TextSlide | undefined): string {
+  if (stop) return stop.ask ?? ''
+  return slide ? getTextSlideTitle(slide) : 'You have joined.'
+}
+
+function describeConnectionProblem(status: StudentPhoneState['status']): string | undefined {
+  if (status === 'joined') return undefined
+  if (status === 'lecturerOffline') return 'Your lecturer is offline. Your answers will be sent when they reconnect.'
+  return 'Connection lost. Retrying… Your answers will be sent when the connection is restored.'
+}
+
+const describeVote = (choice: number | undefined): string =>
+  choice === undefined ? 'Your answer is anonymous.' : 'Answer sent. You can change it until voting closes.'
+
+const describeDropped = (count: number): string =>
+  plural(
+    count,
+    'One message was discarded because it was corrupted, was forged or exceeded a limit.',
+    `${count} messages were discarded because they were corrupted, were forged or exceeded a limit.`,
+  )
+
+const SlideContent = ({ slide: { text, image } }: { slide: TextSlide }) => (
+  <div dir="auto" className="text-18">
+    <SlideText text={text ?? ''} />
+    {image && <p className="pt-2 text-muted">{`The projector shows an image. ${image.description}`}</p>}
+  </div>
+)
+
+const ImpostorWarning = () => (
+  <p className="text-14 text-muted">
+    If you type the room code, your phone cannot verify the lecturer’s identity. It trusts the first lecturer it finds
+    in the room, who could be an impostor if the server has no access control. Scan the QR code to avoid this risk.
+  </p>
+)
 
 /** Buttons that open the simulator. During a vote they offer no new run, which would reveal the answer. */
 function RoomActions({ phone, isVoting }: { phone: StudentPhoneState; isVoting: boolean }) {

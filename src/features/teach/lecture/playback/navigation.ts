@@ -55,8 +55,8 @@ const showToast = (text: string) => useUiStore.getState().showToast({ text })
 
 /**
  * Handles a presentation clicker's next (1) and previous (-1) buttons. Steps through the lecture's slides or, on an
- * ordinary page, the scenario's pause points. An unplanned run first plays to its result, and then gives way to the current
- * slide. With `isInExercise`, stays in the current part, so that a student cannot leave an exercise by accident.
+ * ordinary page, the scenario's pause points. With `isInExercise`, stays in the current part, so that a student cannot
+ * leave an exercise by accident.
  */
 export async function stepToAdjacentSlide(
   workspace: Workspace,
@@ -79,23 +79,35 @@ export async function stepToAdjacentSlide(
     await loading
   }
 
-  const { part: partIndex, slide } = useLecturePosition.getState()
+  const { slide } = useLecturePosition.getState()
   if (slide === null) return player.stepStop(direction)
   if (!getLecturePosition(workspace)) return stepThroughOtherRun(player, show, direction)
 
   const position = getShownSlidePosition(workspace)
-  if (position === undefined) {
-    if (direction === -1 || !(await advanceToResult(player))) returnToSlide(workspace)
-    return
-  }
+  if (position === undefined) return stepThroughUnplannedRun(workspace, direction)
+  return stepThroughPart({ workspace, show, direction, isInExercise }, slide, position)
+}
 
+interface ClickerPress {
+  readonly workspace: Workspace
+  readonly show: ShowWorkspaceCallback
+  readonly direction: 1 | -1
+  readonly isInExercise: boolean
+}
+
+/** Steps through the planned run. `slide` is the lecture's current slide, and `position` is where the playhead is. */
+async function stepThroughPart(press: ClickerPress, slide: number, position: number): Promise<void> {
+  const { workspace, show, direction, isInExercise } = press
+  const { player } = workspace
   const { lecture, part } = getRunningLecture()
+  const partIndex = useLecturePosition.getState().part
   const slides = getCurrentSlides(workspace)
+
+  const isAtEnd = slides[position]?.kind === 'end'
   // The part is finished once the fix has been played to its end and closed.
-  const isFixDismissed =
-    slides[slide]?.isFixed === true && slides[slide].kind === 'end' && slides[position]?.kind === 'end'
+  const isFixDismissed = isAtEnd && slides[slide]?.isFixed === true && slides[slide].kind === 'end'
   if (!isFixDismissed && Math.floor(position) !== slide) return returnToSlide(workspace)
-  if (slides[position]?.kind === 'end' && stepLogOrder(player, direction)) return
+  if (isAtEnd && stepLogOrder(player, direction)) return
 
   // A free sandbox has one slide. The result of its faults comes before the next part.
   const isFree = isFreeSandbox(workspace, part)
@@ -111,12 +123,18 @@ export async function stepToAdjacentSlide(
     },
     direction,
   )
-  if (isInExercise && (action.to === 'next' || action.to === 'before'))
-    showToast(`To leave the exercise, choose another part under “${partIndex + 1} of ${lecture.parts.length}”.`)
-  else if (action.to === 'nowhere') stepBeyondLecture(player, lecture, direction, isFree)
-  else if (action.to === 'play') playToNextSlide(player, slides, slide)
-  else if (action.to === 'scene') await jumpToSlide(workspace, action.slide, show, direction)
-  else await goToAdjacentPart(show, direction)
+  switch (action.to) {
+    case 'nowhere':
+      return stepBeyondLecture(player, lecture, direction, isFree)
+    case 'play':
+      return playToNextSlide(player, slides, slide)
+    case 'scene':
+      return jumpToSlide(workspace, action.slide, show, direction)
+    case 'next':
+    case 'before':
+      if (!isInExercise) return goToAdjacentPart(show, direction)
+      showToast(`To leave the exercise, choose another part under “${partIndex + 1} of ${lecture.parts.length}”.`)
+  }
 }
 
 function playToNextSlide(player: Player, slides: readonly Slide[], index: number): void {
@@ -162,6 +180,11 @@ function reportMissingParts(from: number, to = from): void {
 
 const advanceToResult = async (player: Player): Promise<boolean> =>
   (await import('./result-playback.ts')).advanceToResult(player)
+
+/** Plays an unplanned run to its result, and then returns to the current slide. */
+async function stepThroughUnplannedRun(workspace: Workspace, direction: 1 | -1): Promise<void> {
+  if (direction === -1 || !(await advanceToResult(workspace.player))) returnToSlide(workspace)
+}
 
 /** Steps through a run that was opened in between, and returns to the lecture at either end of it. */
 async function stepThroughOtherRun(player: Player, show: ShowWorkspaceCallback, direction: 1 | -1): Promise<void> {
