@@ -123,48 +123,45 @@ export const describeDependenceOnRest = (violation: Parameters<typeof getVerdict
 /** The maximum number of search states when rechecking a list, set or lock with another initial value. */
 const LIMIT = 20_000
 
-function recheckCollection(
-  { model, initial, calls, excerpt }: OperationHistory,
-  violation: LazyViolation,
-): LinearizabilityVerdict {
+function recheckCollection(history: OperationHistory, violation: LazyViolation): LinearizabilityVerdict {
+  const { model, initial } = history
   if (initial === 'any') return violation
-  const end = calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
-  const keyCalls = calls.filter(({ key }) => key === violation.key)
-  const check = (first: HistoryInitialValue, all: readonly HistoryCall[]) =>
-    decideObjectLinearizability(model, first, all, { limit: LIMIT })
-  const isIndependent = (other: LinearizabilityVerdict): boolean =>
-    other.holds === false && keyCalls.some((call) => call.id === other.culprit && call.end <= end)
-  const assuming = (state: string): LinearizabilityVerdict =>
-    excerpt
-      ? { holds: null, why: describeDependenceOnRest(violation) }
-      : appendToViolationMessage(
-          violation,
-          `This assumes that ${violation.key || `the ${model === 'kv' ? 'string' : isQueueModel(model) ? 'queue' : model}`} started ${state}, which the file does not state.`,
-        )
-  if (model === 'mutex') {
-    const [first] = keyCalls as [HistoryCall]
-    const start = first.start - 2
-    const held: HistoryCall = {
-      ...first,
-      id: '',
-      kind: 'acquire',
-      output: null,
-      outcome: 'ok',
-      start,
-      end: start + 1,
-    }
-    return isIndependent(check(initial, [held, ...keyCalls])) ? violation : assuming('unlocked')
-  }
-  if (isQueueModel(model)) {
-    const culprit = keyCalls.find(({ id }) => id === violation.culprit)
-    // More initial elements cannot explain an empty queue.
-    return culprit?.kind === 'dequeue' && culprit.output === null ? violation : assuming('empty')
-  }
+
+  if (model === 'mutex') return recheckLock(history, violation)
+  if (isQueueModel(model)) return recheckQueue(history, violation)
+  return recheckWithAnyStart(history, violation, initial.value)
+}
+
+/** Checks whether the violation remains if the lock is held at the start. */
+function recheckLock(history: OperationHistory, violation: LazyViolation): LinearizabilityVerdict {
+  const keyCalls = getKeyCalls(history, violation)
+  const [first] = keyCalls as [HistoryCall]
+  const start = first.start - 2
+  const held: HistoryCall = { ...first, id: '', kind: 'acquire', output: null, outcome: 'ok', start, end: start + 1 }
+
+  const ifHeld = decideObjectLinearizability(history.model, history.initial, [held, ...keyCalls], { limit: LIMIT })
+  return failsNoLater(ifHeld, violation, history) ? violation : assumingStart('unlocked', violation, history)
+}
+
+function recheckQueue(history: OperationHistory, violation: LazyViolation): LinearizabilityVerdict {
+  const culprit = getKeyCalls(history, violation).find(({ id }) => id === violation.culprit)
+  // More initial elements cannot explain an empty queue.
+  const foundEmpty = culprit?.kind === 'dequeue' && culprit.output === null
+  return foundEmpty ? violation : assumingStart('empty', violation, history)
+}
+
+/** Checks whether the violation remains if the initial value is unknown, instead of `empty`. */
+function recheckWithAnyStart(
+  history: OperationHistory,
+  violation: LazyViolation,
+  empty: Value,
+): LinearizabilityVerdict {
+  const { model, calls, excerpt } = history
   // Under an unknown initial value a read of null matches anything, but here it means empty.
-  const explicit = keyCalls.map((call) =>
-    isReadCall(call) && call.output === null && model !== 'counter' ? { ...call, output: initial.value } : call,
-  )
-  const withAnyStart = check('any', explicit)
+  const readsEmpty = (call: HistoryCall) => isReadCall(call) && call.output === null && model !== 'counter'
+  const explicit = getKeyCalls(history, violation).map((call) => (readsEmpty(call) ? { ...call, output: empty } : call))
+  const withAnyStart = decideObjectLinearizability(model, 'any', explicit, { limit: LIMIT })
+
   if (excerpt && withAnyStart.holds === false) return withAnyStart
   if (excerpt && withAnyStart.holds)
     return {
@@ -173,5 +170,37 @@ function recheckCollection(
       ...(decideLinearizability({ model, calls, initial: 'any', faults: [] }).holds && { holdsIf: 'any' }),
     }
 
-  return isIndependent(withAnyStart) ? violation : assuming(model === 'counter' ? 'at 0' : 'empty')
+  if (failsNoLater(withAnyStart, violation, history)) return violation
+  return assumingStart(model === 'counter' ? 'at 0' : 'empty', violation, history)
+}
+
+const getKeyCalls = ({ calls }: OperationHistory, violation: LazyViolation): readonly HistoryCall[] =>
+  calls.filter(({ key }) => key === violation.key)
+
+/** Returns true if `other` is a violation too, by a response that is no later than the one in `violation`. */
+function failsNoLater(other: LinearizabilityVerdict, violation: LazyViolation, history: OperationHistory): boolean {
+  if (other.holds !== false) return false
+
+  const end = history.calls.find(({ id }) => id === violation.culprit)?.end ?? Infinity
+  return getKeyCalls(history, violation).some((call) => call.id === other.culprit && call.end <= end)
+}
+
+/** Qualifies a violation that depends on the object's initial `state`. */
+function assumingStart(
+  state: string,
+  violation: LazyViolation,
+  { model, excerpt }: OperationHistory,
+): LinearizabilityVerdict {
+  if (excerpt) return { holds: null, why: describeDependenceOnRest(violation) }
+
+  const object = violation.key || `the ${getTypeName(model)}`
+  return appendToViolationMessage(
+    violation,
+    `This assumes that ${object} started ${state}, which the file does not state.`,
+  )
+}
+
+function getTypeName(model: OperationHistory['model']): string {
+  if (model === 'kv') return 'string'
+  return isQueueModel(model) ? 'queue' : model
 }

@@ -25,39 +25,57 @@ const LIMIT = 20_000
  * Looks for a write that is recorded as failed but would explain the violation if it had taken effect. Recording a
  * timeout as a failure is a common mistake. Returns an explanation that says so, or undefined.
  */
-export function explainByMisrecordedFailure(
-  { model, initial, calls }: OperationHistory,
-  violation: LazyViolation,
-): string | undefined {
+export function explainByMisrecordedFailure(history: OperationHistory, violation: LazyViolation): string | undefined {
+  const { model, calls } = history
   const culprit = calls.find(({ id }) => id === violation.culprit)
   if (!culprit) return undefined
-  const earlier = calls.filter(
-    ({ key, start }) => start < culprit.end && (model === 'multi-register' || key === culprit.key),
-  )
-  const seen = new Set(getValuesRead(culprit).map((value) => toJsonWithEdn(value)))
-  const isRelevant = (call: HistoryCall): boolean => {
-    if (model === 'counter' || model === 'mutex' || call.kind === 'dequeue') return !isReadCall(call)
-    if (model === 'kv' && !isReadCall(call)) return String(culprit.output).includes(String(call.input))
-    return getValuesWritten(call).some((value) => seen.has(toJsonWithEdn(value)))
-  }
-  // The history truncated at the culprit's response.
-  const prefix = earlier.map((call) =>
-    call.outcome === 'ok' && call.end > culprit.end ? toPendingHistoryCall(call) : call,
-  )
+
+  const isOnSameObject = ({ key }: HistoryCall) => model === 'multi-register' || key === culprit.key
+  const earlier = calls.filter((call) => call.start < culprit.end && isOnSameObject(call))
+  const sources = findPossibleSources(earlier, culprit, model)
+
   // A compare-and-set fails in normal operation, so it is suspect only if nothing else writes the value.
-  const isOnlySource = !earlier.some((call) => call !== culprit && call.outcome !== 'failed' && isRelevant(call))
-  const suspect = earlier
-    .filter((call) => call.outcome === 'failed' && isRelevant(call) && (call.kind !== 'cas' || isOnlySource))
-    .slice(-MAX_SUSPECTS)
-    .findLast((failed) => {
-      const revised = prefix.map((call) => (call === failed ? toPendingHistoryCall(call) : call))
-      return decideObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
-    })
+  const isOnlySource = sources.every((call) => call === culprit || call.outcome === 'failed')
+  const suspects = sources.filter(({ kind, outcome }) => outcome === 'failed' && (kind !== 'cas' || isOnlySource))
+
+  const prefix = truncateAt(culprit, earlier)
+  const suspect = suspects.slice(-MAX_SUSPECTS).findLast((failed) => isLinearizableIfPending(failed, prefix, history))
   if (!suspect) return undefined
+
   const recorded = `${describeCallWithoutKey(suspect)} is recorded as failed ${describeCompletionTime(suspect)}`
   return isOnlySource
     ? `${describeCallResponse(culprit)}, but ${recorded}. ${FAIL_VS_INFO_ADVICE}`
     : `${violation.describe()} Note that ${recorded}. It would explain this response if it had taken effect. ${FAIL_VS_INFO_ADVICE}`
+}
+
+/** Returns the updates that can have produced what `culprit` observed. */
+function findPossibleSources(
+  calls: readonly HistoryCall[],
+  culprit: HistoryCall,
+  model: OperationHistory['model'],
+): readonly HistoryCall[] {
+  const updates = calls.filter((call) => !isReadCall(call))
+  if (model === 'counter' || model === 'mutex') return updates
+
+  const seen = new Set(getValuesRead(culprit).map((value) => toJsonWithEdn(value)))
+  return updates.filter((call) => {
+    if (call.kind === 'dequeue') return true
+    if (model === 'kv') return String(culprit.output).includes(String(call.input))
+    return getValuesWritten(call).some((value) => seen.has(toJsonWithEdn(value)))
+  })
+}
+
+/** Makes the calls that completed after `culprit` pending again. */
+const truncateAt = (culprit: HistoryCall, calls: readonly HistoryCall[]): readonly HistoryCall[] =>
+  calls.map((call) => (call.outcome === 'ok' && call.end > culprit.end ? toPendingHistoryCall(call) : call))
+
+function isLinearizableIfPending(
+  failed: HistoryCall,
+  calls: readonly HistoryCall[],
+  { model, initial }: OperationHistory,
+): boolean {
+  const revised = calls.map((call) => (call === failed ? toPendingHistoryCall(call) : call))
+  return decideObjectLinearizability(model, initial, revised, { limit: LIMIT }).holds === true
 }
 
 function getValuesRead(call: HistoryCall): readonly Value[] {
@@ -69,5 +87,5 @@ function getValuesRead(call: HistoryCall): readonly Value[] {
 function getValuesWritten(call: HistoryCall): readonly Value[] {
   if (call.kind === 'txn') return getMultiRegisterOps(call).flatMap((op) => (op.isRead ? [] : [[op.key, op.value]]))
   if (call.kind === 'cas') return [getCasArgs(call)[1]]
-  return isReadCall(call) ? [] : [call.input]
+  return [call.input]
 }

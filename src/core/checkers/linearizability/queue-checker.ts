@@ -57,16 +57,15 @@ function getSpans(calls: readonly HistoryCall[], until: number): readonly Interv
   return calls.map(({ start, end }) => [ranks.get(start) ?? 0, (end <= until ? ranks.get(end) : undefined) ?? Infinity])
 }
 
-const findEmptyDequeues = (
-  calls: readonly HistoryCall[],
-  spans: readonly Interval[],
-): readonly (readonly [number, Interval])[] =>
+type Dequeue = readonly [index: number, span: Interval]
+
+const findEmptyDequeues = (calls: readonly HistoryCall[], spans: readonly Interval[]): readonly Dequeue[] =>
   calls.flatMap(({ kind, output }, index) => {
     const span = spans[index]
     return kind === 'dequeue' && output === null && span && span[1] < Infinity ? [[index, span] as const] : []
   })
 
-/** Pairs each enqueue with its dequeue. Pending dequeues are assigned to the oldest remaining elements. */
+/** Pairs each enqueue with its dequeue. */
 function matchElements(
   calls: readonly HistoryCall[],
   spans: readonly Interval[],
@@ -76,41 +75,58 @@ function matchElements(
   const addElement = (name: string, enqueue: number, enqueueSpan: Interval) =>
     elements.set(name, { enqueue, dequeue: -1, isUnobserved: true, enqueueSpan, dequeueSpan: NEVER })
   initialItems.forEach((name, i, { length }) => addElement(name, -1, [i - length, i - length]))
-  const pending: number[] = []
+
+  const pending: Dequeue[] = []
   for (const [index, { kind, input }] of calls.entries()) {
     const span = spans[index] as Interval
     if (kind === 'enqueue') addElement(JSON.stringify(input), index, span)
-    else if (span[1] === Infinity) pending.push(index)
+    else if (span[1] === Infinity) pending.push([index, span])
   }
+
   for (const [index, { kind, output }] of calls.entries()) {
     const span = spans[index] as Interval
-    if (kind !== 'dequeue' || output === null || span[1] === Infinity) continue
+    const returnsElement = kind === 'dequeue' && output !== null && span[1] !== Infinity
+    if (!returnsElement) continue
+
     const name = JSON.stringify(output)
     const element = elements.get(name)
     if (!element) return { conflict: [index], isTentative: false }
+
     const { enqueue, dequeue } = element
-    if (dequeue >= 0 || span[1] < element.enqueueSpan[0])
+    const isDequeuedTwice = dequeue >= 0
+    const precedesEnqueue = span[1] < element.enqueueSpan[0]
+    if (isDequeuedTwice || precedesEnqueue)
       return { conflict: [enqueue, dequeue, index].filter((call) => call >= 0), isTentative: false }
     elements.set(name, { ...element, dequeue: index, isUnobserved: false, dequeueSpan: span })
   }
-  const waiting = [...elements.values()]
-    .filter(({ dequeue, enqueueSpan: [, to] }) => dequeue < 0 && to < Infinity)
-    .sort((a, b) => a.enqueueSpan[1] - b.enqueueSpan[1])
-  const dequeuers = new Map(waiting.map((element, i) => [element, pending[i] ?? -1]))
-  return [...elements.values()]
-    .filter((element) => element.dequeue >= 0 || dequeuers.has(element))
-    .map((element) => {
-      const dequeue = dequeuers.get(element) ?? element.dequeue
-      const out: Interval =
-        element.dequeue < 0 && dequeue >= 0 ? [spans[dequeue]?.[0] ?? 0, Infinity] : element.dequeueSpan
-      const [from, to] = element.enqueueSpan
-      return {
-        ...element,
-        dequeue,
-        enqueueSpan: [from, Math.min(to, out[1])],
-        dequeueSpan: [Math.max(from, out[0]), out[1]],
-      }
-    })
+
+  return assignPendingDequeues([...elements.values()], pending).map(narrowSpans)
+}
+
+/** Assigns pending dequeues to the oldest remaining elements. Omits an unobserved element whose enqueue is pending. */
+function assignPendingDequeues(elements: readonly Element[], pending: readonly Dequeue[]): readonly Element[] {
+  const certain = elements.filter(({ dequeue, enqueueSpan }) => dequeue >= 0 || enqueueSpan[1] < Infinity)
+  const remaining = certain.filter(({ dequeue }) => dequeue < 0).sort((a, b) => a.enqueueSpan[1] - b.enqueueSpan[1])
+  const assigned = new Map(remaining.map((element, i) => [element, pending[i]]))
+
+  return certain.map((element) => {
+    const found = assigned.get(element)
+    if (!found) return element
+
+    const [dequeue, dequeueSpan] = found
+    return { ...element, dequeue, dequeueSpan }
+  })
+}
+
+/** An element's enqueue takes effect before its dequeue, which narrows the spans of both. */
+function narrowSpans(element: Element): Element {
+  const [enqueueFrom, enqueueTo] = element.enqueueSpan
+  const [dequeueFrom, dequeueTo] = element.dequeueSpan
+  return {
+    ...element,
+    enqueueSpan: [enqueueFrom, Math.min(enqueueTo, dequeueTo)],
+    dequeueSpan: [Math.max(enqueueFrom, dequeueFrom), dequeueTo],
+  }
 }
 
 /**
@@ -119,59 +135,92 @@ function matchElements(
  */
 function linearize(
   elements: readonly Element[],
-  empties: readonly (readonly [index: number, span: Interval])[],
+  empties: readonly Dequeue[],
   isOrdered: boolean,
 ): readonly number[] | Violation {
-  const nonEmpty = getNonEmptySpans(elements)
-  const points: LinearizationPoint[] = []
-  let cursor = 0
-  for (const [index, [from, to]] of empties) {
-    while ((nonEmpty[cursor + 1]?.[0] ?? Infinity) <= from) cursor++
-    const [begin, end] = nonEmpty[cursor] ?? NEVER
-    const at = (begin <= from && end > from ? end : from) + 1
-    if (at > to) return { conflict: [index, ...findCoveringCalls(elements, [from, to])], isTentative: true }
-    points.push({ at, kind: 0, sequence: 0, index })
-  }
-  const positions = [...new Set(points.map(({ at }) => at))].sort((a, b) => a - b)
+  const emptyPoints = placeEmptyDequeues(empties, elements)
+  if ('conflict' in emptyPoints) return emptyPoints
+
+  const positions = [...new Set(emptyPoints.map(({ at }) => at))].sort((a, b) => a - b)
   const epochs = groupBy(elements, ({ enqueueSpan: [from], dequeueSpan: [since] }) =>
     since === Infinity ? positions.length : partitionPoint(positions, (moment) => moment < Math.max(from, since)),
   )
-  let sequence = 0
-  for (const [epoch, members] of epochs) {
-    const begin = positions[epoch - 1] ?? -Infinity
-    const end = positions[epoch] ?? Infinity
-    const within = ([from, to]: Interval): Interval => [Math.max(from, begin), Math.min(to, end)]
-    const clipped = members.map((element) => ({
-      ...element,
-      enqueueSpan: within(element.enqueueSpan),
-      dequeueSpan: element.dequeue < 0 ? NEVER : within(element.dequeueSpan),
-    }))
+
+  const points = [...emptyPoints]
+  for (const [index, members] of epochs) {
+    const epoch: Interval = [positions[index - 1] ?? -Infinity, positions[index] ?? Infinity]
+    const clipped = members.map((element) => clipElement(element, epoch))
     const ordered = isOrdered ? sortFifo(clipped) : clipped
     if ('conflict' in ordered) return ordered
-    let enqueueAt = begin
-    let dequeueAt = begin
-    for (const element of ordered) {
-      sequence++
-      enqueueAt = Math.max(isOrdered ? enqueueAt : begin, element.enqueueSpan[0])
-      // In an unordered queue, an unobserved element need only be gone by the end of the epoch.
-      dequeueAt =
-        element.isUnobserved && !isOrdered
-          ? end - 0.5
-          : Math.max(isOrdered ? dequeueAt : begin, element.dequeueSpan[0], enqueueAt)
-      if (element.enqueue >= 0) points.push({ at: enqueueAt, kind: 1, sequence, index: element.enqueue })
-      if (element.dequeue >= 0 && dequeueAt < Infinity)
-        points.push({ at: dequeueAt, kind: 2, sequence, index: element.dequeue })
-    }
+
+    for (const point of placeElements(ordered, epoch, isOrdered)) points.push(point)
   }
-  return points.sort((a, b) => a.at - b.at || a.kind - b.kind || a.sequence - b.sequence).map(({ index }) => index)
+
+  // The sort is stable, so elements at the same moment keep their order.
+  return points.sort((a, b) => a.at - b.at || a.kind - b.kind).map(({ index }) => index)
 }
 
 /** The moment at which a call takes effect. `kind` breaks ties: empty dequeue, then enqueue, then dequeue. */
 interface LinearizationPoint {
   readonly at: number
   readonly kind: 0 | 1 | 2
-  readonly sequence: number
   readonly index: number
+}
+
+/** Places each dequeue that found the queue empty at the first moment of its span when the queue can be empty. */
+function placeEmptyDequeues(
+  empties: readonly Dequeue[],
+  elements: readonly Element[],
+): readonly LinearizationPoint[] | Violation {
+  const nonEmpty = getNonEmptySpans(elements)
+  const points: LinearizationPoint[] = []
+  let cursor = 0
+  for (const [index, [from, to]] of empties) {
+    while ((nonEmpty[cursor + 1]?.[0] ?? Infinity) <= from) cursor++
+    const [begin, end] = nonEmpty[cursor] ?? NEVER
+    const startsNonEmpty = begin <= from && from < end
+
+    const at = (startsNonEmpty ? end : from) + 1
+    if (at > to) return { conflict: [index, ...findCoveringCalls(elements, [from, to])], isTentative: true }
+    points.push({ at, kind: 0, index })
+  }
+  return points
+}
+
+function clipElement(element: Element, epoch: Interval): Element {
+  const { dequeue, enqueueSpan, dequeueSpan } = element
+  return {
+    ...element,
+    enqueueSpan: intersect(enqueueSpan, epoch),
+    dequeueSpan: dequeue < 0 ? NEVER : intersect(dequeueSpan, epoch),
+  }
+}
+
+const intersect = (a: Interval, b: Interval): Interval => [Math.max(a[0], b[0]), Math.min(a[1], b[1])]
+
+/** Places the calls of an epoch's elements. In a FIFO queue, they must follow the order of `elements`. */
+function placeElements(
+  elements: readonly Element[],
+  [begin, end]: Interval,
+  isOrdered: boolean,
+): readonly LinearizationPoint[] {
+  const points: LinearizationPoint[] = []
+  let enqueueAt = begin
+  let dequeueAt = begin
+  for (const { enqueue, dequeue, isUnobserved, enqueueSpan, dequeueSpan } of elements) {
+    if (isOrdered) {
+      enqueueAt = Math.max(enqueueAt, enqueueSpan[0])
+      dequeueAt = Math.max(dequeueAt, dequeueSpan[0], enqueueAt)
+    } else {
+      enqueueAt = Math.max(begin, enqueueSpan[0])
+      // An unobserved element need only be gone by the end of the epoch.
+      dequeueAt = isUnobserved ? end - 0.5 : Math.max(dequeueSpan[0], enqueueAt)
+    }
+
+    if (enqueue >= 0) points.push({ at: enqueueAt, kind: 1, index: enqueue })
+    if (dequeue >= 0 && dequeueAt < Infinity) points.push({ at: dequeueAt, kind: 2, index: dequeue })
+  }
+  return points
 }
 
 function getNonEmptySpans(elements: readonly Element[]): readonly Interval[] {

@@ -22,23 +22,26 @@ export function explainCollectionViolation(context: NonLinearizableContext): str
   const repeated = prefix.model === 'set' ? findDuplicateElement(culprit.output) : undefined
   if (repeated !== undefined) return `a set cannot contain ${abbreviateValue(repeated)} more than once`
   if (!isReadCall(culprit) || prefix.initial === 'any') return null
+
   const seen = splitIntoPieces(prefix, culprit.output)
   if (seen === null) return explainUnwritten(full, culprit)
-  const duplicate = seen.find(
-    (piece, i) =>
-      countOf(seen, piece) > findWriters(prefix, piece).length &&
-      seen.indexOf(piece) !== i &&
-      !isInitial(prefix, piece),
-  )
-  if (duplicate !== undefined)
-    return `${abbreviateValue(duplicate)} was never ${pastVerb(prefix)} more than ${formatTimes(findWriters(prefix, duplicate).length)}`
+
   return (
+    explainExtraCopy(prefix, seen) ??
     explainOverwritten(context, seen) ??
     explainMissing(prefix, culprit, seen) ??
     explainMissingCopy(prefix, culprit, seen) ??
     explainReordered(prefix, seen) ??
     explainIncompatibleRead(context, seen)
   )
+}
+
+function explainExtraCopy(prefix: LinearizabilityProblem, seen: readonly Value[]): string | null {
+  const countWrites = (piece: Value) => findWriters(prefix, piece).length
+  const repeated = seen.filter((piece, i) => seen.indexOf(piece) !== i)
+  const extra = repeated.find((piece) => countOf(seen, piece) > countWrites(piece) && !isInitial(prefix, piece))
+  if (extra === undefined) return null
+  return `${abbreviateValue(extra)} was never ${pastVerb(prefix)} more than ${formatTimes(countWrites(extra))}`
 }
 
 function explainUnwritten(full: LinearizabilityProblem, culprit: HistoryCall): string {

@@ -39,31 +39,22 @@ function explainGeneric({ culprit, getCounterexample, getPositions }: NonLineari
   return `no order of this operation and ${all} explains every response and respects real-time order${tried}`
 }
 
-function explainMutexViolation({ prefix, culprit }: NonLinearizableContext): string | null {
-  const { calls } = prefix
+function explainMutexViolation({ prefix: { calls }, culprit }: NonLinearizableContext): string | null {
   if (isRejectedCasOrLockCall(culprit)) return null
-  if (culprit.kind === 'release') {
-    const isHeld = calls.some(
-      ({ kind, outcome, output }) => kind === 'acquire' && (outcome !== 'ok' || output !== false),
-    )
-    return isHeld ? null : 'no client had ever acquired the lock'
-  }
-  const holder = calls.findLast(
-    (call) =>
-      call !== culprit &&
-      call.kind === 'acquire' &&
-      call.outcome === 'ok' &&
-      !isRejectedCasOrLockCall(call) &&
-      !calls.some(
-        (other) =>
-          other.kind === 'release' &&
-          getClientSessionId(other) === getClientSessionId(call) &&
-          other.start > call.start,
-      ),
-  )
+
+  const acquires = calls.filter((call) => call.kind === 'acquire' && !isRejectedCasOrLockCall(call))
+  if (culprit.kind === 'release') return acquires.length === 0 ? 'no client had ever acquired the lock' : null
+
+  const holder = acquires.findLast((call) => call !== culprit && call.outcome === 'ok' && !isReleased(call, calls))
   if (holder === undefined) return null
   return `${formatCallClient(holder)} had acquired the lock ${describeCompletionTime(holder)} and had not called release yet`
 }
+
+const isReleased = (acquire: HistoryCall, calls: readonly HistoryCall[]): boolean =>
+  calls.some(
+    (call) =>
+      call.kind === 'release' && call.start > acquire.start && getClientSessionId(call) === getClientSessionId(acquire),
+  )
 
 function explainCounterViolation({ prefix, culprit }: NonLinearizableContext): string | null {
   if (!isReadCall(culprit) || prefix.initial === 'any') return null

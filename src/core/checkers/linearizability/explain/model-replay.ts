@@ -65,50 +65,72 @@ export function applyCallToState(model: LinearizabilityProblem['model'], state: 
 
 /** Explains why `call` is illegal in `state`, such as `x is 2 at that point, not 1`. Returns null if it may be legal. */
 export function explainIllegalCall(problem: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
-  const { model } = problem
-  const object = call.key === '' ? 'it' : call.key
   switch (call.kind) {
     case 'read':
-      return !doesReadRevealState(problem, call.output) || matchesState(model, state, call.output)
-        ? null
-        : `${object} is ${formatDifferingValues(state, call.output).join(' at that point, not ')}`
-    case 'cas': {
-      const [expected] = getCasArgs(call)
-      const matches = matchesState(model, state, expected)
-      if (matches === !isRejectedCasOrLockCall(call)) return null
-      return `${object} is ${abbreviateValue(state)} at that point${matches ? ', so it would have matched' : `, not ${abbreviateValue(expected)}`}`
-    }
+      return explainIllegalRead(problem, state, call)
+    case 'cas':
+      return explainIllegalCas(problem, state, call)
     case 'acquire':
-    case 'release': {
-      const needsHeld = (call.kind === 'release') !== isRejectedCasOrLockCall(call)
-      return (state === true) === needsHeld ? null : `the lock is ${state === true ? 'held' : 'free'} at that point`
-    }
-    case 'dequeue': {
-      const contents = valueAsList(state)
-      if (call.outcome !== 'ok') return null
-      if (call.output === null)
-        return contents.length === 0 ? null : `${object} contains ${abbreviateValue(contents)} at that point`
-      const index = contents.findIndex((item) => matchesState('register', item, call.output))
-      if (index === 0 || (index > 0 && model === 'unordered-queue')) return null
-      return contents.length === 0
-        ? `${object} is empty at that point`
-        : `${object} contains ${abbreviateValue(contents)} at that point${index < 0 ? '' : `, and ${abbreviateValue(contents[0] ?? null)} comes first`}`
-    }
-    case 'txn': {
-      const contents = new Map(pairsToMap(state))
-      const mismatches: string[] = []
-      for (const { isRead: reads, key, value } of getMultiRegisterOps(call)) {
-        if (!reads) contents.set(key, value)
-        else if (doesReadRevealState(problem, value, key) && !matchesState(model, contents.get(key) ?? null, value))
-          mismatches.push(
-            `${key} is ${abbreviateValue(contents.get(key) ?? null)} at that point, not ${abbreviateValue(value)}`,
-          )
-      }
-      return mismatches.length === 0 ? null : joinWithAnd(mismatches)
-    }
+    case 'release':
+      return explainIllegalLockCall(state, call)
+    case 'dequeue':
+      return explainIllegalDequeue(problem, state, call)
+    case 'txn':
+      return explainIllegalTxn(problem, state, call)
     default:
       return null
   }
+}
+
+const getObjectName = ({ key }: HistoryCall): string => (key === '' ? 'it' : key)
+
+function explainIllegalRead(problem: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
+  if (!doesReadRevealState(problem, call.output) || matchesState(problem.model, state, call.output)) return null
+
+  const [actual, returned] = formatDifferingValues(state, call.output)
+  return `${getObjectName(call)} is ${actual} at that point, not ${returned}`
+}
+
+function explainIllegalCas({ model }: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
+  const [expected] = getCasArgs(call)
+  const matches = matchesState(model, state, expected)
+  const hasSucceeded = !isRejectedCasOrLockCall(call)
+  if (matches === hasSucceeded) return null
+
+  const fact = `${getObjectName(call)} is ${abbreviateValue(state)} at that point`
+  return matches ? `${fact}, so it would have matched` : `${fact}, not ${abbreviateValue(expected)}`
+}
+
+function explainIllegalLockCall(state: Value, call: HistoryCall): string | null {
+  const isHeld = state === true
+  const needsHeld = isRejectedCasOrLockCall(call) ? call.kind === 'acquire' : call.kind === 'release'
+  return isHeld === needsHeld ? null : `the lock is ${isHeld ? 'held' : 'free'} at that point`
+}
+
+function explainIllegalDequeue({ model }: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
+  if (call.outcome !== 'ok') return null
+
+  const contents = valueAsList(state)
+  const foundEmpty = call.output === null
+  if (contents.length === 0) return foundEmpty ? null : `${getObjectName(call)} is empty at that point`
+
+  const fact = `${getObjectName(call)} contains ${abbreviateValue(contents)} at that point`
+  const index = contents.findIndex((item) => matchesState('register', item, call.output))
+  if (foundEmpty || index < 0) return fact
+  if (index === 0 || model === 'unordered-queue') return null
+  return `${fact}, and ${abbreviateValue(contents[0] ?? null)} comes first`
+}
+
+function explainIllegalTxn(problem: LinearizabilityProblem, state: Value, call: HistoryCall): string | null {
+  const contents = new Map(pairsToMap(state))
+  const mismatches: string[] = []
+  for (const { isRead, key, value } of getMultiRegisterOps(call)) {
+    const actual = contents.get(key) ?? null
+    if (!isRead) contents.set(key, value)
+    else if (doesReadRevealState(problem, value, key) && !matchesState(problem.model, actual, value))
+      mismatches.push(`${key} is ${abbreviateValue(actual)} at that point, not ${abbreviateValue(value)}`)
+  }
+  return mismatches.length === 0 ? null : joinWithAnd(mismatches)
 }
 
 /** Returns true if a read may return `output` in `state`. A read of a list may return only its last element. */

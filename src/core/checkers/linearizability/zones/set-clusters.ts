@@ -18,56 +18,33 @@ export function buildSetClusters(
 ): ClusterAssignment | NonLinearizableCalls {
   const values = new ValueInterner()
   const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
-  const sets = new Map<number, ReadonlySet<number>>()
   const clusters = new Int32Array(calls.length).fill(OMITTABLE_CLUSTER)
-  for (const [read, { kind, output, end }] of calls.entries()) {
-    if (kind !== 'read' || end > until) continue
-    if (output === null && initial === 'any') clusters[read] = ANY_VALUE_CLUSTER
-    else sets.set(read, toIds(output, values))
-  }
-  const reads = [...sets.keys()].sort((a, b) => sizeOf(sets, a) - sizeOf(sets, b))
-  const initialIds =
-    initial !== 'any' ? toIds(initial.value, values) : reads[0] === undefined ? [] : (sets.get(reads[0]) ?? [])
 
+  const reads: SetRead[] = []
+  for (const [call, { kind, output, end }] of calls.entries()) {
+    if (kind !== 'read' || end > until) continue
+    if (output === null && initial === 'any') clusters[call] = ANY_VALUE_CLUSTER
+    else reads.push({ call, ids: toIds(output, values), length: valueAsList(output).length })
+  }
+  reads.sort((a, b) => a.ids.size - b.ids.size)
+
+  const initialIds = initial === 'any' ? (reads[0]?.ids ?? new Set<number>()) : toIds(initial.value, values)
+  const elementOf = (add: number): number => values.idOf((calls[add] as HistoryCall).input)
   const addIndexes = calls.flatMap(({ kind, start }, call) => (kind !== 'add' || start > until ? [] : [call]))
-  const adds = groupBy(addIndexes, (call) => values.idOf((calls[call] as HistoryCall).input))
+  const adds = groupBy(addIndexes, elementOf)
+
+  const levels = findLevels(reads, initialIds, adds)
+  if ('conflict' in levels) return toNonLinearizableCalls(levels.conflict, calls)
 
   const ranks = new Int32Array(calls.length)
-  const levels = new Map([...initialIds].map((id) => [id, 0]))
-  const conflict = (...indexes: readonly number[]): NonLinearizableCalls => ({
-    calls: indexes.toSorted((a, b) => a - b),
-    knownAt: Math.max(...indexes.map((call) => calls[call]?.end ?? 0)),
-  })
-  let level = 0
-  let previous: number | null = null
-  for (const read of reads) {
-    const set = sets.get(read) as ReadonlySet<number>
-    if (set.size < valueAsList(calls[read]?.output ?? null).length) return conflict(read)
-    if (previous === null && [...initialIds].some((id) => !set.has(id))) return conflict(read)
-    if (previous !== null && [...(sets.get(previous) as ReadonlySet<number>)].some((id) => !set.has(id)))
-      return conflict(previous, read)
-    if (previous === null || set.size > sizeOf(sets, previous)) level++
-    for (const id of set) {
-      if (levels.has(id)) continue
-      if (!adds.has(id)) return conflict(read)
-      levels.set(id, level)
-    }
+  for (const [read, level] of levels.byRead) {
     clusters[read] = 0
     ranks[read] = 2 * level + 1
-    previous = read
   }
 
   const isRedundant = new Uint8Array(calls.length)
-  for (const [id, duplicates] of adds) {
-    const firstLevel = levels.get(id)
-    for (const [i, call] of duplicates.entries()) {
-      const isNeeded = i === 0 && firstLevel !== undefined && firstLevel > 0
-      if (!isNeeded && ends[call] === Infinity) continue
-      clusters[call] = 0
-      ranks[call] = 2 * (firstLevel ?? level + 1)
-      isRedundant[call] = Number(!isNeeded)
-    }
-  }
+  assignAdds(adds, levels, { ends, clusters, ranks, isRedundant })
+
   return {
     starts: Float64Array.from(calls, ({ start }) => start),
     ends,
@@ -78,12 +55,86 @@ export function buildSetClusters(
     isRedundant,
     // The order is proved by a read that does not yet contain the element added at rank `higher`.
     witnessRanks: (lower, higher) => [lower, higher],
-    supportingCalls: (call) =>
-      isReadCall(calls[call] as HistoryCall) ? [] : (adds.get(values.idOf((calls[call] as HistoryCall).input)) ?? []),
+    supportingCalls: (call) => (isReadCall(calls[call] as HistoryCall) ? [] : (adds.get(elementOf(call)) ?? [])),
   }
 }
+
+interface SetRead {
+  readonly call: number
+  readonly ids: ReadonlySet<number>
+  /** The number of returned elements, including duplicates. */
+  readonly length: number
+}
+
+/** Level j is the j-th smallest set that was read. An element has the level of its first set, or 0 if it is initial. */
+interface Levels {
+  readonly byRead: ReadonlyMap<number, number>
+  readonly byElement: ReadonlyMap<number, number>
+  readonly highest: number
+}
+
+/** Returns the levels of `reads`, which must be sorted by size, or the reads that contradict a growing set. */
+function findLevels(
+  reads: readonly SetRead[],
+  initialIds: ReadonlySet<number>,
+  adds: ReadonlyMap<number, unknown>,
+): Levels | { readonly conflict: readonly number[] } {
+  const byRead = new Map<number, number>()
+  const byElement = new Map([...initialIds].map((id) => [id, 0]))
+  let level = 0
+  let previous: SetRead | undefined
+  for (const read of reads) {
+    const { call, ids, length } = read
+    const hasDuplicates = ids.size < length
+    if (hasDuplicates) return { conflict: [call] }
+    if (!previous && !isSubset(initialIds, ids)) return { conflict: [call] }
+    if (previous && !isSubset(previous.ids, ids)) return { conflict: [previous.call, call] }
+
+    if (!previous || ids.size > previous.ids.size) level++
+    for (const id of ids) {
+      if (byElement.has(id)) continue
+      if (!adds.has(id)) return { conflict: [call] }
+      byElement.set(id, level)
+    }
+
+    byRead.set(call, level)
+    previous = read
+  }
+  return { byRead, byElement, highest: level }
+}
+
+/** Ranks each add before the first reads that contain its element. Omits the pending adds that no read needs. */
+function assignAdds(
+  adds: ReadonlyMap<number, readonly number[]>,
+  { byElement, highest }: Levels,
+  {
+    ends,
+    clusters,
+    ranks,
+    isRedundant,
+  }: Required<Pick<ClusterAssignment, 'ends' | 'clusters' | 'ranks' | 'isRedundant'>>,
+): void {
+  for (const [id, duplicates] of adds) {
+    const level = byElement.get(id)
+    const isNewInRead = level !== undefined && level > 0
+    for (const [i, call] of duplicates.entries()) {
+      const isNeeded = isNewInRead && i === 0
+      if (!isNeeded && ends[call] === Infinity) continue
+
+      clusters[call] = 0
+      ranks[call] = 2 * (level ?? highest + 1)
+      isRedundant[call] = Number(!isNeeded)
+    }
+  }
+}
+
+const toNonLinearizableCalls = (reads: readonly number[], calls: readonly HistoryCall[]): NonLinearizableCalls => ({
+  calls: reads.toSorted((a, b) => a - b),
+  knownAt: Math.max(...reads.map((read) => calls[read]?.end ?? 0)),
+})
 
 const toIds = (value: Value, values: ValueInterner): ReadonlySet<number> =>
   new Set(valueAsList(value).map((element) => values.idOf(element)))
 
-const sizeOf = (sets: ReadonlyMap<number, ReadonlySet<number>>, read: number): number => sets.get(read)?.size ?? 0
+const isSubset = (part: ReadonlySet<number>, whole: ReadonlySet<number>): boolean =>
+  [...part].every((id) => whole.has(id))

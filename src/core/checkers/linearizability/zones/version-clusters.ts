@@ -16,6 +16,21 @@ import {
 } from './version-tree.ts'
 import type { VersionsByRead } from './version-tree.ts'
 
+/** A `ClusterAssignment` under construction, for the history up to the position `until`. */
+interface Grouping extends VersionsByRead, Pick<ClusterAssignment, 'starts' | 'ends' | 'clusters' | 'ranks'> {
+  readonly calls: readonly HistoryCall[]
+  readonly until: number
+  /** For each cluster, the read that saw the most appends, or `NO_READ`. It determines the order of those appends. */
+  readonly longestReads: Int32Array
+  /** For each version, 1 if it is a prefix of its cluster's longest read. */
+  readonly isOrdered: Uint8Array
+}
+
+const NO_READ = -1
+
+/** Reads whose results no order of the updates can explain. */
+type ConflictingReads = readonly number[]
+
 /**
  * Groups each write with the reads and appends that build on it (a "cluster"), or returns a conflict. Requires a
  * register, string or list whose written values are unique.
@@ -24,101 +39,152 @@ import type { VersionsByRead } from './version-tree.ts'
  */
 export function buildVersionClusters(
   calls: readonly HistoryCall[],
-  decoded: VersionsByRead,
+  { versions, readVersions }: VersionsByRead,
   until: number,
 ): ClusterAssignment | NonLinearizableCalls {
-  const { versions, readVersions } = decoded
-  const starts = Float64Array.from(calls, ({ start }) => start)
-  const ends = Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end))
-  const hasStarted = (call: number): boolean => call === NO_WRITER_CALL || (starts[call] as number) <= until
-  const isObservedRead = (call: number): boolean =>
-    isReadCall(calls[call] as HistoryCall) && ends[call] !== Infinity && readVersions[call] !== ANY_VALUE_READ_VERSION
-  const getWriters = (version: number): readonly number[] => {
-    const writers: number[] = []
-    for (let ancestor = version; ancestor >= 0; ancestor = versions.parent[ancestor] as number)
-      writers.push(versions.writer[ancestor] as number)
-    return writers.filter((writer) => writer !== NO_WRITER_CALL && hasStarted(writer))
-  }
-  const conflictOf = (...reads: readonly number[]): NonLinearizableCalls => ({
-    calls: [...new Set(reads.flatMap((read) => [read, ...getWriters(readVersions[read] as number)]))].sort(
-      (a, b) => a - b,
-    ),
-    knownAt: Math.max(...reads.map((read) => ends[read] as number)),
-  })
-
-  // The longest read in each cluster determines the order of its appends.
-  const longest = new Int32Array(calls.length + 1).fill(-1)
-  for (let read = 0; read < calls.length; read++) {
-    const version = readVersions[read] as number
-    if (!isObservedRead(read) || version <= LAST_ELEMENT_READ_VERSION_BASE) continue
-    if (version === IMPOSSIBLE_READ_VERSION) return conflictOf(read)
-    const cluster = versions.cluster[version] as number
-    const best = longest[cluster] as number
-    if (best === -1 || (versions.depth[version] as number) > (versions.depth[readVersions[best] as number] as number)) {
-      longest[cluster] = read
-    }
+  const grouping: Grouping = {
+    calls,
+    versions,
+    readVersions,
+    until,
+    starts: Float64Array.from(calls, ({ start }) => start),
+    ends: Float64Array.from(calls, ({ end }) => (end > until ? Infinity : end)),
+    clusters: new Int32Array(calls.length).fill(OMITTABLE_CLUSTER),
+    ranks: new Int32Array(calls.length),
+    longestReads: new Int32Array(calls.length + 1).fill(NO_READ),
+    isOrdered: new Uint8Array(versions.writer.length),
   }
 
-  const clusters = new Int32Array(calls.length).fill(OMITTABLE_CLUSTER)
-  const ranks = new Int32Array(calls.length)
-  const isOrdered = new Uint8Array(versions.writer.length)
-  for (const read of longest) {
-    for (let version = read === -1 ? -1 : (readVersions[read] as number); version !== -1;) {
-      const writer = versions.writer[version] as number
-      if (writer !== NO_WRITER_CALL) {
-        const other = clusters[writer] as number
-        if (other !== OMITTABLE_CLUSTER) return conflictOf(read, longest[other] as number)
-        clusters[writer] = versions.cluster[version] as number
-        ranks[writer] = 2 * (versions.depth[version] as number)
-      }
-      isOrdered[version] = 1
-      version = versions.parent[version] as number
-    }
-  }
+  const conflict = findLongestReads(grouping) ?? assignObservedUpdates(grouping) ?? assignOtherCalls(grouping)
+  if (conflict) return toNonLinearizableCalls(conflict, grouping)
 
-  for (let call = 0; call < calls.length && hasStarted(call); call++) {
-    const version = readVersions[call] as number
-    if (!isReadCall(calls[call] as HistoryCall)) {
-      if (clusters[call] === OMITTABLE_CLUSTER && ends[call] !== Infinity) clusters[call] = call + 1
-    } else if (version === ANY_VALUE_READ_VERSION && ends[call] !== Infinity) {
-      clusters[call] = ANY_VALUE_CLUSTER
-    } else if (isObservedRead(call)) {
-      if (version <= LAST_ELEMENT_READ_VERSION_BASE) {
-        const writer = LAST_ELEMENT_READ_VERSION_BASE - version
-        if (clusters[writer] === OMITTABLE_CLUSTER) clusters[writer] = writer + 1
-        clusters[call] = clusters[writer] as number
-        ranks[call] = (ranks[writer] as number) + 1
-      } else {
-        const cluster = versions.cluster[version] as number
-        if (isOrdered[version] === 0) return conflictOf(call, longest[cluster] as number)
-        clusters[call] = cluster
-        ranks[call] = 2 * (versions.depth[version] as number) + 1
-      }
-    }
-  }
-
+  const { starts, ends, clusters, ranks } = grouping
   return {
     starts,
     ends,
     clusters,
     clusterCount: calls.length + 1,
     ranks,
-    kinds: Uint8Array.from(calls, (call, i) =>
-      !isReadCall(call)
-        ? CALL_KIND_UPDATE
-        : (readVersions[i] as number) <= LAST_ELEMENT_READ_VERSION_BASE
-          ? CALL_KIND_READ_LAST
-          : CALL_KIND_READ_ALL,
-    ),
+    kinds: Uint8Array.from(calls, (call, i) => getCallKind(call, readVersions[i] as number)),
     // Only a read that contains both updates proves their order.
     witnessRanks: (_, higher) => [higher, Infinity],
-    supportingCalls(call) {
-      const found: number[] = []
-      for (const [other, cluster] of clusters.entries()) {
-        const isBefore = cluster === clusters[call] && (ranks[other] as number) <= (ranks[call] as number)
-        if (isBefore && !isReadCall(calls[other] as HistoryCall)) found.push(other)
-      }
-      return found
-    },
+    supportingCalls: (call) => findEarlierUpdates(call, grouping),
   }
+}
+
+function findLongestReads({
+  calls,
+  ends,
+  versions,
+  readVersions,
+  longestReads,
+}: Grouping): ConflictingReads | undefined {
+  const depthOf = (read: number) => versions.depth[readVersions[read] as number] as number
+  for (let read = 0; read < calls.length; read++) {
+    if (!isReadCall(calls[read] as HistoryCall) || ends[read] === Infinity) continue
+
+    const version = readVersions[read] as number
+    if (version === IMPOSSIBLE_READ_VERSION) return [read]
+    if (version === ANY_VALUE_READ_VERSION || isLastElement(version)) continue
+
+    const cluster = versions.cluster[version] as number
+    const longest = longestReads[cluster] as number
+    if (longest === NO_READ || depthOf(read) > depthOf(longest)) longestReads[cluster] = read
+  }
+  return undefined
+}
+
+/** Assigns the updates that the longest reads saw. No update can be seen twice. */
+function assignObservedUpdates(grouping: Grouping): ConflictingReads | undefined {
+  const { versions, readVersions, longestReads, clusters, ranks, isOrdered } = grouping
+  for (const read of longestReads) {
+    if (read === NO_READ) continue
+
+    for (let version = readVersions[read] as number; version >= 0; version = versions.parent[version] as number) {
+      isOrdered[version] = 1
+      const writer = versions.writer[version] as number
+      if (writer === NO_WRITER_CALL) continue
+
+      const assigned = clusters[writer] as number
+      if (assigned !== OMITTABLE_CLUSTER) return [read, longestReads[assigned] as number]
+
+      clusters[writer] = versions.cluster[version] as number
+      ranks[writer] = 2 * (versions.depth[version] as number)
+    }
+  }
+  return undefined
+}
+
+/** Assigns the completed reads, and the completed updates that none of the longest reads saw. */
+function assignOtherCalls(grouping: Grouping): ConflictingReads | undefined {
+  const { calls, until, starts, ends, clusters } = grouping
+  for (let call = 0; call < calls.length && (starts[call] as number) <= until; call++) {
+    if (ends[call] === Infinity) continue
+
+    if (isReadCall(calls[call] as HistoryCall)) {
+      const conflict = assignRead(call, grouping)
+      if (conflict) return conflict
+    } else if (clusters[call] === OMITTABLE_CLUSTER) {
+      clusters[call] = call + 1
+    }
+  }
+  return undefined
+}
+
+function assignRead(read: number, grouping: Grouping): ConflictingReads | undefined {
+  const { versions, readVersions, longestReads, clusters, ranks, isOrdered } = grouping
+  const version = readVersions[read] as number
+  if (version === ANY_VALUE_READ_VERSION) {
+    clusters[read] = ANY_VALUE_CLUSTER
+    return undefined
+  }
+
+  if (isLastElement(version)) {
+    const writer = LAST_ELEMENT_READ_VERSION_BASE - version
+    if (clusters[writer] === OMITTABLE_CLUSTER) clusters[writer] = writer + 1
+    clusters[read] = clusters[writer] as number
+    ranks[read] = (ranks[writer] as number) + 1
+    return undefined
+  }
+
+  const cluster = versions.cluster[version] as number
+  if (isOrdered[version] === 0) return [read, longestReads[cluster] as number]
+
+  clusters[read] = cluster
+  ranks[read] = 2 * (versions.depth[version] as number) + 1
+  return undefined
+}
+
+/** Adds the updates that the conflicting reads saw. */
+function toNonLinearizableCalls(reads: ConflictingReads, grouping: Grouping): NonLinearizableCalls {
+  const { versions, readVersions, until, starts, ends } = grouping
+  const involved = new Set(reads)
+  for (const read of reads) {
+    for (let version = readVersions[read] as number; version >= 0; version = versions.parent[version] as number) {
+      const writer = versions.writer[version] as number
+      if (writer !== NO_WRITER_CALL && (starts[writer] as number) <= until) involved.add(writer)
+    }
+  }
+
+  return {
+    calls: [...involved].sort((a, b) => a - b),
+    knownAt: Math.max(...reads.map((read) => ends[read] as number)),
+  }
+}
+
+/** Returns the updates in the cluster of `call`, up to its rank. */
+function findEarlierUpdates(call: number, { calls, clusters, ranks }: Grouping): readonly number[] {
+  const found: number[] = []
+  for (const [other, cluster] of clusters.entries()) {
+    const isBefore = cluster === clusters[call] && (ranks[other] as number) <= (ranks[call] as number)
+    if (isBefore && !isReadCall(calls[other] as HistoryCall)) found.push(other)
+  }
+  return found
+}
+
+const isLastElement = (readVersion: number): boolean => readVersion <= LAST_ELEMENT_READ_VERSION_BASE
+
+function getCallKind(call: HistoryCall, readVersion: number): number {
+  if (!isReadCall(call)) return CALL_KIND_UPDATE
+  return isLastElement(readVersion) ? CALL_KIND_READ_LAST : CALL_KIND_READ_ALL
 }
