@@ -8,7 +8,7 @@ import {
   type StoredWritesChangeStep,
   type StoredWritesHistory,
 } from '../reducers/stored-writes.ts'
-import { findDivergedWrites, type DurabilityByWrite } from './write-durability.ts'
+import { findDivergedWrites, type DurabilityByWrite, type WriteDurability } from './write-durability.ts'
 import { isWriteAckedAfterTimeout, createOpKindLookup } from '../operation-predicates.ts'
 import { whyNotQuiescent, omitStalledOperations } from '../applicability/quiescence.ts'
 import { formatMicrosAsMs, describeWriteLossEvents, describeOperationRecord } from '../verdict-text.ts'
@@ -25,38 +25,65 @@ export function createAckedWritesChecker(
       const durability = durabilityOf(input)
       const lost = input.operations.filter(({ op }) => durability.get(op.id)?.status === 'lost')
       if (lost.length > 0) return lostFinding(input, lost, durability, input.stateOf(changeReducer))
-      const acked = [...durability.values()].filter(({ status }) => status !== 'none').length
+
       const diverged = findDivergedWrites(durability)
-      if (diverged.length > 0) return atRiskFinding(diverged, acked, durability)
-      const opsWithStatus = (status: DurabilityStatus) =>
-        [...durability].flatMap(([op, write]) => (getDurabilityStatus(write) === status ? [op] : []))
-      const outOfReach = opsWithStatus('outOfReach')
-      if (input.endsAt === Infinity) return endlessRunFinding(outOfReach)
-      const whyPending =
-        input.at < input.endsAt
-          ? `This guarantee can still be violated until the run ends at ${formatMicrosAsMs(input.endsAt)}.`
-          : whyNotQuiescent(omitStalledOperations(input), input.stateOf(changeReducer))
-      if (whyPending !== undefined) return { holds: null, why: whyPending }
-      const undecided = [...durability].flatMap(([op, { isUndecided }]) => (isUndecided ? [op] : []))
-      if (undecided.length > 0) {
-        const why = `Some replicas are missing ${countWithNoun(undecided.length, 'acknowledged write')}, and recovery would take too long to simulate. Heal the network and restart all servers to find out whether a write is ${labels.lost}.`
-        return { holds: null, why, evidence: { operations: undecided } }
+      if (diverged.length > 0) return atRiskFinding(diverged, durability)
+
+      if (input.endsAt === Infinity) return endlessRunFinding(listWithStatus(durability, 'outOfReach'))
+      if (input.at < input.endsAt) {
+        const why = `This guarantee can still be violated until the run ends at ${formatMicrosAsMs(input.endsAt)}.`
+        return { holds: null, why }
       }
-      const singleCopy = opsWithStatus('atRisk')
-      const replaced = [...durability.values()].filter(({ status, copies }) => status === 'overwritten' && copies === 0)
-      const why = [
-        `No acknowledged write is ${labels.lost} (${acked} checked${replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''}).`,
-        outOfReach.length > 0 &&
-          `${countWithNoun(outOfReach.length, 'write')} ${isOrAre(outOfReach)} ${labels.outOfReach} until the servers that store ${itOrThem(outOfReach)} are running again.`,
-        singleCopy.length > 0 &&
-          `${countWithNoun(singleCopy.length, 'write')} ${isOrAre(singleCopy)} ${labels.atRisk}: ${singleCopy.length === 1 ? 'it' : 'each'} is stored on only one running server.`,
-      ]
-      const open = [...outOfReach, ...singleCopy]
-      const evidence = open.length > 0 ? { operations: open } : {}
-      const message = why.filter((sentence) => sentence !== false).join(' ') + describeLateAcks(input, durability)
-      return { holds: true, at: input.endsAt, why: message, evidence }
+
+      const whyUnsettled = whyNotQuiescent(omitStalledOperations(input), input.stateOf(changeReducer))
+      if (whyUnsettled !== undefined) return { holds: null, why: whyUnsettled }
+
+      const undecided = listWrites(durability, ({ isUndecided }) => isUndecided === true)
+      if (undecided.length > 0) return undecidedFinding(undecided)
+
+      return noLossFinding(input, durability)
     },
   }
+}
+
+const listWrites = (durability: DurabilityByWrite, matches: (write: WriteDurability) => boolean): readonly string[] =>
+  [...durability].filter(([, write]) => matches(write)).map(([op]) => op)
+
+const listWithStatus = (durability: DurabilityByWrite, status: DurabilityStatus): readonly string[] =>
+  listWrites(durability, (write) => getDurabilityStatus(write) === status)
+
+const countAcked = (durability: DurabilityByWrite): number =>
+  listWrites(durability, ({ status }) => status !== 'none').length
+
+function noLossFinding(input: CheckerInput, durability: DurabilityByWrite): CheckerFinding {
+  const replaced = listWrites(durability, ({ status, copies }) => status === 'overwritten' && copies === 0)
+  const replacedNote = replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''
+  const sentences = [`No acknowledged write is ${labels.lost} (${countAcked(durability)} checked${replacedNote}).`]
+
+  const outOfReach = listWithStatus(durability, 'outOfReach')
+  if (outOfReach.length > 0) {
+    const until = `until the servers that store ${itOrThem(outOfReach)} are running again`
+    sentences.push(`${countWithNoun(outOfReach.length, 'write')} ${isOrAre(outOfReach)} ${labels.outOfReach} ${until}.`)
+  }
+
+  const singleCopy = listWithStatus(durability, 'atRisk')
+  if (singleCopy.length > 0) {
+    const reason = `${singleCopy.length === 1 ? 'it' : 'each'} is stored on only one running server`
+    sentences.push(`${countWithNoun(singleCopy.length, 'write')} ${isOrAre(singleCopy)} ${labels.atRisk}: ${reason}.`)
+  }
+
+  const operations = [...outOfReach, ...singleCopy]
+  return {
+    holds: true,
+    at: input.endsAt,
+    why: sentences.join(' ') + describeLateAcks(input, durability),
+    evidence: operations.length > 0 ? { operations } : {},
+  }
+}
+
+function undecidedFinding(writes: readonly string[]): CheckerFinding {
+  const why = `Some replicas are missing ${countWithNoun(writes.length, 'acknowledged write')}, and recovery would take too long to simulate. Heal the network and restart all servers to find out whether a write is ${labels.lost}.`
+  return { holds: null, why, evidence: { operations: writes } }
 }
 
 /** A run without an end simulates no recovery, so it is not known whether an unavailable write comes back. */
@@ -68,20 +95,25 @@ function endlessRunFinding(unavailable: readonly string[]): CheckerFinding {
   return { holds: null, why, evidence: { operations: unavailable } }
 }
 
-function atRiskFinding(writes: readonly string[], acked: number, durability: DurabilityByWrite): CheckerFinding {
-  const threats = new Set(writes.map((op) => durability.get(op)?.threat))
-  const these = writes.length === 1 ? 'this write' : 'these writes'
-  const reason = threats.has('splitBrain')
-    ? `The servers have split into separate clusters, and not every cluster has ${itOrThem(writes)}.`
-    : threats.has('readRepair')
-      ? `The replicas have diverged, and read repair can replace ${these} with an older value that has a higher version number.`
-      : `The replicas have diverged, and ${these} will be lost once the network is restored and all servers are running.`
+function atRiskFinding(writes: readonly string[], durability: DurabilityByWrite): CheckerFinding {
+  const subject = `${writes.length} of ${countWithNoun(countAcked(durability), 'acknowledged write')}`
   return {
     holds: null,
     isAtRisk: true,
-    why: `${writes.length} of ${countWithNoun(acked, 'acknowledged write')} ${isOrAre(writes)} ${labels.atRisk}. ${reason}`,
+    why: `${subject} ${isOrAre(writes)} ${labels.atRisk}. ${describeThreat(writes, durability)}`,
     evidence: { operations: writes },
   }
+}
+
+function describeThreat(writes: readonly string[], durability: DurabilityByWrite): string {
+  const threats = new Set(writes.map((op) => durability.get(op)?.threat))
+  if (threats.has('splitBrain'))
+    return `The servers have split into separate clusters, and not every cluster has ${itOrThem(writes)}.`
+
+  const these = writes.length === 1 ? 'this write' : 'these writes'
+  if (threats.has('readRepair'))
+    return `The replicas have diverged, and read repair can replace ${these} with an older value that has a higher version number.`
+  return `The replicas have diverged, and ${these} will be lost once the network is restored and all servers are running.`
 }
 
 /** If `event` is a crash, returns all crashes that lost the write `op` at that instant. Otherwise `[event]`. */
@@ -113,30 +145,35 @@ function lostFinding(
     durability.get(op.id)?.[field] ?? input.endsAt
   const first = lost.reduce((a, b) => (timeOf(b, 'discardedAt') < timeOf(a, 'discardedAt') ? b : a))
   const event = durability.get(first.op.id)?.lostBy
-  const events = event ? simultaneousWith(event, first.op.id, changeLog) : []
-  const nodes = events.map(({ node }) => node)
-  const detail =
-    event === undefined
-      ? 'no node ever stored it'
-      : `its last live ${nodes.length > 1 ? 'copies' : 'copy'} disappeared when ${describeWriteLossEvents(events)}`
-  const name = describeOperationRecord(first)
-  const subject =
-    lost.length === 1 ? name : `${lost.length} acknowledged writes are ${labels.lost}. The first, ${name},`
-  const discards = lost.flatMap(({ op }) => durability.get(op.id)?.lostBy ?? [])
+  const events = event ? simultaneousWith(event, first.op.id, changeLog) : undefined
+
+  const discards = lost.map(({ op }) => durability.get(op.id)?.lostBy).filter((discard) => discard !== undefined)
   const deliveries = discards.filter(({ from }) => from !== undefined).map(({ traceId }) => traceId)
-  const returned = first.returnedAt ?? first.calledAt
+
   return {
     holds: false,
     at: Math.min(...lost.map((write) => timeOf(write, 'lostAt'))),
     violatedAt: timeOf(first, 'discardedAt'),
-    why: `${subject} was acknowledged at ${formatMicrosAsMs(returned)}${lost.length === 1 ? ` and is ${labels.lost}` : ''}: ${detail}.${describeLateAcks(input, durability)}`,
+    why: `${describeLostWrites(first, lost.length)}: ${describeLossCause(events)}.${describeLateAcks(input, durability)}`,
     evidence: {
       operations: lost.map(({ op }) => op.id),
-      ...(event && { nodes }),
+      ...(events && { nodes: events.map(({ node }) => node) }),
       ...(deliveries.length > 0 && { messages: [...new Set(deliveries)] }),
       trace: event?.traceId ?? first.returnId ?? first.callId,
     },
   }
+}
+
+function describeLostWrites(first: OperationRecord, count: number): string {
+  const name = describeOperationRecord(first)
+  const acknowledged = `was acknowledged at ${formatMicrosAsMs(first.returnedAt ?? first.calledAt)}`
+  if (count === 1) return `${name} ${acknowledged} and is ${labels.lost}`
+  return `${count} acknowledged writes are ${labels.lost}. The first, ${name}, ${acknowledged}`
+}
+
+function describeLossCause(events: readonly StoredWritesChangeStep['event'][] | undefined): string {
+  if (!events) return 'no node ever stored it'
+  return `its last live ${events.length > 1 ? 'copies' : 'copy'} disappeared when ${describeWriteLossEvents(events)}`
 }
 
 const isOrAre = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are')

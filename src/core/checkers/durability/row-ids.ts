@@ -46,21 +46,30 @@ export const findRowIdAnomalies = memoizeWeak((input: CheckerInput): RowIdAnomal
   const answered = inserts.filter(({ op, outcome }) => outcome === 'ok' && op.key !== undefined).toSorted(byCompletion)
   const owners = groupBy(answered, ({ op }) => op.key ?? '')
   const reused = [...owners].flatMap(([id, [first, second]]) => (first && second ? [{ id, first, second }] : []))
+
   const kindOf = createOpKindLookup(input.protocol)
   const reads = input.operations.filter((record) => record.outcome === 'ok' && kindOf(record) === 'read')
-  return {
-    reused: reused.toSorted((a, b) => byCompletion(a.second, b.second)),
-    crossUserReads: reads.flatMap((read) => {
-      const own = owners.get(read.op.key ?? '')?.filter(({ client }) => client === read.client) ?? []
-      if (own.length === 0 || own.some(({ op }) => isSame(op.value, read.value))) return []
-      const insert = inserts.find(
-        ({ client, op }) =>
-          client !== read.client && isSame(op.value, read.value) && (op.key ?? read.op.key) === read.op.key,
-      )
+  const crossUserReads = reads
+    .filter((read) => missesOwnRow(read, owners.get(read.op.key ?? '') ?? []))
+    .flatMap((read) => {
+      const insert = inserts.find((other) => returnsOtherClientsRow(read, other))
       return insert ? [{ read, insert }] : []
-    }),
-  }
+    })
+
+  return { reused: reused.toSorted((a, b) => byCompletion(a.second, b.second)), crossUserReads }
 })
+
+/** Returns true if the reader made one of the inserts that got the row's id, but read something else. */
+function missesOwnRow(read: OperationRecord, insertsWithId: readonly OperationRecord[]): boolean {
+  const own = insertsWithId.filter(({ client }) => client === read.client)
+  return own.length > 0 && !own.some(({ op }) => isSame(op.value, read.value))
+}
+
+function returnsOtherClientsRow(read: OperationRecord, { client, op }: OperationRecord): boolean {
+  // An insert without a response may have got any id.
+  const mayHaveSameId = op.key === undefined || op.key === read.op.key
+  return client !== read.client && mayHaveSameId && isSame(op.value, read.value)
+}
 
 const byCompletion = (a: OperationRecord, b: OperationRecord): number => (a.returnId ?? 0) - (b.returnId ?? 0)
 

@@ -1,4 +1,5 @@
 import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '#core/engine/protocol.ts'
+import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import type { DurabilityStatus } from '#lib/durability-status.ts'
 import type { CheckerInput } from '../checker.ts'
@@ -64,59 +65,98 @@ export type DurabilityByWrite = ReadonlyMap<string, WriteDurability>
 export const findDivergedWrites = (writes: DurabilityByWrite): readonly string[] =>
   [...writes].flatMap(([op, { status, threat }]) => (status === 'atRisk' && threat ? [op] : []))
 
+/** The copies of all writes at one time, and their history. */
+interface CopyFacts {
+  readonly input: CheckerInput
+  readonly changeLog: StoredWritesHistory
+  readonly holders: ReadonlyMap<string, CopyHolders>
+  readonly discardCauses: ReturnType<typeof getWriteDiscardCauses>
+}
+
+interface DurabilityFacts extends CopyFacts {
+  readonly replaced: ReadonlySet<string>
+  readonly targetCopiesOf: (key?: string) => number
+  readonly recovered: (() => Recovery) | undefined
+}
+
 export function getWriteDurability(
   input: CheckerInput,
   reducer: RunStepReducer<StoredWritesHistory>,
 ): DurabilityByWrite {
-  const { operations, protocol } = input
   const changeLog = input.stateOf(reducer)
-  const kindOf = createOpKindLookup(protocol)
-  const targetCopiesOf = createTargetCopiesLookup(input)
-  const holders = findCopyHolders(input)
-  const discardCauses = getWriteDiscardCauses(changeLog)
-  const replaced = findReplacedWrites(input, changeLog, holders, discardCauses)
+  const copies = { input, changeLog, holders: findCopyHolders(input), discardCauses: getWriteDiscardCauses(changeLog) }
+  const facts: DurabilityFacts = {
+    ...copies,
+    replaced: findReplacedWrites(copies),
+    targetCopiesOf: createTargetCopiesLookup(input),
+    recovered: createLazyRecovery(input, reducer),
+  }
+
+  const kindOf = createOpKindLookup(input.protocol)
   const writes = new Map<string, WriteDurability>()
   const lost: string[] = []
-  const recovered = createLazyRecovery(input, reducer)
-  const statusAfterRecovery = (op: string) => recovered?.().writes.get(op)?.status
-  const isSettled = changeLog.changedAt <= input.at - input.quietUs
-  for (const record of operations) {
+  for (const record of input.operations) {
     const kind = kindOf(record)
-    // Transactions may write nothing or be overwritten, so the isolation checker covers them instead.
-    if (kind === undefined || kind === 'read' || kind === 'txn') continue
-    const { live, inactiveOn, mayReturn } = holders.get(record.op.id) ?? NO_HOLDERS
-    const targetCopies = targetCopiesOf(record.op.key)
-    const canReappear = (): boolean => mayReturn || isOpCarriedByMessage(record, input)
-    const isReplaced = replaced.has(record.op.id)
-    const status = isAcknowledgedWrite(record, kind)
-      ? classifyWrite(live.length, targetCopies, isReplaced, () =>
-          canReappear() ? statusAfterRecovery(record.op.id) : 'lost',
-        )
-      : 'none'
-    const isLost = status === 'lost'
-    if (isLost) lost.push(record.op.id)
-    const outOfReach = isLost && canReappear() && { isOutOfReach: true as const }
-    const gone = live.length + inactiveOn.length === 0 && discardCauses.has(record.op.id) && { isGone: true as const }
-    const isServed = live.length > 0 && (status === 'kept' || status === 'atRisk')
-    // Simulating recovery is expensive, so do it only after a fault or if a replica has stopped catching up.
-    const mayHaveDiverged = input.hasActiveFault === true || (isSettled && live.length < targetCopies)
-    const recovery = isServed && mayHaveDiverged ? recovered?.() : undefined
-    const threat = recovery && findThreat(record.op, recovery)
-    writes.set(record.op.id, {
-      copies: live.length,
-      targetCopies,
-      liveOn: live,
-      inactiveOn,
-      status,
-      ...gone,
-      ...outOfReach,
-      ...(threat && { status: 'atRisk', threat }),
-      ...(recovery && isUnfinished(record.op, recovery) && { isUndecided: true }),
-    })
+    if (!isPlainWrite(kind)) continue
+
+    const write = assessWrite(record, kind, facts)
+    writes.set(record.op.id, withRecoveryOutcome(write, record.op, facts))
+    if (write.status === 'lost') lost.push(record.op.id)
   }
+
   for (const [op, lostBy] of findLatestDiscardByWrite(changeLog, lost))
     writes.set(op, { ...(writes.get(op) as WriteDurability), lostBy })
   return writes
+}
+
+/** Transactions may write nothing or be overwritten, so the isolation checker covers them instead. */
+const isPlainWrite = (kind: OpSemantics | undefined): kind is Exclude<OpSemantics, 'read' | 'txn'> =>
+  kind !== undefined && kind !== 'read' && kind !== 'txn'
+
+function assessWrite(record: OperationRecord, kind: OpSemantics, facts: DurabilityFacts): WriteDurability {
+  const { input, holders, discardCauses, replaced, targetCopiesOf, recovered } = facts
+  const { id, key } = record.op
+  const { live, inactiveOn, mayReturn } = holders.get(id) ?? NO_HOLDERS
+  const targetCopies = targetCopiesOf(key)
+
+  const canReappear = () => mayReturn || isOpCarriedByMessage(record, input)
+  const statusIfUnserved = () => (canReappear() ? recovered?.().writes.get(id)?.status : 'lost')
+  const status = isAcknowledgedWrite(record, kind)
+    ? classifyWrite(live.length, targetCopies, replaced.has(id), statusIfUnserved)
+    : 'none'
+
+  const isGone = live.length + inactiveOn.length === 0 && discardCauses.has(id)
+  const isOutOfReach = status === 'lost' && canReappear()
+  return {
+    copies: live.length,
+    targetCopies,
+    liveOn: live,
+    inactiveOn,
+    status,
+    ...(isGone && { isGone }),
+    ...(isOutOfReach && { isOutOfReach }),
+  }
+}
+
+/** Adds the outcome of the simulated recovery to a write that running servers still store. */
+function withRecoveryOutcome(write: WriteDurability, op: Op, facts: DurabilityFacts): WriteDurability {
+  const { input, changeLog, recovered } = facts
+  const { copies, targetCopies, status } = write
+  const isServed = copies > 0 && (status === 'kept' || status === 'atRisk')
+  if (!isServed || !recovered) return write
+
+  // Simulating recovery is expensive, so do it only after a fault or if a replica has stopped catching up.
+  const isSettled = changeLog.changedAt <= input.at - input.quietUs
+  const mayHaveDiverged = input.hasActiveFault === true || (isSettled && copies < targetCopies)
+  if (!mayHaveDiverged) return write
+
+  const recovery = recovered()
+  const threat = findThreat(op, recovery)
+  return {
+    ...write,
+    ...(threat && { status: 'atRisk', threat }),
+    ...(isUnfinished(op, recovery) && { isUndecided: true }),
+  }
 }
 
 /** The state some time after the end of the run, with the network healed and all servers running. */
@@ -179,36 +219,48 @@ function findThreat(
 const LATEST = Number.MAX_SAFE_INTEGER
 
 /** Returns the ids of acknowledged writes that were replaced by a later write or deleted by a client. */
-function findReplacedWrites(
-  input: CheckerInput,
-  changeLog: StoredWritesHistory,
-  holders: ReadonlyMap<string, CopyHolders>,
-  discardCauses: ReturnType<typeof getWriteDiscardCauses>,
-): ReadonlySet<string> {
+function findReplacedWrites(facts: CopyFacts): ReadonlySet<string> {
+  const { input, changeLog } = facts
   if (input.protocol.keepsLog) return new Set()
 
   const kindOf = createOpKindLookup(input.protocol)
-  const registers = new Map<string, OperationRecord>()
-  const written: DiscardedWrite[] = []
-  const replaced = new Set<string>()
   // With one object per key, a write also replaces values that were added or appended under that key.
   const hasOneObjectPerKey = input.protocol.operations.every(({ of }) => of === undefined)
+  const registers = new Map<string, OperationRecord>()
+  const deleted = new Set<string>()
+  const discarded: DiscardedWrite[] = []
   for (const record of input.operations) {
     const kind = kindOf(record)
-    if (kind === undefined || kind === 'read' || kind === 'txn') continue
-    if (isOverwritingOpKind(kind)) registers.set(record.op.id, record)
-    const { live, mayReturn } = holders.get(record.op.id) ?? NO_HOLDERS
-    const cause = discardCauses.get(record.op.id)
-    // A write that no server ever stored was ignored by all of them as outdated.
-    const isDiscarded = typeof cause === 'number' || (cause === undefined && live.length === 0 && !mayReturn)
-    if (live.length > 1 || !isDiscarded || !isAcknowledgedWrite(record, kind)) continue
-    const causeTrace = typeof cause === 'number' ? cause : 0
-    const discardTrace = live.length > 0 ? LATEST : Math.max(causeTrace, record.returnId ?? 0)
-    if (!isOverwritingOpKind(kind) && isRemovedByClient(record, discardTrace, input)) replaced.add(record.op.id)
-    else if (isOverwritingOpKind(kind) || hasOneObjectPerKey) written.push({ record, discardTrace })
+    if (!isPlainWrite(kind)) continue
+
+    const isRegisterWrite = isOverwritingOpKind(kind)
+    if (isRegisterWrite) registers.set(record.op.id, record)
+
+    const discardTrace = findDiscardTrace(record, facts)
+    if (discardTrace === undefined || !isAcknowledgedWrite(record, kind)) continue
+
+    if (!isRegisterWrite && isRemovedByClient(record, discardTrace, input)) deleted.add(record.op.id)
+    else if (isRegisterWrite || hasOneObjectPerKey) discarded.push({ record, discardTrace })
   }
-  if (written.length === 0) return replaced
-  return new Set([...replaced, ...findSupersededDiscardedWrites(written, changeLog, registers)])
+
+  if (discarded.length === 0) return deleted
+  return new Set([...deleted, ...findSupersededDiscardedWrites(discarded, changeLog, registers)])
+}
+
+/** Returns the trace id by which the servers had discarded a write. Undefined if they did not, or two still have it. */
+function findDiscardTrace(
+  { op, returnId = 0 }: OperationRecord,
+  { holders, discardCauses }: CopyFacts,
+): number | undefined {
+  const { live, mayReturn } = holders.get(op.id) ?? NO_HOLDERS
+  if (live.length > 1) return undefined
+
+  const cause = discardCauses.get(op.id)
+  if (typeof cause === 'number') return live.length > 0 ? LATEST : Math.max(cause, returnId)
+
+  // A write that no server ever stored was ignored by all of them as outdated.
+  const wasNeverStored = cause === undefined && live.length === 0 && !mayReturn
+  return wasNeverStored ? returnId : undefined
 }
 
 /** Returns a function that gives the number of servers that should store a key: 1 without replication. */
