@@ -40,27 +40,17 @@ export class LinkMonitor {
   }
 
   add(event: TraceEvent): void {
-    const { model, plan } = this.facts
-    const entry = event.kind === 'script' ? plan.script[event.line] : undefined
-    if (entry?.do === 'crash') this.crashId = event.id
-    if (event.kind === 'script' && event.applied && entry) this.addIntervention(entry, event.nodes)
-    if (event.kind === 'stall') this.addStall(event)
-    if (event.kind === 'send') {
-      if (event.messageId.copy === 0) {
-        this.originals.add(event.message)
-        this.getQueue(event).add(event)
-      }
-      const isBounded = this.isBetweenServers(event) && event.messageId.copy === 0
-      this.flights.set(event.id, { send: event, maxDelayMs: (isBounded ? model.maxDelayMs : undefined) ?? Infinity })
+    switch (event.kind) {
+      case 'script':
+        return this.addScriptEvent(event)
+      case 'stall':
+        return this.addStall(event)
+      case 'send':
+        return this.addSend(event)
+      case 'deliver':
+      case 'undelivered':
+        return this.endFlight(event)
     }
-    if (event.kind !== 'deliver' && event.kind !== 'undelivered') return
-    const flight = this.flights.get(event.send)
-    if (!flight) return
-    this.flights.delete(event.send)
-    this.getQueue(flight.send).delete(flight.send)
-    if (event.at > getDeadline(flight)) this.facts.departures.push(this.toLateMessage(flight))
-    if (event.kind === 'deliver') this.checkDelivery(event, flight)
-    else if (event.why !== 'refused' && event.cause !== this.crashId) this.checkLoss(event, flight, this.whyLost(event))
   }
 
   /** Returns the departures of the messages that are still in flight, and had to arrive by the time `until`. */
@@ -68,6 +58,12 @@ export class LinkMonitor {
     return [...this.flights.values()].flatMap((flight) =>
       getDeadline(flight) <= until ? this.toLateMessage(flight) : [],
     )
+  }
+
+  private addScriptEvent({ id, line, applied, nodes }: TraceEventOf<'script'>): void {
+    const entry = this.facts.plan.script[line]
+    if (entry?.do === 'crash') this.crashId = id
+    if (entry && applied) this.addIntervention(entry, nodes)
   }
 
   /** `nodes` are the nodes that the entry names, in order. The entry itself may name roles, such as `@leader`. */
@@ -78,6 +74,32 @@ export class LinkMonitor {
     const unassigned = [...nodes]
     const sides = entry.sides.map((side) => unassigned.splice(0, side.length))
     this.faults = getActiveFaultsAfter({ ...entry, sides }, this.faults)
+  }
+
+  private addSend(send: Send): void {
+    const isOriginal = send.messageId.copy === 0
+    if (isOriginal) {
+      this.originals.add(send.message)
+      this.getQueue(send).add(send)
+    }
+
+    const { maxDelayMs = Infinity } = this.facts.model
+    const isBounded = isOriginal && this.isBetweenServers(send)
+    this.flights.set(send.id, { send, maxDelayMs: isBounded ? maxDelayMs : Infinity })
+  }
+
+  private endFlight(event: TraceEventOf<'deliver' | 'undelivered'>): void {
+    const flight = this.flights.get(event.send)
+    if (!flight) return
+
+    this.flights.delete(event.send)
+    this.getQueue(flight.send).delete(flight.send)
+
+    if (event.at > getDeadline(flight)) this.facts.departures.push(this.toLateMessage(flight))
+    if (event.kind === 'deliver') return this.checkDelivery(event, flight)
+
+    const isLostByLink = event.why !== 'refused' && event.cause !== this.crashId
+    if (isLostByLink) this.checkLoss(event, flight, this.whyLost(event))
   }
 
   private addStall({ at, send, messageId }: TraceEventOf<'stall'>): void {
@@ -138,32 +160,45 @@ export class LinkMonitor {
   }
 
   private checkDelivery(event: TraceEventOf<'deliver'>, flight: Flight): void {
-    const { facts } = this
-    const { model } = facts
+    const { model, protocol, config } = this.facts
     const { send } = flight
-    const { from, to, type, copy } = send.messageId
-    const report = (kind: string, what: string, subject = send) =>
-      facts.departures.push({
-        kind,
-        at: event.at,
-        step: event.step,
-        text: `${this.describe(subject)} ${what}`,
-        isExcused: (until) => isTraitor(facts, from, until) || isTraitor(facts, to, until),
-      })
+
     const isAltered = !this.originals.has(send.message) || !isSameJsonValue(event.message, send.message)
-    if (isAltered && facts.protocol.verifies?.(send.message, facts.config))
+    if (isAltered && protocol.verifies?.(send.message, config))
       return this.checkLoss(event, flight, 'was altered, and therefore discarded')
-    if (isAltered) report('tamper', 'was altered')
+    if (isAltered) this.reportDelivery(event, 'tamper', send, 'was altered')
     if (!this.isBetweenServers(send)) return
-    const minDelayMs = model.minDelaysMs?.[type] ?? 0
-    if (event.at - send.at < msToMicros(minDelayMs) && copy === 0)
-      report('early', `took ${formatMicrosAsMs(event.at - send.at)}, less than the minimum of ${minDelayMs} ms`)
-    if (copy > 0 && !tolerates(model, 'duplicate')) report('duplicate', 'was a duplicate')
-    if (!model.fifo || copy > 0) return
-    // The harm can be done before the overtaken message arrives.
+
+    if (send.messageId.copy > 0) {
+      if (!tolerates(model, 'duplicate')) this.reportDelivery(event, 'duplicate', send, 'was a duplicate')
+      return
+    }
+
+    this.checkMinDelay(event, send)
+    if (model.fifo) this.checkOrder(event, send)
+  }
+
+  private checkMinDelay(delivery: Horizon, send: Send): void {
+    const minDelayMs = this.facts.model.minDelaysMs?.[send.messageId.type] ?? 0
+    const delay = delivery.at - send.at
+    if (delay >= msToMicros(minDelayMs)) return
+
+    const what = `took ${formatMicrosAsMs(delay)}, less than the minimum of ${minDelayMs} ms`
+    this.reportDelivery(delivery, 'early', send, what)
+  }
+
+  /** The harm can be done before the overtaken message arrives. */
+  private checkOrder(delivery: Horizon, send: Send): void {
     const [oldest] = this.getQueue(send)
     if (oldest && oldest.id < send.id)
-      report('order', 'was overtaken by a later message, so the link is not FIFO', oldest)
+      this.reportDelivery(delivery, 'order', oldest, 'was overtaken by a later message, so the link is not FIFO')
+  }
+
+  private reportDelivery({ at, step }: Horizon, kind: string, send: Send, what: string): void {
+    const { facts } = this
+    const { from, to } = send.messageId
+    const isExcused = (until: Micros) => isTraitor(facts, from, until) || isTraitor(facts, to, until)
+    facts.departures.push({ kind, at, step, text: `${this.describe(send)} ${what}`, isExcused })
   }
 
   private checkLoss({ at, step }: Horizon, flight: Flight, what: string): void {

@@ -2,7 +2,7 @@ import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
-import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 import { isDown, isTraitor, tolerates, type Horizon, type RunFacts } from './departures.ts'
 
@@ -37,58 +37,121 @@ export class NodeMonitor {
   }
 
   add(event: TraceEvent): void {
-    const { model, servers, outages, plan, protocol } = this.facts
-    if (event.kind === 'script') {
-      const intervention = plan.script[event.line]
-      if (event.applied && intervention) this.addIntervention(event, intervention, event.nodes[0] ?? '')
-      return
-    }
-    const { node } = event
-    if (event.kind === 'send' || event.kind === 'deliver') this.lastSteps.set(node, event.step)
-    else if (event.kind === 'persist') {
-      this.withData.add(node)
-      if (this.withoutFsync.has(node)) this.unsynced.add(node)
-      else this.unsynced.delete(node)
-    } else if (event.kind === 'timer' && event.forced && servers.has(node) && !this.mayTimersFireEarly()) {
-      const name = protocol.idLabels?.timers?.[event.name] ?? event.name
-      this.report(event, 'timeout', node, `${node}’s ${name} timer fired early`)
-    } else if (isUnscriptedCrash(event)) this.addCrash(event, node, 'crashed')
-    else if (event.kind === 'note' && event.note === 'notStored' && !tolerates(model, 'diskFull'))
-      this.report(event, 'diskFull', node, `${node} could not write to its full disk`)
-    else if (event.kind === 'start' && isDown(this.facts, node) && !this.removed.has(node)) {
-      for (const outage of outages.get(node)?.slice(-1) ?? []) outage.endsAt = event.at
-      if (!tolerates(model, 'restart')) this.report(event, 'restart', node, `${node} restarted`)
+    switch (event.kind) {
+      case 'script': {
+        const intervention = this.facts.plan.script[event.line]
+        if (event.applied && intervention) this.addIntervention(event, intervention, event.nodes[0] ?? '')
+        return
+      }
+      case 'send':
+      case 'deliver':
+        this.lastSteps.set(event.node, event.step)
+        return
+      case 'persist':
+        return this.addDiskWrite(event.node)
+      case 'timer':
+        return this.checkTimer(event)
+      case 'note':
+        return this.addNote(event)
+      case 'start':
+        return this.addStart(event, event.node)
     }
   }
 
+  private addDiskWrite(node: NodeId): void {
+    this.withData.add(node)
+    if (this.withoutFsync.has(node)) this.unsynced.add(node)
+    else this.unsynced.delete(node)
+  }
+
+  private checkTimer(event: TraceEventOf<'timer'>): void {
+    const { servers, protocol } = this.facts
+    const { node, forced } = event
+    if (!forced || !servers.has(node) || this.mayTimersFireEarly()) return
+
+    const name = protocol.idLabels?.timers?.[event.name] ?? event.name
+    this.report(event, 'timeout', node, `${node}’s ${name} timer fired early`)
+  }
+
+  private addNote(event: TraceEventOf<'note'>): void {
+    const { node, note } = event
+    if (isUnscriptedCrash(event)) this.addCrash(event, node, 'crashed')
+    if (note === 'notStored') this.checkFault(event, 'diskFull', node, 'could not write to its full disk')
+  }
+
+  private addStart(event: Horizon, node: NodeId): void {
+    const isRestart = isDown(this.facts, node) && !this.removed.has(node)
+    if (!isRestart) return
+
+    const outage = this.facts.outages.get(node)?.at(-1)
+    if (outage) outage.endsAt = event.at
+    this.checkFault(event, 'restart', node, 'restarted')
+  }
+
   private addIntervention(event: Horizon, entry: Intervention, node: NodeId): void {
-    const { model, servers, byzantineSince, protocol } = this.facts
-    const isServer = servers.has(node)
-    if (entry.do === 'crash') this.addCrash(event, node, 'crashed')
-    else if (entry.do === 'wipe') {
-      if (this.withData.delete(node)) this.reportDataLoss(event, node, `lost its disk`, tolerates(model, 'wipe'))
-      this.unsynced.delete(node)
-      this.addCrash(event, node, 'crashed')
-    } else if (entry.do === 'remove') {
-      this.addCrash(event, node, 'was removed')
-      this.removed.add(node)
-      if (this.withData.delete(node)) this.reportDataLoss(event, node, `was removed with its disk`, true)
-    } else if (entry.do === 'add' && protocol.admitsServers === 'all') this.removed.delete(node)
-    else if (entry.do === 'noFsync') this.withoutFsync[entry.on ? 'add' : 'delete'](node)
-    else if (entry.do === 'skew') this.checkOffset(event, node, entry.offsetMs)
-    else if (entry.do === 'drift') this.checkDrift(event, node, entry.driftPpm)
-    else if (entry.do === 'set') {
-      for (const [id, offsetMs] of this.offsetsMs) this.checkOffset(event, id, offsetMs)
-      for (const [id, driftPpm] of this.driftsPpm) this.checkDrift(event, id, driftPpm)
-    } else if (entry.do === 'pause' && isServer && !tolerates(model, 'pause'))
-      this.report(event, 'pause', node, `${node} was paused`)
-    else if (entry.do === 'slow' && entry.delayMs > 0 && isServer && !tolerates(model, 'slow'))
-      this.report(event, 'slow', node, `${node} was slowed down`)
-    else if (entry.do === 'byzantine' && !byzantineSince.has(node)) {
-      byzantineSince.set(node, event.at)
-      if (tolerates(model, 'byzantine')) this.checkFaultyNodes(event, node, 'became Byzantine')
-      else this.report(event, 'byzantine', node, `${node} became Byzantine`)
+    const { servers, protocol } = this.facts
+    switch (entry.do) {
+      case 'crash':
+        return this.addCrash(event, node, 'crashed')
+      case 'wipe':
+        return this.addWipe(event, node)
+      case 'remove':
+        return this.addRemoval(event, node)
+      case 'add':
+        if (protocol.admitsServers === 'all') this.removed.delete(node)
+        return
+      case 'noFsync':
+        if (entry.on) this.withoutFsync.add(node)
+        else this.withoutFsync.delete(node)
+        return
+      case 'skew':
+        return this.checkOffset(event, node, entry.offsetMs)
+      case 'drift':
+        return this.checkDrift(event, node, entry.driftPpm)
+      case 'set':
+        return this.recheckClocks(event)
+      case 'pause':
+        if (servers.has(node)) this.checkFault(event, 'pause', node, 'was paused')
+        return
+      case 'slow':
+        if (servers.has(node) && entry.delayMs > 0) this.checkFault(event, 'slow', node, 'was slowed down')
+        return
+      case 'byzantine':
+        return this.addByzantineNode(event, node)
     }
+  }
+
+  private addWipe(event: Horizon, node: NodeId): void {
+    const isTolerated = tolerates(this.facts.model, 'wipe')
+    if (this.withData.delete(node)) this.reportDataLoss(event, node, 'lost its disk', isTolerated)
+    this.unsynced.delete(node)
+    this.addCrash(event, node, 'crashed')
+  }
+
+  private addRemoval(event: Horizon, node: NodeId): void {
+    this.addCrash(event, node, 'was removed')
+    this.removed.add(node)
+    if (this.withData.delete(node)) this.reportDataLoss(event, node, 'was removed with its disk', true)
+  }
+
+  /** A setting can change the model's bounds on the clocks. */
+  private recheckClocks(event: Horizon): void {
+    for (const [id, offsetMs] of this.offsetsMs) this.checkOffset(event, id, offsetMs)
+    for (const [id, driftPpm] of this.driftsPpm) this.checkDrift(event, id, driftPpm)
+  }
+
+  private addByzantineNode(event: Horizon, node: NodeId): void {
+    const { model, byzantineSince } = this.facts
+    if (byzantineSince.has(node)) return
+
+    byzantineSince.set(node, event.at)
+    if (tolerates(model, 'byzantine')) this.checkFaultyNodes(event, node, 'became Byzantine')
+    else this.report(event, 'byzantine', node, `${node} became Byzantine`)
+  }
+
+  /** Reports a fault unless the model tolerates its kind. */
+  private checkFault(event: Horizon, kind: Parameters<typeof tolerates>[1], node: NodeId, what: string): void {
+    if (!tolerates(this.facts.model, kind)) this.report(event, kind, node, `${node} ${what}`)
   }
 
   private report({ at, step }: Horizon, kind: string, node: NodeId, what: string, consequence = ''): void {
@@ -145,23 +208,29 @@ export class NodeMonitor {
   }
 
   private addCrash(event: Horizon, node: NodeId, verb: string): void {
-    const { facts } = this
-    const { model, servers, outages } = facts
+    const { model, servers, outages } = this.facts
     if (this.unsynced.delete(node))
       this.reportDataLoss(event, node, `lost writes that it had not synced to disk`, tolerates(model, 'noFsync'))
-    if (!servers.has(node) || isDown(facts, node)) return
+    if (!servers.has(node) || isDown(this.facts, node)) return
+
     const outage = { at: event.at, endsAt: Infinity, lastStep: this.lastSteps.get(node) ?? 0 }
     outages.set(node, [...(outages.get(node) ?? []), outage])
     if (!tolerates(model, 'crash')) return this.report(event, 'crash', node, `${node} ${verb}`)
+
     this.checkFaultyNodes(event, node, verb)
-    const mayRestart = tolerates(model, 'restart')
-    const count = mayRestart ? [...outages.keys()].filter((id) => isDown(facts, id)).length : outages.size
+    this.checkCrashCount(event, node, verb)
+  }
+
+  private checkCrashCount(event: Horizon, node: NodeId, verb: string): void {
+    const { model, outages } = this.facts
     const { maxCrashes = Infinity } = model
-    const excess =
-      maxCrashes === 0
-        ? ', but no node may'
-        : `, so ${count} nodes crashed${mayRestart ? ' at once' : ''}, but at most ${maxCrashes} may`
-    if (count > maxCrashes) this.report(event, 'faulty', node, `${node} ${verb}`, excess)
+    const mayRestart = tolerates(model, 'restart')
+    const count = mayRestart ? [...outages.keys()].filter((id) => isDown(this.facts, id)).length : outages.size
+    if (count <= maxCrashes) return
+
+    const crashed = `${count} nodes crashed${mayRestart ? ' at once' : ''}`
+    const excess = maxCrashes === 0 ? ', but no node may' : `, so ${crashed}, but at most ${maxCrashes} may`
+    this.report(event, 'faulty', node, `${node} ${verb}`, excess)
   }
 
   private checkFaultyNodes(event: Horizon, node: NodeId, verb: string): void {

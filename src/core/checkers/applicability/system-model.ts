@@ -141,39 +141,69 @@ function classifyCheck({ invariants, optionalChecks = [] }: Protocol, check: str
     : 'durability'
 }
 
+type Violation = CheckerFinding & { readonly check: string }
+
 /** Describes how the run has left the system model, up to the `violation` of a check if one is given. */
-export function describeBrokenAssumption(
-  input: CheckerInput,
-  violation?: CheckerFinding & { readonly check: string },
-): BrokenAssumption | undefined {
+export function describeBrokenAssumption(input: CheckerInput, violation?: Violation): BrokenAssumption | undefined {
   const { trace, protocol, plan } = input
   // The model of a user's program is unknown, but it never includes Byzantine faults.
   const isModelUnknown = !offers(protocol, 'systemModel')
   if (!trace || (isModelUnknown && !plan.script.some((entry) => entry.do === 'byzantine'))) return undefined
-  const { at = input.at, evidence } = violation ?? {}
-  const cause = evidence?.trace === undefined ? undefined : trace.eventAt(evidence.trace)
-  const horizon = { at, step: cause?.at === at ? cause.step : Infinity }
-  // While the run is only being watched, a message can still arrive at this instant.
-  const monitor = getMonitor(trace)
-  const departures = [
-    ...monitor.findDepartures(horizon, violation ? at : at - 1),
-    // A lost write is dated from the crash of its last holder, although the disk may have been destroyed later.
-    ...(violation?.violatedAt === undefined ? [] : monitor.findDepartures({ at: input.at, step: Infinity }, at)).filter(
-      (departure) => departure.at > at && (departure.downSince ?? Infinity) <= at,
-    ),
-  ]
+
+  const at = violation?.at ?? input.at
+  const departures = listDepartures(input, trace, at, violation)
     .filter(({ kind }) => !isModelUnknown || kind === 'byzantine')
     .filter(({ kind }) => kind !== 'manual' || wasTimerDue(input, at))
-  const texts = departures.flatMap(({ text, breaks }) => (breaks ? [] : text))
-  const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, at)
-  if (first) {
-    const summary = 'This run is outside the algorithm’s system model'
-    return { scope: 'model', summary, text: `${summary}: ${first}${second ? `, and ${second}` : ''}.` }
-  }
+
+  const outsideModel = describeModelDepartures(departures, input, at)
+  if (outsideModel) return outsideModel
 
   // A setting or a disabled rule is the better explanation.
   if (!violation || violation.isNotGuaranteed || hasDisabledRule(trace.plan, at)) return undefined
-  for (const assumption of [classifyCheck(protocol, violation.check), 'settings', 'start'] as const) {
+  return describeExtraAssumption(departures, classifyCheck(protocol, violation.check))
+}
+
+function listDepartures(
+  input: CheckerInput,
+  trace: TraceSource,
+  at: Micros,
+  violation: Violation | undefined,
+): readonly Departure[] {
+  const monitor = getMonitor(trace)
+  // While the run is only being watched, a message can still arrive at this instant.
+  if (!violation) return monitor.findDepartures({ at, step: Infinity }, at - 1)
+
+  const causeId = violation.evidence?.trace
+  const cause = causeId === undefined ? undefined : trace.eventAt(causeId)
+  const earlier = monitor.findDepartures({ at, step: cause?.at === at ? cause.step : Infinity }, at)
+  if (violation.violatedAt === undefined) return earlier
+
+  // A lost write is dated from the crash of its last holder, although the disk may have been destroyed later.
+  const isLaterDiskLoss = (departure: Departure) =>
+    departure.at > at && departure.downSince !== undefined && departure.downSince <= at
+  return [...earlier, ...monitor.findDepartures({ at: input.at, step: Infinity }, at).filter(isLaterDiskLoss)]
+}
+
+/** Names the first two events that the system model does not allow. */
+function describeModelDepartures(
+  departures: readonly Departure[],
+  input: CheckerInput,
+  until: Micros,
+): BrokenAssumption | undefined {
+  const texts = departures.filter(({ breaks }) => !breaks).map(({ text }) => text)
+  const [first, second] = texts.length > 0 ? texts : findCrashDuringRecovery(input, until)
+  if (!first) return undefined
+
+  const summary = 'This run is outside the algorithm’s system model'
+  return { scope: 'model', summary, text: `${summary}: ${first}${second ? `, and ${second}` : ''}.` }
+}
+
+/** Names an event that the model allows, but that breaks the check's own assumption or one that every check makes. */
+function describeExtraAssumption(
+  departures: readonly Departure[],
+  ownAssumption: Departure['breaks'],
+): BrokenAssumption | undefined {
+  for (const assumption of [ownAssumption, 'settings', 'start'] as const) {
     const text = departures.find(({ breaks }) => breaks === assumption)?.text
     if (!assumption || !text) continue
 
