@@ -60,34 +60,45 @@ function checkOne(expectation: ScenarioExpectation, { verdicts, measures }: RunV
 
 function checkMany(expectation: ScenarioExpectation, results: readonly RunVerdictsAndMetrics[]): ExpectationResult {
   const { share: [minFraction, maxFraction] = [1, 1], mean } = expectation.over ?? {}
-  const checked = results.map((result) => checkOne(expectation, result))
   const name = 'check' in expectation ? expectation.check : expectation.measure
-  const lacking = results
-    .flatMap(({ verdicts }) => verdicts)
-    .find(({ check, lacksData }) => lacksData && check === name)
+  const checked = results.map((result) => checkOne(expectation, result))
+
   // Otherwise "violated in at most 5 % of runs" would be met by a check that cannot see any violation.
-  if (lacking && checked.every(({ met, isUndecided }) => met || isUndecided || expectation.over))
+  const lacking = findVerdictWithoutData(name, results)
+  const isRefuted = !expectation.over && checked.some(({ met, isUndecided }) => !met && !isUndecided)
+  if (lacking && !isRefuted)
     return { expectation, met: false, isUndecided: true, why: `${name}: undecided. ${lacking.why}` }
+
   const fraction = checked.filter(({ met }) => met).length / results.length
-  const fractionResult = {
+  const share = {
+    expectation,
     met: isWithin(fraction, minFraction, maxFraction),
     why: `as expected in ${percent(fraction)} of ${countWithNoun(results.length, 'run')}`,
   }
-  if (mean === undefined || 'check' in expectation) {
-    const exception = checked.find(({ met }) => !met)
-    const detail = fractionResult.met || exception === undefined ? '' : `; for example, ${exception.why}`
-    const wanted = `required: ${percent(minFraction)} to ${percent(maxFraction)}`
-    return { expectation, met: fractionResult.met, why: `${name}: ${fractionResult.why}, ${wanted}${detail}` }
-  }
-  const values = results.map(({ measures }) => measures[name]).filter((value) => typeof value === 'number')
+  if (mean && !('check' in expectation)) return checkMean(name, mean, results, share)
+
+  const exception = share.met ? undefined : checked.find(({ met }) => !met)
+  const example = exception ? `; for example, ${exception.why}` : ''
+  const required = `required: ${percent(minFraction)} to ${percent(maxFraction)}`
+  return { ...share, why: `${name}: ${share.why}, ${required}${example}` }
+}
+
+const findVerdictWithoutData = (id: string, results: readonly RunVerdictsAndMetrics[]): Verdict | undefined =>
+  results.flatMap(({ verdicts }) => verdicts).find(({ check, lacksData }) => lacksData && check === id)
+
+/** Checks a metric's mean. The metric must also have a value in every run, and be as expected in the `share` of runs. */
+function checkMean(
+  metric: string,
+  [min, max]: readonly [number, number],
+  results: readonly RunVerdictsAndMetrics[],
+  share: ExpectationResult,
+): ExpectationResult {
+  const values = results.map(({ measures }) => measures[metric]).filter((value) => typeof value === 'number')
   const average = sum(values) / values.length
-  const why = `${name}: expected mean: ${rangeText(...mean)}; actual: ${average}`
-  const isMetInEveryRun = values.length === results.length && fractionResult.met
-  return {
-    expectation,
-    met: isMetInEveryRun && isWithin(average, ...mean),
-    why: isMetInEveryRun ? why : `${why}; ${fractionResult.why}`,
-  }
+  const why = `${metric}: expected mean: ${rangeText(min, max)}; actual: ${average}`
+
+  if (values.length < results.length || !share.met) return { ...share, met: false, why: `${why}; ${share.why}` }
+  return { ...share, met: isWithin(average, min, max), why }
 }
 
 const isWithin = (value: number, min = -Infinity, max = Infinity): boolean => value >= min && value <= max

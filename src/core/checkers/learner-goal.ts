@@ -81,26 +81,42 @@ export function findDisallowedEdits(
   authored: AuthoredScenario,
   goal: LearnerGoalSpec,
 ): readonly DisallowedEdit[] {
-  const { faultsMax = Infinity, faultKinds, keepsFaults = false, keepsApart, settings, may } = goal
-  const settingsMax = getMaxSettingChanges(goal)
+  const { faultsMax = Infinity, faultKinds, keepsFaults, keepsApart, settings, may } = goal
   const counts = countLearnerEdits(run, authored)
-  const names = settings ? [...getChangedSettings(run, authored)].filter((name) => !Object.hasOwn(settings, name)) : []
-  // The scheduler can delay any message and fire any timer, which would get around every limit on faults.
+  const disallowed: DisallowedEdit[] = []
+
+  if (bypassesFaultLimits(run, authored, goal)) disallowed.push({ is: 'scriptChanged', kind: 'manual', did: 'added' })
+  if (counts.faults > faultsMax) disallowed.push({ is: 'faults', count: counts.faults, max: faultsMax })
+  for (const kind of counts.kinds) {
+    if (faultKinds && !faultKinds.includes(kind)) disallowed.push({ is: 'kind', kind })
+  }
+
+  if (keepsFaults && counts.faultsRemoved > 0) disallowed.push({ is: 'faultsRemoved' })
+  if (keepsApart !== undefined && !keepsScriptedPartitions(run, authored, keepsApart))
+    disallowed.push({ is: 'partitionChanged' })
+
+  if (settings) {
+    for (const name of getChangedSettings(run, authored)) {
+      if (!Object.hasOwn(settings, name)) disallowed.push({ is: 'set', name })
+    }
+  }
+  const settingsMax = getMaxSettingChanges(goal)
+  if (counts.settings > settingsMax) disallowed.push({ is: 'settings', count: counts.settings, max: settingsMax })
+
+  if (!may) return disallowed
+  const scriptEdits = getNonFaultScriptEdits(run, authored).map((edit) => checkDeviation(edit, may, run))
+  return [...disallowed, ...scriptEdits.filter((edit) => edit !== undefined)]
+}
+
+/** Manual delivery can delay any message and fire any timer, which would get around every limit on faults. */
+function bypassesFaultLimits(
+  run: LearnerEditableFields,
+  authored: AuthoredScenario,
+  { faultsMax = Infinity, faultKinds, may }: LearnerGoalSpec,
+): boolean {
   const limitsFaults = faultsMax < Infinity || faultKinds !== undefined
   const addsManualDelivery = usesManualDelivery(run) && !usesManualDelivery(authored)
-  const disallowed: (DisallowedEdit | false)[] = [
-    !may && limitsFaults && addsManualDelivery && { is: 'scriptChanged', kind: 'manual', did: 'added' },
-    counts.faults > faultsMax && { is: 'faults', count: counts.faults, max: faultsMax },
-    ...counts.kinds.map((kind) => faultKinds?.includes(kind) === false && ({ is: 'kind', kind } as const)),
-    keepsFaults && counts.faultsRemoved > 0 && { is: 'faultsRemoved' },
-    keepsApart !== undefined && !keepsScriptedPartitions(run, authored, keepsApart) && { is: 'partitionChanged' },
-    ...names.map((name) => ({ is: 'set', name }) as const),
-    counts.settings > settingsMax && { is: 'settings', count: counts.settings, max: settingsMax },
-    ...(may
-      ? getNonFaultScriptEdits(run, authored).flatMap((deviation) => checkDeviation(deviation, may, run) ?? [])
-      : []),
-  ]
-  return disallowed.filter((change) => change !== false)
+  return !may && limitsFaults && addsManualDelivery
 }
 
 export type UnmetGoalCondition =
@@ -133,65 +149,111 @@ export interface LearnerRunSoFar {
   readonly isOver: boolean
 }
 
+export function evaluateLearnerGoal(
+  goal: LearnerGoalSpec,
+  soFar: LearnerRunSoFar,
+  authored: AuthoredScenario,
+  getAuthoredViolations: () => readonly string[],
+): LearnerGoalEvaluation {
+  const disallowed = findDisallowedEdits(soFar.run, authored, goal)
+  if (disallowed.length > 0) return { state: 'disallowed', disallowed, unmet: [] }
+
+  const newViolations = findNewViolations(goal, soFar.result, getAuthoredViolations)
+  const unmet = [
+    ...findUnmetSettings(goal, soFar.run, authored),
+    ...goal.expect.map((condition) => checkCondition(condition, soFar)).filter((found) => found !== undefined),
+    ...newViolations,
+  ]
+
+  if (soFar.isOver) return { state: unmet.length === 0 ? 'reached' : 'missed', disallowed, unmet }
+  return { state: getStateBeforeEnd(goal, unmet, soFar), disallowed, unmet }
+}
+
+/** Returns the violations that the goal does not allow, and that the original scenario does not have. */
+function findNewViolations(
+  { may, expect }: LearnerGoalSpec,
+  { verdicts }: RunVerdictsAndMetrics,
+  getAuthoredViolations: () => readonly string[],
+): readonly UnmetGoalCondition[] {
+  if (!may) return []
+
+  const allowed = [
+    ...(may.break ?? []),
+    ...verdicts.filter(({ isNotGuaranteed }) => isNotGuaranteed).map(({ check }) => check),
+    ...expect.filter((condition) => 'check' in condition).map(({ check }) => check),
+  ]
+  return verdicts
+    .filter(({ check, holds }) => holds === false && !allowed.includes(check))
+    .filter(({ check }) => !getAuthoredViolations().includes(check))
+    .map(({ check }) => ({ is: 'violated', check }))
+}
+
+function findUnmetSettings(
+  { settings = {} }: LearnerGoalSpec,
+  run: LearnerEditableFields,
+  authored: AuthoredScenario,
+): readonly UnmetGoalCondition[] {
+  const hasValueThroughout = (name: string, value: (typeof settings)[string]) =>
+    hasSameJsonText(getSettingAtRunStart(run, authored, name), value) && !scriptChangesSetting(run, name, value)
+
+  return Object.entries(settings)
+    .filter(([name, value]) => value !== null && !hasValueThroughout(name, value))
+    .map(([name, value]) => ({ is: 'setting', name, value }))
+}
+
+/** Returns undefined if the condition is met. */
+function checkCondition(condition: LearnerGoalCondition, soFar: LearnerRunSoFar): UnmetGoalCondition | undefined {
+  const result = getResultFor(condition, soFar)
+  const isMet = checkRunExpectations([condition], result).every(({ met }) => met)
+
+  const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
+  if (atRisk && dependsOnRisk(condition, isMet, atRisk.check)) return { is: 'atRisk', condition }
+  if (isMet) return undefined
+
+  const actual = 'measure' in condition ? (result.measures[condition.measure] ?? null) : null
+  return { is: 'expected', condition, actual }
+}
+
+/** A condition with `by` measures only that client's operations, and only at the end of the run. */
+function getResultFor(
+  condition: LearnerGoalCondition,
+  { result, metricForClient, isOver }: LearnerRunSoFar,
+): RunVerdictsAndMetrics {
+  if (!('by' in condition) || condition.by === undefined) return result
+
+  const { measure, by } = condition
+  return { ...result, measures: { [measure]: isOver ? metricForClient(measure, by) : null } }
+}
+
 /** Returns true if losing the at-risk writes could still change whether the goal condition is met. */
 const dependsOnRisk = (condition: LearnerGoalCondition, isMet: boolean, check: string): boolean =>
   'check' in condition
     ? condition.check === check
     : condition.measure === 'ackedLost' && condition.max !== undefined && isMet
 
-export function evaluateLearnerGoal(
-  goal: LearnerGoalSpec,
-  { run, result, metricForClient, isOver }: LearnerRunSoFar,
-  authored: AuthoredScenario,
-  getAuthoredViolations: () => readonly string[],
-): LearnerGoalEvaluation {
-  const disallowed = findDisallowedEdits(run, authored, goal)
-  if (disallowed.length > 0) return { state: 'disallowed', disallowed, unmet: [] }
-  const violated = result.verdicts.flatMap(({ check, holds }) => (holds === false ? [check] : []))
-  const resultFor = (condition: LearnerGoalCondition): RunVerdictsAndMetrics => {
-    if (!('by' in condition) || condition.by === undefined) return result
-    const { measure, by } = condition
-    return { ...result, measures: { [measure]: isOver ? metricForClient(measure, by) : null } }
-  }
-  const isViolated = (condition: LearnerGoalCondition, expected: boolean) =>
-    'check' in condition && condition.holds === expected && violated.includes(condition.check)
-  const allowed = [
-    ...(goal.may?.break ?? []),
-    ...result.verdicts.flatMap(({ check, isNotGuaranteed }) => (isNotGuaranteed ? [check] : [])),
-    ...goal.expect.flatMap((condition) => ('check' in condition ? [condition.check] : [])),
-  ]
-  const notAllowed = goal.may ? violated.filter((check) => !allowed.includes(check)) : []
-  const newlyViolated =
-    notAllowed.length > 0 ? notAllowed.filter((check) => !getAuthoredViolations().includes(check)) : []
-  const unset = Object.entries(goal.settings ?? {}).filter(
-    ([name, value]) =>
-      value !== null &&
-      (!hasSameJsonText(getSettingAtRunStart(run, authored, name), value) || scriptChangesSetting(run, name, value)),
-  )
-  const atRisk = result.verdicts.find(({ isAtRisk }) => isAtRisk)
-  const unmet: readonly UnmetGoalCondition[] = [
-    ...unset.map(([name, value]) => ({ is: 'setting', name, value }) as const),
-    ...goal.expect.flatMap((condition): readonly UnmetGoalCondition[] => {
-      const scoped = resultFor(condition)
-      const actual = ('measure' in condition ? scoped.measures[condition.measure] : null) ?? null
-      const isMet = checkRunExpectations([condition], scoped).every(({ met }) => met)
-      if (atRisk && dependsOnRisk(condition, isMet, atRisk.check)) return [{ is: 'atRisk', condition }]
-      return isMet ? [] : [{ is: 'expected', condition, actual }]
-    }),
-    ...newlyViolated.map((check) => ({ is: 'violated', check }) as const),
-  ]
-  const state = (decided: 'open' | 'reached' | 'missed'): LearnerGoalEvaluation => ({
-    state: decided,
-    disallowed,
-    unmet,
-  })
-  if (isOver) return state(unmet.length === 0 ? 'reached' : 'missed')
-  if (newlyViolated.length > 0 || goal.expect.some((condition) => isViolated(condition, true))) return state('missed')
-  // Before the end, `result` has only metrics that never decrease.
-  const isFinal = (condition: LearnerGoalCondition) =>
-    'check' in condition
-      ? isViolated(condition, false)
-      : condition.max === undefined &&
-        (resultFor(condition).measures[condition.measure] ?? -Infinity) >= (condition.min ?? 0)
-  return state(goal.expect.every(isFinal) && unset.length === 0 ? 'reached' : 'open')
+function getStateBeforeEnd(
+  { expect }: LearnerGoalSpec,
+  unmet: readonly UnmetGoalCondition[],
+  soFar: LearnerRunSoFar,
+): LearnerGoalEvaluation['state'] {
+  if (unmet.some(({ is }) => is === 'violated')) return 'missed'
+  if (expect.some((condition) => isMissedForGood(condition, soFar))) return 'missed'
+
+  const hasRequiredSettings = unmet.every(({ is }) => is !== 'setting')
+  return hasRequiredSettings && expect.every((condition) => isMetForGood(condition, soFar)) ? 'reached' : 'open'
+}
+
+const isViolated = (id: string, { verdicts }: RunVerdictsAndMetrics): boolean =>
+  verdicts.some(({ check, holds }) => check === id && holds === false)
+
+const isMissedForGood = (condition: LearnerGoalCondition, { result }: LearnerRunSoFar): boolean =>
+  'check' in condition && condition.holds && isViolated(condition.check, result)
+
+function isMetForGood(condition: LearnerGoalCondition, soFar: LearnerRunSoFar): boolean {
+  if ('check' in condition) return !condition.holds && isViolated(condition.check, soFar.result)
+
+  // Before the end, the result has only metrics that never decrease.
+  const { measure, min = 0, max } = condition
+  const value = getResultFor(condition, soFar).measures[measure]
+  return max === undefined && typeof value === 'number' && value >= min
 }

@@ -1,7 +1,7 @@
 import { offers } from '#core/engine/capabilities.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { microsToMs, type OpOutcome } from '#core/engine/protocol.ts'
+import { microsToMs, type OpOutcome, type Protocol } from '#core/engine/protocol.ts'
 import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
 import { getLeaderlessTime, getLeadershipIntervals } from '#core/engine/run/role-history.ts'
 import { wasResponseAwaited } from '#core/engine/world.ts'
@@ -139,111 +139,176 @@ const sessionGuarantees = [
 ] as const
 
 export function createCheckersAndMetrics(suite: CheckerReducers): CheckersAndMetrics {
-  const { protocol, copyChanges, duplicates, writers, initialData, installed, roles, invariants, metrics, durability } =
-    suite
-  const latencies = memoizeWeak((input: CheckerInput) => ackLatenciesMs(input.operations, protocol))
-  const countLost = (input: CheckerInput): number =>
-    [...durability(input).values()].filter(({ status }) => status === 'lost').length
-  const historyAt = createHistoryGetter(initialData)
-  const countOutcome = (outcome: OpOutcome): RunMetric => ({
-    id: outcome,
-    unit: 'operations',
-    read: ({ operations }) => operations.filter((record) => record.outcome === outcome).length,
-  })
-  const sessionVacuity = (vacuityCheck: HistoryVacuityCheck) => {
-    const cached = memoizeWeak(vacuityCheck)
-    return (input: CheckerInput) => vacuousIfNoReads(input) ?? cached(historyAt(input))
-  }
-  const checkLinearizability = createRunLinearizabilityCheck(protocol, initialData)
+  const checkLinearizability = createRunLinearizabilityCheck(suite.protocol, suite.initialData)
   const linearizability = memoizeWeak((input: CheckerInput): LinearizabilityResult => {
     const why = detectCounterProgram(input)
     return why === undefined ? checkLinearizability(input) : { holds: null, why }
   })
-  const kinds = protocol.operations.flatMap((operation) => operation.semantics ?? [])
-  // The data checkers do not apply to protocols that store no client data.
+
+  return { linearizability, checkers: createCheckers(suite, linearizability), metrics: createMetrics(suite) }
+}
+
+/** Returns the facts about a protocol's client data that decide which checkers and metrics apply. */
+function getDataTraits({ operations, hidesData }: Protocol) {
+  const kinds = operations.map(({ semantics }) => semantics).filter((kind) => kind !== undefined)
   const storesData = kinds.some((kind) => kind !== 'read')
-  // Transactions are covered by the isolation checkers.
-  const hasPlainOps = storesData && kinds.some((kind) => kind !== 'txn')
-  const showsData = storesData && !protocol.hidesData
-  const isReadable = storesData && kinds.some(opKindObservesState)
-  const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
-  const servesWrites = getCheckabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
-  const ackedWrites = createAckedWritesChecker(copyChanges, durability)
-  const garbageReads = skipCheckerIfCounter(createGarbageReadsChecker(historyAt, initialData))
-  const linearizable = createLinearizableChecker(linearizability)
-  // A recording does not show the servers' data, and has its own isolation checkers.
-  const getIsolation =
-    installed &&
-    offers(protocol, 'serverState') &&
-    showsData &&
-    memoizeWeak(createRunIsolationCheck(protocol, installed))
-  const isolation = getIsolation
-    ? commonIsolationLevels.map((level) => createIsolationChecker(level, getIsolation))
-    : []
+  return {
+    storesData,
+    showsData: storesData && !hidesData,
+    isReadable: storesData && kinds.some(opKindObservesState),
+    // Transactions are covered by the isolation checkers.
+    hasPlainOps: storesData && kinds.some((kind) => kind !== 'txn'),
+  }
+}
+
+type HistoryGetter = ReturnType<typeof createHistoryGetter>
+type LinearizabilityGetter = CheckersAndMetrics['linearizability']
+
+function createCheckers(suite: CheckerReducers, linearizability: LinearizabilityGetter): readonly Checker[] {
+  const { protocol, invariants, initialData } = suite
+  const historyAt = createHistoryGetter(initialData)
+  const checkers = [
+    ...includeIf(protocolAssignsRowIds(protocol), uniqueRowIdsChecker),
+    ...invariants.map(createInvariantChecker),
+    ...createDataCheckers(suite, historyAt),
+    ...createConsistencyCheckers(protocol, historyAt, linearizability),
+    ...createIsolationCheckers(suite),
+    ...createNoDataCheckers(suite, linearizability),
+    ...getEnabledOptionalCheckers(suite),
+  ]
+
+  const { adaptCheckers = (all) => all } = protocol as Partial<ProtocolWithOwnCheckers>
+  return adaptCheckers(checkers).map((checker) =>
+    withBrokenAssumptionNote(skipIfDataUnreadable(withDisclaimer(checker))),
+  )
+}
+
+function createDataCheckers(suite: CheckerReducers, historyAt: HistoryGetter): readonly Checker[] {
+  const { protocol, copyChanges, duplicates, writers, initialData, durability } = suite
+  const { storesData, showsData, hasPlainOps } = getDataTraits(protocol)
   const isReplicated = showsData && protocol.replicates !== false
   const hasWriters = storesData && protocol.acceptsWrites !== undefined
-  const { adaptCheckers = (checkers) => checkers } = protocol as Partial<ProtocolWithOwnCheckers>
-  return {
-    linearizability,
-    checkers: adaptCheckers([
-      ...(protocolAssignsRowIds(protocol) ? [uniqueRowIdsChecker] : []),
-      ...invariants.map(createInvariantChecker),
-      ...checkersIf(hasPlainOps && showsData, vacuousIfNoAckedWrites, ackedWrites),
-      ...checkersIf(isReplicated, vacuousIfNoReplicasToCompare, createConvergenceChecker(copyChanges)),
-      ...checkersIf(hasPlainOps, vacuousIfNothingObserved, garbageReads),
-      ...checkersIf(showsData, vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates)),
-      ...checkersIf(hasWriters, vacuousIfNoWritableNode(writers), createSingleWriterChecker(writers)),
-      ...[
-        ...checkersIf(isReadable, vacuousIfNoReads, linearizable, createSequentialChecker(historyAt, linearizability)),
-        ...sessionGuarantees.flatMap(([id, title, check, whyVacuous]) =>
-          checkersIf(isReadable, sessionVacuity(whyVacuous), createHistoryChecker(id, title, historyAt, check)),
-        ),
-      ].map((checker) => skipCheckerIfCounter(checker)),
-      ...checkersIf(installed !== undefined, vacuousIfNoCommittedTxns, ...isolation),
-      ...includeIf(!storesData && servesWrites, ackedWrites, ...includeIf(serves('read'), linearizable)).map(
-        ({ id, title }) => createNoDataChecker(id, title),
-      ),
-      ...getEnabledOptionalCheckers(suite),
-    ]).map((checker) => withBrokenAssumptionNote(skipIfDataUnreadable(withDisclaimer(checker)))),
-    metrics: [
-      ...forAwaitedOps(
-        countOutcome('ok'),
-        countOutcome('failed'),
-        countOutcome('unknown'),
-        { id: 'ackLatencyMs', unit: 'ms', read: (input) => median(latencies(input)) },
-        { id: 'ackLatencyP99Ms', unit: 'ms', read: (input) => percentile(latencies(input), 99) },
-      ),
-      ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
-      ...includeIf<RunMetric>(
-        showsData && offers(protocol, 'serverState'),
-        {
-          id: 'ackedLost',
-          unit: 'writes',
-          read: countLost,
-          lowerBound: (input) => (findDivergedWrites(durability(input)).length > 0 ? countLost(input) : null),
-        },
-        { id: 'lostWindowMs', unit: 'ms', read: (input) => dataLossWindowMs(input, durability(input)) },
-      ).map(requireReadableWrites),
-      ...forAwaitedOps(
-        { id: 'availability', unit: 'share', read: getAvailability },
-        { id: 'goodput', unit: 'ops/s', read: getGoodput },
-      ),
-      ...forAwaitedOps({ id: 'timeToRestoreMs', unit: 'ms', read: timeToRestoreMs }).map(withCensoring),
-      { id: 'messagesSent', unit: 'messages', read: (input) => input.messagesSent },
-      { id: 'bytesSent', unit: 'bytes', read: (input) => input.bytesSent },
-      withCensoring({
-        id: 'leaderlessMs',
-        unit: 'ms',
-        appliesTo: ({ stateOf, plan }) =>
-          (protocol.leaderTitle !== null || planHasClients(plan)) &&
-          getLeadershipIntervals(chunkedListSlice(stateOf(roles))).length > 0,
-        read: ({ stateOf, at }) => {
-          const leaderships = getLeadershipIntervals(chunkedListSlice(stateOf(roles)))
-          return leaderships.length === 0 ? null : microsToMs(getLeaderlessTime(leaderships, at))
-        },
-      }),
-      ...metrics.map(toRunMetric),
-      ...(protocolAssignsRowIds(protocol) ? rowIdReuseMetrics : []),
-    ],
+
+  const ackedWrites = createAckedWritesChecker(copyChanges, durability)
+  const garbageReads = skipCheckerIfCounter(createGarbageReadsChecker(historyAt, initialData))
+  return [
+    ...checkersIf(hasPlainOps && showsData, vacuousIfNoAckedWrites, ackedWrites),
+    ...checkersIf(isReplicated, vacuousIfNoReplicasToCompare, createConvergenceChecker(copyChanges)),
+    ...checkersIf(hasPlainOps, vacuousIfNothingObserved, garbageReads),
+    ...checkersIf(showsData, vacuousIfNothingApplied, createDuplicateEffectsChecker(duplicates)),
+    ...checkersIf(hasWriters, vacuousIfNoWritableNode(writers), createSingleWriterChecker(writers)),
+  ]
+}
+
+function createConsistencyCheckers(
+  protocol: Protocol,
+  historyAt: HistoryGetter,
+  linearizability: LinearizabilityGetter,
+): readonly Checker[] {
+  if (!getDataTraits(protocol).isReadable) return []
+
+  const sessionVacuity = (vacuityCheck: HistoryVacuityCheck) => {
+    const cached = memoizeWeak(vacuityCheck)
+    return (input: CheckerInput) => vacuousIfNoReads(input) ?? cached(historyAt(input))
   }
+  const checkers = [
+    { ...createLinearizableChecker(linearizability), whyVacuous: vacuousIfNoReads },
+    { ...createSequentialChecker(historyAt, linearizability), whyVacuous: vacuousIfNoReads },
+    ...sessionGuarantees.map(([id, title, check, whyVacuous]) => ({
+      ...createHistoryChecker(id, title, historyAt, check),
+      whyVacuous: sessionVacuity(whyVacuous),
+    })),
+  ]
+  return checkers.map((checker) => skipCheckerIfCounter(checker))
+}
+
+function createIsolationCheckers({ protocol, installed }: CheckerReducers): readonly Checker[] {
+  // A recording does not show the servers' data, and has its own isolation checkers.
+  if (!installed || !showsServerData(protocol)) return []
+
+  const getIsolation = memoizeWeak(createRunIsolationCheck(protocol, installed))
+  return commonIsolationLevels.map((level) => ({
+    ...createIsolationChecker(level, getIsolation),
+    whyVacuous: vacuousIfNoCommittedTxns,
+  }))
+}
+
+const showsServerData = (protocol: Protocol): boolean =>
+  offers(protocol, 'serverState') && getDataTraits(protocol).showsData
+
+/** Creates undecided checkers for a program that serves writes, but does not expose its data. */
+function createNoDataCheckers(suite: CheckerReducers, linearizability: LinearizabilityGetter): readonly Checker[] {
+  const { protocol, copyChanges, durability } = suite
+  const serves = (op: string) => protocol.operations.some((spec) => spec.op === op)
+  const servesWrites = getCheckabilityReducer(protocol) !== undefined && ['write', 'append', 'cas'].some(serves)
+  if (!servesWrites || getDataTraits(protocol).storesData) return []
+
+  const replaced = [
+    createAckedWritesChecker(copyChanges, durability),
+    ...includeIf(serves('read'), createLinearizableChecker(linearizability)),
+  ]
+  return replaced.map(({ id, title }) => createNoDataChecker(id, title))
+}
+
+function createMetrics(suite: CheckerReducers): readonly RunMetric[] {
+  const { protocol, metrics } = suite
+  const latencies = memoizeWeak((input: CheckerInput) => ackLatenciesMs(input.operations, protocol))
+  return [
+    ...forAwaitedOps(
+      countOutcome('ok'),
+      countOutcome('failed'),
+      countOutcome('unknown'),
+      { id: 'ackLatencyMs', unit: 'ms', read: (input) => median(latencies(input)) },
+      { id: 'ackLatencyP99Ms', unit: 'ms', read: (input) => percentile(latencies(input), 99) },
+    ),
+    ...forAwaitedOps({ id: 'longestWaitMs', unit: 'ms', read: longestRequestWaitMs }).map(withCensoring),
+    ...createDataLossMetrics(suite),
+    ...forAwaitedOps(
+      { id: 'availability', unit: 'share', read: getAvailability },
+      { id: 'goodput', unit: 'ops/s', read: getGoodput },
+    ),
+    ...forAwaitedOps({ id: 'timeToRestoreMs', unit: 'ms', read: timeToRestoreMs }).map(withCensoring),
+    { id: 'messagesSent', unit: 'messages', read: (input) => input.messagesSent },
+    { id: 'bytesSent', unit: 'bytes', read: (input) => input.bytesSent },
+    createLeaderlessMetric(suite),
+    ...metrics.map(toRunMetric),
+    ...includeIf(protocolAssignsRowIds(protocol), ...rowIdReuseMetrics),
+  ]
+}
+
+const countOutcome = (outcome: OpOutcome): RunMetric => ({
+  id: outcome,
+  unit: 'operations',
+  read: ({ operations }) => operations.filter((record) => record.outcome === outcome).length,
+})
+
+function createDataLossMetrics({ protocol, durability }: CheckerReducers): readonly RunMetric[] {
+  if (!showsServerData(protocol)) return []
+
+  const countLost = (input: CheckerInput): number =>
+    [...durability(input).values()].filter(({ status }) => status === 'lost').length
+  const metrics: readonly RunMetric[] = [
+    {
+      id: 'ackedLost',
+      unit: 'writes',
+      read: countLost,
+      lowerBound: (input) => (findDivergedWrites(durability(input)).length > 0 ? countLost(input) : null),
+    },
+    { id: 'lostWindowMs', unit: 'ms', read: (input) => dataLossWindowMs(input, durability(input)) },
+  ]
+  return metrics.map(requireReadableWrites)
+}
+
+function createLeaderlessMetric({ protocol, roles }: CheckerReducers): RunMetric {
+  const getLeaderships = ({ stateOf }: CheckerInput) => getLeadershipIntervals(chunkedListSlice(stateOf(roles)))
+  return withCensoring({
+    id: 'leaderlessMs',
+    unit: 'ms',
+    appliesTo: (input) =>
+      (protocol.leaderTitle !== null || planHasClients(input.plan)) && getLeaderships(input).length > 0,
+    read(input) {
+      const leaderships = getLeaderships(input)
+      return leaderships.length === 0 ? null : microsToMs(getLeaderlessTime(leaderships, input.at))
+    },
+  })
 }

@@ -31,30 +31,52 @@ export function createDuplicateEffectsChecker(duplicates: RunStepReducer<Duplica
 function checkProgram(input: CheckerInput, found: DuplicateExecutionState['found']): CheckerFinding {
   const appends = input.operations.filter(({ op }) => op.op === 'append')
   const reads = getOkOperations(input, 'read')
-  const timesIn = (read: OperationRecord, { op }: OperationRecord): number =>
-    read.op.key === op.key
-      ? getOpResultAsList(read).filter((value) => valueToJsonKey(value) === valueToJsonKey(op.value)).length
-      : 0
   for (const read of reads) {
-    const values = getOpResultAsList(read).map(valueToJsonKey)
-    for (const repeated of values.filter((value, i) => values.indexOf(value) < i)) {
-      const same = appends.filter(({ op }) => op.key === read.op.key && valueToJsonKey(op.value) === repeated)
-      const [append] = same
-      if (!append || timesIn(read, append) <= same.length) continue
-      const why = `${describeOperationRecord(append)} took effect more than once: ${describeOperationRecord(read)} returned its value ${timesIn(read, append)} times.`
-      const operations = [append.op.id, read.op.id]
-      const nodes = found?.op === append.op.id && { nodes: [found.node] }
-      return {
-        ...blameResponse(why, read),
-        evidence: { operations, ...nodes, trace: read.returnId ?? read.callId },
-      }
-    }
+    const append = findRepeatedAppend(read, appends)
+    if (append) return repeatedAppendFinding(append, read, found)
   }
+
+  const holds = { holds: true, why: 'No read shows that a request took effect twice.' } as const
   const record = input.operations.find(({ op }) => op.id === found?.op)
-  const isReadBack =
-    record?.op.op === 'append' && reads.some((read) => read.calledAt > (found?.at ?? 0) && timesIn(read, record) > 0)
-  if (!found || !record || isReadBack) return { holds: true, why: 'No read shows that a request took effect twice.' }
+  if (!found || !record) return holds
+
+  const laterReads = reads.filter(({ calledAt }) => calledAt > found.at)
+  const isReadBack = record.op.op === 'append' && laterReads.some((read) => countInRead(record, read) > 0)
+  if (isReadBack) return holds
+
   return undecidedForMissingData(
     `${found.node} has committed ${describeOperationRecord(record)} twice, but it may have applied it only once. This check needs “append” requests and a later read of the list.`,
   )
+}
+
+/** Returns an append whose value `read` returned more often than clients appended it. */
+function findRepeatedAppend(read: OperationRecord, appends: readonly OperationRecord[]): OperationRecord | undefined {
+  const values = getOpResultAsList(read).map(valueToJsonKey)
+  for (const repeated of values.filter((value, i) => values.indexOf(value) < i)) {
+    const same = appends.filter(({ op }) => op.key === read.op.key && valueToJsonKey(op.value) === repeated)
+    const [append] = same
+    if (append && countInRead(append, read) > same.length) return append
+  }
+  return undefined
+}
+
+function countInRead({ op }: OperationRecord, read: OperationRecord): number {
+  if (read.op.key !== op.key) return 0
+  return getOpResultAsList(read).filter((value) => valueToJsonKey(value) === valueToJsonKey(op.value)).length
+}
+
+function repeatedAppendFinding(
+  append: OperationRecord,
+  read: OperationRecord,
+  found: DuplicateExecutionState['found'],
+): CheckerFinding {
+  const why = `${describeOperationRecord(append)} took effect more than once: ${describeOperationRecord(read)} returned its value ${countInRead(append, read)} times.`
+  return {
+    ...blameResponse(why, read),
+    evidence: {
+      operations: [append.op.id, read.op.id],
+      ...(found?.op === append.op.id && { nodes: [found.node] }),
+      trace: read.returnId ?? read.callId,
+    },
+  }
 }

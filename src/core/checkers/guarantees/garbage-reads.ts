@@ -1,5 +1,6 @@
 import { memoizeWeak } from '#lib/memoize.ts'
-import type { ReplicaEntry, RunStepReducer } from '#core/engine/protocol.ts'
+import type { Micros, NodeId, ReplicaEntry, RunStepReducer } from '#core/engine/protocol.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 import { isEntryLiveOnReplica } from '../reducers/stored-writes-diff.ts'
 import { checkNoGarbageReads } from '../history/garbage-reads.ts'
@@ -37,28 +38,42 @@ export function createGarbageReadsChecker(
 }
 
 function findGarbageCopy(input: CheckerInput, initialData: readonly ReplicaEntry[]): CheckerFinding | undefined {
-  const { nodes, operations, protocol } = input
+  const { nodes, operations, protocol, endsAt } = input
   const recordsById = new Map(operations.map((record) => [record.op.id, record]))
   const initialOps = new Set(initialData.map(({ op }) => op))
+
   for (const node of nodes) {
     for (const copy of protocol.replica(node)) {
       if (copy.op === undefined || initialOps.has(copy.op) || !isEntryLiveOnReplica(node, copy)) continue
+
       const record = recordsById.get(copy.op)
-      if (record !== undefined && record.outcome !== 'failed') continue
-      const entry = `${copy.key} = ${formatValueForVerdict(copy.value)}`
-      const held = `${node.id} stores ${entry}`
-      const why = record
-        ? `${held} at the end of the run, although ${describeOperationRecord(record)} failed.`
-        : `${held} at the end of the run, but no client requested that write.`
-      const evidence = {
-        ...(record && { operations: [copy.op] }),
-        nodes: [node.id],
-        entries: [entry],
-        ...(record && { trace: record.returnId ?? record.callId }),
-      }
-      const halves = [{ node: node.id, text: `stored ${entry}`, detail: record ? 'a failed write' : 'never requested' }]
-      return { holds: false, at: input.endsAt, why, evidence, halves }
+      if (!record) return inventedWriteFinding(node.id, copy, endsAt)
+      if (record.outcome === 'failed') return failedWriteFinding(node.id, copy, record, endsAt)
     }
   }
   return undefined
 }
+
+function inventedWriteFinding(node: NodeId, copy: ReplicaEntry, at: Micros): CheckerFinding {
+  const entry = formatEntry(copy)
+  return {
+    holds: false,
+    at,
+    why: `${node} stores ${entry} at the end of the run, but no client requested that write.`,
+    evidence: { nodes: [node], entries: [entry] },
+    halves: [{ node, text: `stored ${entry}`, detail: 'never requested' }],
+  }
+}
+
+function failedWriteFinding(node: NodeId, copy: ReplicaEntry, write: OperationRecord, at: Micros): CheckerFinding {
+  const entry = formatEntry(copy)
+  return {
+    holds: false,
+    at,
+    why: `${node} stores ${entry} at the end of the run, although ${describeOperationRecord(write)} failed.`,
+    evidence: { operations: [write.op.id], nodes: [node], entries: [entry], trace: write.returnId ?? write.callId },
+    halves: [{ node, text: `stored ${entry}`, detail: 'a failed write' }],
+  }
+}
+
+const formatEntry = ({ key, value }: ReplicaEntry): string => `${key} = ${formatValueForVerdict(value)}`

@@ -2,6 +2,7 @@ import type { InvariantViolation } from '#core/engine/protocol.ts'
 import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
 import type { CheckerReducers } from '../checker-reducers.ts'
+import type { InvariantMonitorState } from '../reducers/invariant-monitor.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 
 type MonitoredInvariant = CheckerReducers['invariants'][number]
@@ -43,48 +44,69 @@ const toEvidence = ({ nodes, entries, isCycle }: InvariantViolation) => ({
 
 const pickHalves = ({ halves }: InvariantViolation) => halves && { halves }
 
+type Overdue = NonNullable<ReturnType<NonNullable<MonitoredInvariant['findOverdue']>>>
+
 function checkInvariant(invariant: MonitoredInvariant, input: CheckerInput): CheckerFinding {
-  const { state, violation, unresolved, until } = input.stateOf(invariant.monitor)
+  const monitor = input.stateOf(invariant.monitor)
+  const { state, violation } = monitor
   const overdue = invariant.findOverdue?.(state, input.at, input.idleSince)
-  if (violation === undefined && overdue) {
-    const { why, at, until: endedAt } = overdue
-    return {
-      holds: false,
-      at,
-      ...(endedAt !== undefined && { until: endedAt }),
-      why,
-      evidence: toEvidence(overdue),
-      ...pickHalves(overdue),
-    }
+  if (violation) return violationFinding(invariant, violation, monitor, overdue)
+  if (overdue) return overdueFinding(overdue)
+
+  const waiting = invariant.findWaiting?.(state)
+  if (waiting) return checkProgress(waiting, input)
+
+  const whyUndecided = invariant.whyUndecided?.(state)
+  if (whyUndecided !== undefined) return { holds: null, why: whyUndecided }
+
+  const time = formatMicrosAsMs(input.at)
+  if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
+
+  const exceptions = invariant.describeExceptions?.(state)
+  return {
+    holds: true,
+    why: `The guarantee held after every event up to ${time}${exceptions ? `, ${exceptions}` : ''}.`,
   }
-  if (violation === undefined) {
-    const waiting = invariant.findWaiting?.(state)
-    if (waiting) return checkProgress(waiting, input)
-    const open = invariant.whyUndecided?.(state)
-    if (open !== undefined) return { holds: null, why: open }
-    const time = formatMicrosAsMs(input.at)
-    if (invariant.findWaiting) return { holds: true, why: `Nothing is left waiting at ${time}.` }
-    const exceptions = invariant.describeExceptions?.(state)
-    return {
-      holds: true,
-      why: `The guarantee held after every event up to ${time}${exceptions ? `, ${exceptions}` : ''}.`,
-    }
-  }
-  const { why, at, trace, byMessage } = violation
-  const last = unresolved.includes(violation) ? undefined : unresolved.at(-1)
-  const later = until !== undefined && (overdue?.until ?? Infinity) > until ? overdue : undefined
-  const again = last ?? later
-  const endedAt = later ? later.until : until
+}
+
+/** Reports the first violation. If it has been resolved, a later one becomes `again`. */
+function violationFinding(
+  { reportsLatest }: MonitoredInvariant,
+  first: NonNullable<InvariantMonitorState['violation']>,
+  { unresolved, until }: InvariantMonitorState,
+  overdue: Overdue | undefined,
+): CheckerFinding {
+  const latest = unresolved.includes(first) ? undefined : unresolved.at(-1)
+  const laterOverdue = overdue && outlasts(overdue, until) ? overdue : undefined
+  const again = latest ?? laterOverdue
+  const endedAt = laterOverdue ? laterOverdue.until : until
+
+  const { why, at, trace, byMessage } = first
   return {
     holds: false,
     at,
     ...(endedAt !== undefined && { until: endedAt }),
     ...(again && { again: { at: again.at, nodes: again.nodes, why: again.why } }),
-    why: last && invariant.reportsLatest ? `${why} ${last.why}` : why,
-    evidence: { ...toEvidence(violation), ...(byMessage && { messages: [trace] }), trace },
-    ...pickHalves(again ?? violation),
+    why: latest && reportsLatest ? `${why} ${latest.why}` : why,
+    evidence: { ...toEvidence(first), ...(byMessage && { messages: [trace] }), trace },
+    ...pickHalves(again ?? first),
   }
 }
+
+/** Returns true if the other violations were resolved, and the overdue one lasted beyond that time. */
+function outlasts({ until }: Overdue, resolvedAt: number | undefined): boolean {
+  if (resolvedAt === undefined) return false
+  return until === undefined || until > resolvedAt
+}
+
+const overdueFinding = (overdue: Overdue): CheckerFinding => ({
+  holds: false,
+  at: overdue.at,
+  ...(overdue.until !== undefined && { until: overdue.until }),
+  why: overdue.why,
+  evidence: toEvidence(overdue),
+  ...pickHalves(overdue),
+})
 
 /** A liveness guarantee is violated only once the run is idle, because any later event might end the wait. */
 const checkProgress = (waiting: InvariantViolation, { idleSince }: CheckerInput): CheckerFinding =>

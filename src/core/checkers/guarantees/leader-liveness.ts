@@ -1,8 +1,9 @@
 import { joinWithAnd } from '#lib/format-text.ts'
 import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import { getLeadershipIntervals, startTimesToIntervals, type RoleChangeReducer } from '#core/engine/run/role-history.ts'
-import type { Checker } from '../checker.ts'
+import { getLeadershipIntervals, startTimesToIntervals } from '#core/engine/run/role-history.ts'
+import type { RoleChange, RoleChangeReducer } from '#core/engine/run/role-history.ts'
+import type { Checker, CheckerFinding } from '../checker.ts'
 import { findMajorityGroup, whyNoStableInterval, type LivenessIntervals } from '../applicability/stable-intervals.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 
@@ -26,35 +27,67 @@ export const createEventualLeaderChecker = (roles: RoleChangeReducer, stable: Li
       change.event < 0 && change.kind === 'other' ? { ...change, kind: 'follower' as const } : change,
     )
     const leaderships = getLeadershipIntervals(changes)
+    const minLength = stable.gracePeriod + MIN_LEADER_TENURE_US
+
     for (const interval of stable.intervals) {
       const group = findMajorityGroup(interval, stable)
-      const end = Math.min(interval.to, at)
-      if (!group || end - interval.from < stable.gracePeriod + MIN_LEADER_TENURE_US) continue
-      const inGroup = leaderships.map(({ from, leaders }) => ({
-        from,
-        leaderIds: leaders.filter((id) => group.includes(id)),
-      }))
-      const within = startTimesToIntervals(inGroup, (a, b) => a.leaderIds.join() === b.leaderIds.join())
-        .map(({ from, to, leaderIds }) => ({ leaderIds, length: Math.min(to, end) - Math.max(from, interval.from) }))
-        .filter(({ length }) => length > 0)
-      if (within.some(({ leaderIds, length }) => leaderIds.length === 1 && length >= MIN_LEADER_TENURE_US)) continue
-      const detail = within.some(({ leaderIds }) => leaderIds.length > 0)
-        ? `none of them stayed the only leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
-        : 'none of them was the leader'
-      const problem =
-        group.length > 1
-          ? `were running and connected, but ${detail}`
-          : `was running but did not stay leader for ${formatMicrosAsMs(MIN_LEADER_TENURE_US)}`
-      const why = `From ${formatMicrosAsMs(interval.from)} to ${formatMicrosAsMs(end)}, ${joinWithAnd(group.toSorted())} ${problem}.`
-      const halves = group.map((node) => ({ node, text: 'had no stable leader', isWaiting: true }))
-      return { holds: false, at: end, why, evidence: { nodes: group }, halves }
+      const span = { from: interval.from, to: Math.min(interval.to, at) }
+      if (!group || span.to - span.from < minLength) continue
+
+      const tenures = listTenures(leaderships, group, span)
+      if (!tenures.some(isStableTenure)) return noStableLeaderFinding(tenures, group, span)
     }
+
     return {
       holds: true,
-      why: `Whenever a majority of the servers was running and connected for ${formatMicrosAsMs(stable.gracePeriod + MIN_LEADER_TENURE_US)} or more, one of them was the only leader for at least ${formatMicrosAsMs(MIN_LEADER_TENURE_US)} of that time.`,
+      why: `Whenever a majority of the servers was running and connected for ${formatMicrosAsMs(minLength)} or more, one of them was the only leader for at least ${formatMicrosAsMs(MIN_LEADER_TENURE_US)} of that time.`,
     }
   },
 })
+
+interface Span {
+  readonly from: Micros
+  readonly to: Micros
+}
+
+/** A period in which the same servers of a group, possibly none, were leaders. */
+interface Tenure {
+  readonly leaderIds: readonly NodeId[]
+  readonly length: Micros
+}
+
+function listTenures(
+  leaderships: ReturnType<typeof getLeadershipIntervals>,
+  group: readonly NodeId[],
+  span: Span,
+): readonly Tenure[] {
+  const inGroup = leaderships.map(({ from, leaders }) => ({
+    from,
+    leaderIds: leaders.filter((id) => group.includes(id)),
+  }))
+  return startTimesToIntervals(inGroup, (a, b) => a.leaderIds.join() === b.leaderIds.join())
+    .map(({ from, to, leaderIds }) => ({ leaderIds, length: Math.min(to, span.to) - Math.max(from, span.from) }))
+    .filter(({ length }) => length > 0)
+}
+
+const isStableTenure = ({ leaderIds, length }: Tenure): boolean =>
+  leaderIds.length === 1 && length >= MIN_LEADER_TENURE_US
+
+function noStableLeaderFinding(tenures: readonly Tenure[], group: readonly NodeId[], span: Span): CheckerFinding {
+  const period = `From ${formatMicrosAsMs(span.from)} to ${formatMicrosAsMs(span.to)}`
+  const why = `${period}, ${joinWithAnd(group.toSorted())} ${describeTenures(tenures, group)}.`
+  const halves = group.map((node) => ({ node, text: 'had no stable leader', isWaiting: true }))
+  return { holds: false, at: span.to, why, evidence: { nodes: group }, halves }
+}
+
+function describeTenures(tenures: readonly Tenure[], group: readonly NodeId[]): string {
+  const required = formatMicrosAsMs(MIN_LEADER_TENURE_US)
+  if (group.length <= 1) return `was running but did not stay leader for ${required}`
+
+  const hadLeader = tenures.some(({ leaderIds }) => leaderIds.length > 0)
+  if (hadLeader) return `were running and connected, but none of them stayed the only leader for ${required}`
+  return 'were running and connected, but none of them was the leader'
+}
 
 /** Checks that an isolated server never becomes leader of a new term, unless it is the only server. */
 export const createIsolatedElectionChecker = (
@@ -69,26 +102,40 @@ export const createIsolatedElectionChecker = (
       : 'No server has been isolated from all the others.',
   check({ stateOf }) {
     const changes = servers.length > 1 ? chunkedListSlice(stateOf(roles)) : []
-    const isolatedSince = (node: NodeId, at: Micros): Micros =>
-      intervals.findLast(({ from, groups }) => from <= at && !groups.some((group) => group.join() === node))?.to ?? 0
-    for (const { node, at, kind, epoch = 0, event } of changes) {
-      const since = isolatedSince(node, at)
+    for (const change of changes) {
+      const { node, at, kind, epoch = 0, event } = change
       // A leader at time 0 was configured, not elected.
-      if (kind !== 'leader' || since > at || at === 0) continue
-      // Skip changes without a term: a server may not report its term while it boots or follows.
-      const before = changes.findLast(
-        (change) => change.node === node && change.at <= since && change.event < event && change.epoch !== undefined,
-      )
-      // A follower cannot have won a term that no other server has been in, even if the term is not new to it.
-      const isPrivateTerm =
-        before?.kind === 'follower' &&
-        before.epoch === epoch &&
-        !changes.some((change) => change.node !== node && change.epoch === epoch && change.event < event)
-      if ((before?.epoch ?? 0) >= epoch && !isPrivateTerm) continue
+      if (kind !== 'leader' || at === 0) continue
+
+      const since = findIsolationStart(change, intervals)
+      if (since === undefined || !hasWonTermSince(since, change, changes)) continue
+
       const why = `${node} became leader of term ${epoch}, although it had been isolated since ${formatMicrosAsMs(since)}.`
       const halves = [{ node, text: 'became leader alone', detail: `term ${epoch}` }]
       return { holds: false, at, why, evidence: { nodes: [node], trace: event }, halves }
     }
+
     return { holds: true, why: 'No isolated server became leader of a new term.' }
   },
 })
+
+/** Returns the time since which a node had been isolated at its role change, or undefined if it was not isolated. */
+function findIsolationStart({ node, at }: RoleChange, intervals: LivenessIntervals['intervals']): Micros | undefined {
+  const isAlone = (group: readonly NodeId[]) => group.join() === node
+  const lastConnected = intervals.findLast(({ from, groups }) => from <= at && !groups.some(isAlone))
+  if (!lastConnected) return 0
+  return lastConnected.to <= at ? lastConnected.to : undefined
+}
+
+/** Returns true if a new leader cannot have received its votes before the time `since`. */
+function hasWonTermSince(since: Micros, election: RoleChange, changes: readonly RoleChange[]): boolean {
+  const { node, epoch = 0, event } = election
+  const earlier = changes.filter((change) => change.event < event)
+  // Skip changes without a term: a server may not report its term while it boots or follows.
+  const before = earlier.findLast((change) => change.node === node && change.at <= since && change.epoch !== undefined)
+  if ((before?.epoch ?? 0) < epoch) return true
+
+  // A follower cannot have won a term that no other server has been in, even if the term is not new to it.
+  const wasFollowerInTerm = before?.kind === 'follower' && before.epoch === epoch
+  return wasFollowerInTerm && !earlier.some((change) => change.node !== node && change.epoch === epoch)
+}

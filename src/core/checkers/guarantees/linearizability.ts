@@ -3,7 +3,7 @@ import type { ReplicaEntry, RunStepReducer, Protocol } from '#core/engine/protoc
 import type { OperationRecord } from '#core/engine/world.ts'
 import { isSetOrMultiset, groupCallsByKey } from '../history/history.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
-import type { HistoryCall, HistoryOpKind, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
+import type { HistoryCall, HistoryOpKind, HistoryModelName } from '../history/history.ts'
 import { runToOperationHistory, inferHistoryModel } from '../history/run-history.ts'
 import { findFirstNonLinearizable, checkObjectLinearizability } from '../linearizability/check.ts'
 import { withExplicitNull } from '../linearizability/explicit-null.ts'
@@ -32,7 +32,7 @@ export function createRunLinearizabilityCheck(
     const { calls } = runToOperationHistory(operations, protocol)
     const byKey = new Map<string, KeyResult>()
     for (const [key, keyCalls] of groupCallsByKey(calls.filter(({ kind }) => kind !== 'txn'))) {
-      const completed = keyCalls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
+      const completed = listCompleted(keyCalls)
       const before = cache.get(key)
       const isCached = before !== undefined && isStillValid(before, completed)
       const check = () =>
@@ -69,33 +69,42 @@ function checkKey(
   model: HistoryModelName,
   isOnDisk: boolean,
 ): LinearizabilityResult {
-  if (calls.every(({ kind }) => kind === 'write' || kind === 'append' || kind === 'add')) {
-    const completed = calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
-    return {
-      holds: true,
-      why: 'There were no reads, so there is nothing to check.',
-      order: completed.map(({ id }) => id),
-    }
+  const hasOnlyWrites = calls.every(({ kind }) => kind === 'write' || kind === 'append' || kind === 'add')
+  if (hasOnlyWrites) {
+    const order = listCompleted(calls).map(({ id }) => id)
+    return { holds: true, why: 'There were no reads, so there is nothing to check.', order }
   }
-  const kinds = new Set(calls.flatMap(({ kind }) => dataTypeByOp[kind] ?? []))
-  if (kinds.size > 1) {
-    return {
-      holds: null,
-      why: `The ${key ? `key ${key}` : 'empty key'} is used as ${[...kinds].join(' and ')} in the same run. No model supports that combination.`,
-    }
+
+  const dataTypes = new Set(calls.map(({ kind }) => dataTypeByOp[kind]).filter((type) => type !== undefined))
+  if (dataTypes.size > 1) {
+    const why = `The ${key ? `key ${key}` : 'empty key'} is used as ${[...dataTypes].join(' and ')} in the same run. No model supports that combination.`
+    return { holds: null, why }
   }
-  const initial: HistoryInitialValue = isOnDisk
-    ? 'any'
-    : { value: model === 'list' || isSetOrMultiset(model) ? [] : null }
-  if (isOnDisk && model !== 'register' && model !== 'cas-register') {
-    return {
-      holds: null,
-      why: `${key} was already on disk when the run started, so this check does not know its initial value.`,
-    }
-  }
-  const explicitCalls = isOnDisk ? calls.map((call) => withExplicitNull(call)) : calls
-  return checkObjectLinearizability(model, initial, explicitCalls, { limit: MAX_CONFIGURATIONS })
+
+  if (isOnDisk) return checkKeyWithUnknownStart(key, calls, model)
+
+  const empty = model === 'list' || isSetOrMultiset(model) ? [] : null
+  return checkObjectLinearizability(model, { value: empty }, calls, { limit: MAX_CONFIGURATIONS })
 }
+
+function checkKeyWithUnknownStart(
+  key: string,
+  calls: readonly HistoryCall[],
+  model: HistoryModelName,
+): LinearizabilityResult {
+  const isRegister = model === 'register' || model === 'cas-register'
+  if (!isRegister) {
+    const why = `${key} was already on disk when the run started, so this check does not know its initial value.`
+    return { holds: null, why }
+  }
+
+  const explicitCalls = calls.map((call) => withExplicitNull(call))
+  return checkObjectLinearizability(model, 'any', explicitCalls, { limit: MAX_CONFIGURATIONS })
+}
+
+/** Returns the successful calls, in completion order. */
+const listCompleted = (calls: readonly HistoryCall[]): readonly HistoryCall[] =>
+  calls.filter(({ outcome }) => outcome === 'ok').toSorted((a, b) => a.end - b.end)
 
 /** The data type that each operation implies. Reads fit every type. */
 const dataTypeByOp: Readonly<Partial<Record<HistoryOpKind, string>>> = {

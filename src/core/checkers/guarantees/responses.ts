@@ -110,51 +110,74 @@ export const createAvailabilityChecker = (stable: LivenessIntervals, spec: Avail
       ? undefined
       : `No request was made after the cluster had been stable for ${formatMicrosAsMs(stable.gracePeriod)}.`,
   check({ operations }) {
-    const { needs, inARow, responders } = spec
     for (const interval of stable.intervals) {
-      const required = operations.filter((record) => requiresResponse(record, interval, stable, spec))
-      const queues = [groupBy(required, ({ op }) => op.op), groupBy(required, ({ op }) => `${op.op} ${op.to}`)]
       const group = findMajorityGroup(interval, stable) ?? []
-      const isMinority = (server: NodeId) => !group.includes(server)
-      const counts = ({ op, outcome, responder }: OperationRecord) =>
-        responder && responders
-          ? !isMinority(responder) && !(responders === 'target' && op.op === 'read')
-          : outcome === 'ok'
-      const missed = queues
-        .flatMap((byKey) => [...byKey.values()])
-        .map((queue) => findUnansweredStreak(queue, inARow, counts))
-      const [last, ...before] = missed.find(({ length }) => length > 0)?.toReversed() ?? []
+      const required = operations.filter((record) => requiresResponse(record, interval, stable, spec))
+      const [last, ...before] = findFailedStreak(required, group, spec).toReversed()
       if (!last) continue
-      const condition =
-        needs === 'all'
-          ? 'all servers had been running and connected'
-          : 'a majority of the servers had been running and connected'
-      const more =
-        before.length > 0
-          ? ` (after ${countWithNoun(before.length, last.responder ? 'other request' : 'other unsuccessful request')})`
-          : ''
-      const detail = last.responder
-        ? `was answered only by ${last.responder} ${isMinority(last.responder) ? 'outside the majority' : `instead of ${last.op.to}`}`
-        : last.outcome === 'failed'
-          ? 'was rejected'
-          : 'timed out'
-      const since = interval.from === 0 ? 'from the start' : `since ${formatMicrosAsMs(interval.from)}`
-      return blameResponse(
-        `${describeOperationRecord(last)} ${detail}${more}, although ${condition} ${since}.`,
-        last,
-        ...before,
-      )
+
+      const failure = describeFailedStreak(last, before.length, group)
+      return blameResponse(`${failure}, although ${describeStability(interval, spec)}.`, last, ...before)
     }
-    const requests = operations.filter(({ op }) => spec.ops.includes(op.op))
-    const count = requests.filter(isAnswered).length
-    const failures = inARow > 1 ? `${inARow} failures in a row count` : 'a failure counts'
-    const tolerance = ` The others are excused: ${failures} as a violation only after ${needs === 'all' ? 'all servers have' : 'a majority with the contacted server has'} been running and connected for ${formatMicrosAsMs(stable.gracePeriod)}.`
-    return {
-      holds: true,
-      why: `${count} of ${countWithNoun(requests.length, 'request')} succeeded.${count < requests.length ? tolerance : ''}`,
-    }
+
+    return { holds: true, why: describeAvailability(operations, stable, spec) }
   },
 })
+
+/** Returns a violating streak among the requests of one operation, or among those that went to one server. */
+function findFailedStreak(
+  required: readonly OperationRecord[],
+  majority: readonly NodeId[],
+  { inARow, responders }: AvailabilityRequirement,
+): readonly OperationRecord[] {
+  const counts = (record: OperationRecord): boolean => {
+    if (!record.responder || !responders) return isAnswered(record)
+
+    const mustAnswerItself = responders === 'target' && record.op.op === 'read'
+    return !mustAnswerItself && majority.includes(record.responder)
+  }
+
+  const queues = [
+    ...groupBy(required, ({ op }) => op.op).values(),
+    ...groupBy(required, ({ op }) => `${op.op} ${op.to}`).values(),
+  ]
+  return queues.map((queue) => findUnansweredStreak(queue, inARow, counts)).find(({ length }) => length > 0) ?? []
+}
+
+function describeFailedStreak(last: OperationRecord, earlierCount: number, majority: readonly NodeId[]): string {
+  const failure = `${describeOperationRecord(last)} ${describeFailure(last, majority)}`
+  if (earlierCount === 0) return failure
+
+  const noun = last.responder ? 'other request' : 'other unsuccessful request'
+  return `${failure} (after ${countWithNoun(earlierCount, noun)})`
+}
+
+function describeFailure({ op, outcome, responder }: OperationRecord, majority: readonly NodeId[]): string {
+  if (!responder) return outcome === 'failed' ? 'was rejected' : 'timed out'
+  if (majority.includes(responder)) return `was answered only by ${responder} instead of ${op.to}`
+  return `was answered only by ${responder} outside the majority`
+}
+
+function describeStability({ from }: StableFaultInterval, { needs }: AvailabilityRequirement): string {
+  const servers = needs === 'all' ? 'all servers' : 'a majority of the servers'
+  const since = from === 0 ? 'from the start' : `since ${formatMicrosAsMs(from)}`
+  return `${servers} had been running and connected ${since}`
+}
+
+function describeAvailability(
+  operations: readonly OperationRecord[],
+  { gracePeriod }: LivenessIntervals,
+  { ops, needs, inARow }: AvailabilityRequirement,
+): string {
+  const requests = operations.filter(({ op }) => ops.includes(op.op))
+  const count = requests.filter(isAnswered).length
+  const summary = `${count} of ${countWithNoun(requests.length, 'request')} succeeded.`
+  if (count === requests.length) return summary
+
+  const failures = inARow > 1 ? `${inARow} failures in a row count` : 'a failure counts'
+  const servers = needs === 'all' ? 'all servers have' : 'a majority with the contacted server has'
+  return `${summary} The others are excused: ${failures} as a violation only after ${servers} been running and connected for ${formatMicrosAsMs(gracePeriod)}.`
+}
 
 /** Returns true if the request succeeded in time. A late response does not count, since nothing verifies it. */
 const isAnswered = ({ outcome }: OperationRecord): boolean => outcome === 'ok'

@@ -41,55 +41,58 @@ export interface IsolationCheckOptions {
  * user-facing error for any other history.
  */
 export function checkIsolation(history: OperationHistory, options: IsolationCheckOptions = {}): IsolationResult {
-  const { versions, initialValues, isInitialAssumed = false, isReported = () => true, onProgress } = options
+  const { versions, initialValues, isInitialAssumed = false } = options
   const analysis = indexTxnHistory(history, initialValues, isInitialAssumed)
   const ambiguity = describeAmbiguousInitialValue(analysis, versions)
   // The order of a list is inferred from its elements, which must be unique.
-  if (ambiguity && analysis.isListAppend) return { holds: null, why: ambiguity, anomalies: [], rulesOut: [] }
+  if (ambiguity && analysis.isListAppend) return undecided(ambiguity)
+
+  const anomalies = findReportedAnomalies(history, analysis, options)
+  if (ambiguity && anomalies.length === 0 && !canProveStrictSerializable(history, analysis))
+    return undecided(`No anomaly was identified, but no strictly serializable order was found either. ${ambiguity}`)
+
+  const rulesOut = getWeakestRuledOutLevels(getViolatedLevels(anomalies))
+  const ambiguousKeys = analysis.writes.ambiguousKeys()
+  const assumptions = options.describeAssumptions?.(anomalies, analysis) ?? []
+  const why = [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' ')
+
+  const isInitialUnknown = isInitialAssumed && history.initial === 'any'
+  const rewritten = isInitialUnknown ? findRewrittenInitialValues(history, analysis, anomalies) : []
+  if (rewritten.length > 0) {
+    const values = rewritten.map(([key, value]) => `${key} started with ${formatTxnValue(value)}`)
+    return undecided(
+      `The result depends on the initial value, which the file does not state. There is no anomaly if ${joinNamesAbbreviated(values)}. The check otherwise finds this: ${why}`,
+    )
+  }
+
+  if (anomalies.length === 0) return { holds: ambiguousKeys.length > 0 ? null : true, why, anomalies, rulesOut }
+
+  // One anomaly rules out some levels. The weaker levels hold only if every read could be attributed to a write.
+  const whyIncomplete = versions && (ambiguity ?? describeAmbiguousRead(analysis))
+  return { holds: false, why, anomalies, rulesOut, ...(whyIncomplete && { whyIncomplete }) }
+}
+
+const undecided = (why: string): IsolationResult => ({ holds: null, why, anomalies: [], rulesOut: [] })
+
+/** Returns the anomalies that `options` selects, the most severe first. `analysis` is the index of `history`. */
+function findReportedAnomalies(
+  history: OperationHistory,
+  analysis: TxnHistoryIndex,
+  { versions, initialValues, isInitialAssumed = false, isReported = () => true, onProgress }: IsolationCheckOptions,
+): readonly IsolationAnomaly[] {
   const findAnomalies = (variant: OperationHistory): readonly IsolationAnomaly[] => {
     const current = variant === history ? analysis : indexTxnHistory(variant, initialValues, isInitialAssumed)
     const { graph, anomalies: cyclic } = buildDependencyGraph(current, versions)
     const others = [...findReadAnomalies(current), ...findVersionOrderAnomalies(current), ...cyclic]
     if (history.initial !== 'any') others.push(...findMissingInitialLists(current))
-    return findCycleAnomalies(graph, current, findUnorderedVersions(current, versions), others, (fraction) =>
-      onProgress?.(fraction),
-    )
+
+    const unordered = findUnorderedVersions(current, versions)
+    return findCycleAnomalies(graph, current, unordered, others, (fraction) => onProgress?.(fraction))
   }
+
   // A known version order shows which transactions committed.
-  const anomalies = sortBySeverity(
-    versions ? findAnomalies(history) : findAnomaliesAllowingAborts(history, findAnomalies),
-  ).filter(isReported)
-  const rulesOut = getWeakestRuledOutLevels(getViolatedLevels(anomalies))
-  const ambiguousKeys = analysis.writes.ambiguousKeys()
-  if (ambiguity && anomalies.length === 0 && !canProveStrictSerializable(history, analysis))
-    return {
-      holds: null,
-      why: `No anomaly was identified, but no strictly serializable order was found either. ${ambiguity}`,
-      anomalies,
-      rulesOut,
-    }
-  // One anomaly rules out some levels. The weaker levels hold only if every read could be attributed to a write.
-  const whyIncomplete = ambiguity ?? describeAmbiguousRead(analysis)
-  const assumptions = options.describeAssumptions?.(anomalies, analysis) ?? []
-  const why = [describeResult(anomalies, rulesOut, ambiguousKeys, analysis), ...assumptions].join(' ')
-  const isInitialUnknown = isInitialAssumed && history.initial === 'any'
-  const rewritten = isInitialUnknown ? findRewrittenInitialValues(history, analysis, anomalies) : []
-  if (rewritten.length > 0) {
-    const values = rewritten.map(([key, value]) => `${key} started with ${formatTxnValue(value)}`)
-    return {
-      holds: null,
-      why: `The result depends on the initial value, which the file does not state. There is no anomaly if ${joinNamesAbbreviated(values)}. The check otherwise finds this: ${why}`,
-      anomalies: [],
-      rulesOut: [],
-    }
-  }
-  return {
-    holds: anomalies.length > 0 ? false : ambiguousKeys.length > 0 ? null : true,
-    why,
-    anomalies,
-    rulesOut,
-    ...(versions && whyIncomplete && anomalies.length > 0 && { whyIncomplete }),
-  }
+  const found = versions ? findAnomalies(history) : findAnomaliesAllowingAborts(history, findAnomalies)
+  return sortBySeverity(found).filter(isReported)
 }
 
 export const satisfiesIsolationLevel = ({ rulesOut }: IsolationResult, level: IsolationLevel): boolean =>
@@ -142,6 +145,7 @@ function findAnomaliesAllowingAborts(
   const found = findAnomalies(history)
   const unknown = new Set(history.calls.filter(({ outcome }) => outcome === 'unknown').map(({ id }) => id))
   const findIndeterminate = ({ cycle }: IsolationAnomaly) => cycle?.find(({ from }) => unknown.has(from))?.from
+
   const unproven = found.filter((anomaly) => levelOf(anomaly) && findIndeterminate(anomaly))
   const dirty = new Set(unproven.filter((anomaly) => levelOf(anomaly) === 'read-committed').map(findIndeterminate))
   const qualified = found.flatMap((anomaly): readonly IsolationAnomaly[] => {
@@ -149,13 +153,22 @@ function findAnomaliesAllowingAborts(
     const level = levelOf(anomaly)
     // Write cycles without an indeterminate transaction are found again below.
     if (id === undefined) return level && unproven.length > 0 ? [] : [anomaly]
-    const caveat = `${id} has an unknown outcome, but one of its writes was read. If ${id} was rolled back, that read is a dirty read.`
-    if (!level) return dirty.has(id) ? [] : [{ ...anomaly, why: `${anomaly.why} ${caveat}` }]
-    const { cycleType: _, ...rest } = anomaly
-    const why = `${caveat} If ${id} committed, the writes form a cycle: ${anomaly.why}`
-    return [{ ...rest, type: 'G1a', called: 'dirty read', levels: [level], why }]
+    if (level) return [toDirtyRead(anomaly, id, level)]
+    return dirty.has(id) ? [] : [{ ...anomaly, why: `${anomaly.why} ${describeUnknownOutcome(id)}` }]
   })
   if (unproven.length === 0) return qualified
+
   const calls = history.calls.map((call) => (unknown.has(call.id) ? { ...call, outcome: 'failed' as const } : call))
   return [...findAnomalies({ ...history, calls }).filter(levelOf), ...qualified]
+}
+
+/** Reports a write cycle through the indeterminate transaction `id` as a dirty read, which `level` forbids too. */
+function toDirtyRead(writeCycle: IsolationAnomaly, id: string, level: IsolationLevel): IsolationAnomaly {
+  const { cycleType: _, ...rest } = writeCycle
+  const why = `${describeUnknownOutcome(id)} If ${id} committed, the writes form a cycle: ${writeCycle.why}`
+  return { ...rest, type: 'G1a', called: 'dirty read', levels: [level], why }
+}
+
+function describeUnknownOutcome(id: string): string {
+  return `${id} has an unknown outcome, but one of its writes was read. If ${id} was rolled back, that read is a dirty read.`
 }

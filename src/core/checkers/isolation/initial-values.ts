@@ -17,28 +17,43 @@ import type { TxnHistoryIndex } from './versions/history-index.ts'
  * incomplete, because it cannot tell the two versions apart. Skips the keys whose order is given in `versions`.
  */
 export function describeAmbiguousInitialValue(
-  { isListAppend, observed, writes, initial }: TxnHistoryIndex,
+  analysis: TxnHistoryIndex,
   versions?: VersionOrderByKey,
 ): string | undefined {
   // With known version orders only the writes matter, because a failed write is known not to create a version.
-  for (const { key, value, read } of versions ? [] : observed) {
-    const isInitial = isListAppend
-      ? valueAsList(initial(key) ?? null).some(
-          (element) => toComparableValueKey(element) === toComparableValueKey(value),
-        )
-      : writes.mayBeInitial(key, value)
-    const [write] = isInitial ? writes.findAll(key, value) : []
+  const aboutRead = versions ? undefined : describeInitialValueRead(analysis)
+  const ambiguity = aboutRead ?? describeInitialValueWrite(analysis, versions)
+  return ambiguity && `${ambiguity} Write only values that differ from the initial value.`
+}
+
+function describeInitialValueRead({ isListAppend, observed, writes, initial }: TxnHistoryIndex): string | undefined {
+  const isInitialElement = (key: string, value: Value) =>
+    valueAsList(initial(key) ?? null).some((element) => toComparableValueKey(element) === toComparableValueKey(value))
+
+  for (const { key, value, read } of observed) {
+    const mayBeInitial = isListAppend ? isInitialElement(key, value) : writes.mayBeInitial(key, value)
+    if (!mayBeInitial) continue
+
+    const [write] = writes.findAll(key, value)
     if (write)
-      return `${read.txn.id} read ${formatTxnValue(value)} from ${key}. That could be the initial value or ${write.txn.id}’s write, so the read’s dependencies are unknown. Write only values that differ from the initial value.`
+      return `${read.txn.id} read ${formatTxnValue(value)} from ${key}. That could be the initial value or ${write.txn.id}’s write, so the read’s dependencies are unknown.`
   }
+  return undefined
+}
+
+function describeInitialValueWrite(
+  { isListAppend, writes }: TxnHistoryIndex,
+  versions: VersionOrderByKey | undefined,
+): string | undefined {
   if (isListAppend) return undefined
+
   const rewrite = [...writes.byKey.values()]
     .flat()
     .find(({ txn, key, value }) => mayHaveCommitted(txn) && !versions?.has(key) && writes.mayBeInitial(key, value))
-  return (
-    rewrite &&
-    `${rewrite.txn.id} wrote the initial value ${formatTxnValue(rewrite.value)} to ${rewrite.key} again, so the key’s version order is unknown. Write only values that differ from the initial value.`
-  )
+  if (!rewrite) return undefined
+
+  const { txn, key, value } = rewrite
+  return `${txn.id} wrote the initial value ${formatTxnValue(value)} to ${key} again, so the key’s version order is unknown.`
 }
 
 /** The maximum number of states to visit when searching for a serial order. */

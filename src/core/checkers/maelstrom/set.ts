@@ -94,29 +94,40 @@ function findInvalidRead(
 function trackElements(calls: readonly HistoryCall[]) {
   const elements = new Map<string, Element>()
   const unadded = new Map<string, UnaddedElement>()
+
+  function trackAdd(add: HistoryCall, at: number): void {
+    const name = toJsonWithEdn(add.input)
+    const element = elements.get(name)
+    if (element && at === add.end) element.known ??= add
+    // Unlike in Jepsen, adding an element again does not erase what is known about it.
+    else if (!mayBeAdded(element)) elements.set(name, { ...element, add })
+  }
+
+  function trackRead(read: HistoryCall): void {
+    const seen = new Map(valueAsList(read.output).map((value) => [toJsonWithEdn(value), value]))
+    for (const [name, value] of seen) {
+      if (!mayBeAdded(elements.get(name)) && !unadded.has(name)) unadded.set(name, { read, value })
+    }
+
+    for (const [name, element] of elements) {
+      const side = seen.has(name) ? 'present' : 'absent'
+      if (side === 'present') element.known ??= read
+
+      const latest = element[side]
+      if (!latest || latest.start < read.start) element[side] = read
+    }
+  }
+
   const events = calls.flatMap((call) => [
     ...(isReadCall(call) ? [] : [{ call, at: call.start }]),
     ...(call.outcome === 'ok' ? [{ call, at: call.end }] : []),
   ])
   for (const { call, at } of events.sort((a, b) => a.at - b.at)) {
-    if (!isReadCall(call)) {
-      const name = toJsonWithEdn(call.input)
-      const element = elements.get(name)
-      if (element && at === call.end) element.known ??= call
-      // Unlike in Jepsen, adding an element again does not erase what is known about it.
-      else if (!element || element.add.outcome === 'failed') elements.set(name, { ...element, add: call })
-      continue
-    }
-    const seen = new Map(valueAsList(call.output).map((value) => [toJsonWithEdn(value), value]))
-    for (const [name, value] of seen) {
-      if ((elements.get(name)?.add.outcome ?? 'failed') === 'failed' && !unadded.has(name))
-        unadded.set(name, { read: call, value })
-    }
-    for (const [name, element] of elements) {
-      const side = seen.has(name) ? 'present' : 'absent'
-      if (side === 'present') element.known ??= call
-      if ((element[side]?.start ?? -Infinity) < call.start) element[side] = call
-    }
+    if (isReadCall(call)) trackRead(call)
+    else trackAdd(call, at)
   }
+
   return { elements: [...elements.values()], unadded: [...unadded.values()] }
 }
+
+const mayBeAdded = (element: Element | undefined): boolean => element !== undefined && element.add.outcome !== 'failed'

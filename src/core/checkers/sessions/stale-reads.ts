@@ -61,23 +61,22 @@ export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<Histor
     session.lastWrite = { call, version }
   }
   const read = (call: HistoryCall, session: Session): void => {
-    const candidates = (writers.get(toComparablePrimitive(call.output)) ?? []).map((writer) => versions.get(writer))
-    const mayBeInitial =
-      initial === 'any' || toComparablePrimitive(initial.value) === toComparablePrimitive(call.output)
+    const value = toComparablePrimitive(call.output)
+    const candidates = (writers.get(value) ?? []).map((writer) => versions.get(writer))
+    const mayBeInitial = initial === 'any' || toComparablePrimitive(initial.value) === value
     if (candidates.length === 0 && !mayBeInitial) return
-    const isBehind = (known?: KnownVersion): boolean =>
-      known !== undefined && candidates.every((version) => version && isOlder(version, known.version))
-    const ownWrite = isBehind(session.lastWrite) ? session.lastWrite?.call : undefined
-    const earlier = isBehind(session.seen.at(-1)) ? session.seen.find(isBehind)?.call : undefined
-    if (ownWrite || earlier) {
-      missed.set(call, { write: ownWrite, read: earlier })
+
+    const evidence = findNewerVersions(candidates, session)
+    if (evidence) {
+      missed.set(call, evidence)
       return
     }
+
     const [version] = candidates
-    if (version === undefined || candidates.length > 1 || mayBeInitial) return
-    if (session.newest && !isNoNewer(session.newest, version)) {
-      for (const newer of versions.values()) if (isNoNewer(version, newer)) mergeClock(newer, session.newest)
-    }
+    const isAmbiguous = candidates.length > 1 || mayBeInitial
+    if (!version || isAmbiguous) return
+
+    if (session.newest) orderVersions(session.newest, version, versions)
     session.newest = version
     session.seen.push({ call, version })
   }
@@ -93,6 +92,29 @@ export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<Histor
     apply(call, session)
   }
   return missed
+}
+
+/**
+ * Returns the session's calls that had a newer version than all the `candidates` that a read may have returned. A
+ * candidate is undefined if its write has not started yet.
+ */
+function findNewerVersions(
+  candidates: readonly (Version | undefined)[],
+  { lastWrite, seen }: Session,
+): StaleReadEvidence | undefined {
+  const isNewer = (known?: KnownVersion): boolean =>
+    known !== undefined && candidates.every((version) => version && isOlder(version, known.version))
+
+  const write = isNewer(lastWrite) ? lastWrite?.call : undefined
+  const read = isNewer(seen.at(-1)) ? seen.find(isNewer)?.call : undefined
+  return write || read ? { write, read } : undefined
+}
+
+/** Records that `older` precedes `newer`, and so every version that follows `newer`. */
+function orderVersions(older: Version, newer: Version, versions: ReadonlyMap<HistoryCall, Version>): void {
+  if (isNoNewer(older, newer)) return
+
+  for (const version of versions.values()) if (isNoNewer(newer, version)) mergeClock(version, older)
 }
 
 const isNoNewer = ({ processIndex, seq }: Version, other: Version): boolean => (other.clock[processIndex] ?? 0) > seq
