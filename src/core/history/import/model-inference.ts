@@ -65,30 +65,52 @@ export const modelTraits: Readonly<Record<HistoryModelName, ModelTraits>> = {
 
 export function inferModelFromOps(drafts: readonly ClassifiedHistoryOp[]): HistoryModelName {
   const kinds = new Set(drafts.map(({ kind }) => kind))
-  const readValues = drafts.filter(({ kind, output }) => kind === 'read' && output !== null).map(({ output }) => output)
   if (kinds.has('txn'))
     return inferTxnModel(drafts.flatMap(({ input, output }) => [...asListOrEmpty(input), ...asListOrEmpty(output)]))
+
   if (opKindsByModel.kafka.some((kind) => kinds.has(kind))) return 'kafka'
   if (kinds.has('echo')) return 'echo'
   if (kinds.has('generate')) return 'unique-ids'
   if (kinds.has('broadcast')) return 'broadcast'
   if (kinds.has('acquire') || kinds.has('release')) return 'mutex'
   if (kinds.has('enqueue') || kinds.has('dequeue')) return 'fifo-queue'
-  const isCounter =
-    readValues.some((value) => typeof value === 'number') || drafts.some(({ raw }) => isIncrementOrDecrement(raw.f))
-  if (kinds.has('add')) {
-    if (!endsWithFinalReads(drafts, isCounter)) return isCounter ? 'counter' : 'set'
-    const subtracts = drafts.some(({ input }) => typeof input === 'number' && input < 0)
-    return isCounter ? (subtracts ? 'pn-counter' : 'g-counter') : 'g-set'
-  }
+  if (kinds.has('add')) return inferCounterOrSet(drafts)
   if (kinds.has('cas')) return 'cas-register'
-  const inputs = drafts.filter(({ kind }) => kind !== 'read').map(({ input }) => input)
-  const areStrings = [...readValues, ...inputs].every((value) => value === null || isStringNotEdnLiteral(value))
-  if (kinds.has('append')) return areStrings ? 'kv' : 'list'
-  // Jepsen's comments test writes elements one at a time and reads them all at once.
-  if (readValues.length > 0 && inputs.length > 0 && readValues.every(isEdnListOrSet) && !inputs.some(isEdnListOrSet))
-    return 'set'
-  return areStrings && drafts.some(({ raw }) => raw.f === 'get' || raw.f === 'put') ? 'kv' : 'register'
+  if (kinds.has('append')) return hasOnlyStrings(drafts) ? 'kv' : 'list'
+
+  if (readsWrittenElements(drafts)) return 'set'
+  const hasGetOrPut = drafts.some(({ raw }) => raw.f === 'get' || raw.f === 'put')
+  return hasGetOrPut && hasOnlyStrings(drafts) ? 'kv' : 'register'
+}
+
+const getReadValues = (drafts: readonly ClassifiedHistoryOp[]): readonly Value[] =>
+  drafts.filter(({ kind, output }) => kind === 'read' && output !== null).map(({ output }) => output)
+
+const getWrittenValues = (drafts: readonly ClassifiedHistoryOp[]): readonly Value[] =>
+  drafts.filter(({ kind }) => kind !== 'read').map(({ input }) => input)
+
+function hasOnlyStrings(drafts: readonly ClassifiedHistoryOp[]): boolean {
+  const values = [...getReadValues(drafts), ...getWrittenValues(drafts)]
+  return values.every((value) => value === null || isStringNotEdnLiteral(value))
+}
+
+/** Jepsen's comments test writes elements one at a time and reads them all at once. */
+function readsWrittenElements(drafts: readonly ClassifiedHistoryOp[]): boolean {
+  const read = getReadValues(drafts)
+  const written = getWrittenValues(drafts)
+  if (read.length === 0 || written.length === 0) return false
+
+  return read.every(isEdnListOrSet) && !written.some(isEdnListOrSet)
+}
+
+function inferCounterOrSet(drafts: readonly ClassifiedHistoryOp[]): HistoryModelName {
+  const readsNumber = getReadValues(drafts).some((value) => typeof value === 'number')
+  const isCounter = readsNumber || drafts.some(({ raw }) => isIncrementOrDecrement(raw.f))
+  if (!endsWithFinalReads(drafts, isCounter)) return isCounter ? 'counter' : 'set'
+  if (!isCounter) return 'g-set'
+
+  const subtracts = drafts.some(({ input }) => typeof input === 'number' && input < 0)
+  return subtracts ? 'pn-counter' : 'g-counter'
 }
 
 /**

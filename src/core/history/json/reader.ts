@@ -1,6 +1,6 @@
 import { historyModelNames } from '#core/checkers/history/history.ts'
 import { getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
-import { msToMicros, type OpOutcome } from '#core/engine/protocol.ts'
+import { msToMicros, type OpOutcome, type Value } from '#core/engine/protocol.ts'
 import type { ClassifiedHistoryOp, RawFaultInterval, RawHistoryOp } from '../raw-operation.ts'
 import { historyErrorAt, type HistoryParseError } from '../parse-error.ts'
 import { EdnReader } from '../edn/reader.ts'
@@ -115,12 +115,11 @@ function assertUnique(operations: readonly JsonFields[], drafts: readonly Classi
 }
 
 function parseBand(fields: JsonFields): RawFaultInterval {
-  const number = (name: string) => fields.optional(name, parseNumber, 'a number')
-  const fromMs = number('fromMs')
-  const toMs = number('toMs') ?? Infinity
+  const fromMs = fields.number('fromMs')
+  const toMs = fields.number('toMs') ?? Infinity
   return {
     text: fields.required('text', parseString, 'a text'),
-    lines: { from: number('fromLine') ?? 0, to: number('toLine') ?? Infinity },
+    lines: { from: fields.number('fromLine') ?? 0, to: fields.number('toLine') ?? Infinity },
     ...(fromMs !== undefined && { times: { from: msToMicros(fromMs), to: msToMicros(toMs) } }),
   }
 }
@@ -132,27 +131,26 @@ const parseName = (json: unknown) => getEdnName(json) ?? (parseNumber(json) === 
 const parseValue = (json: unknown) => ({ value: jsonToHistoryValue(json) })
 
 function parseOp(fields: JsonFields): RawHistoryOp {
-  const number = (name: string) => fields.optional(name, parseNumber, 'a number')
   const start = fields.required('call', parseNumber, 'a number (the position of the invocation)')
   const ret = fields.optional('ret', (json) => (json === null ? Infinity : parseNumber(json)), 'a number') ?? Infinity
   if (ret <= start) throw fields.errorAt('ret', `found a return at ${ret}`, `a position after its call at ${start}`)
-  const value = (name: string) => fields.optional(name, parseValue, 'a value')?.value ?? null
+
   const name = fields.optional('f', parseString, 'a function')
   const f = name === undefined ? name : (normalizeOpName(name) ?? name)
   const id = fields.optional('id', parseName, 'a text')
+
   const status = fields.optional('status', oneOf(statusNames), `one of ${statusNames.join(', ')}`) ?? 'ok'
   const outcome = ret === Infinity ? 'unknown' : statuses[status]
-  const output = outcome === 'ok' ? value('out') : null
-  const input = value('v') ?? value('value')
-  const hasResult = ['read', 'dequeue', 'generate'].includes(getOpKindByName(f ?? '') ?? '')
-  if (hasResult && outcome === 'ok' && input !== null && !looksLikeTxn(input) && !fields.names().includes('out'))
-    throw fields.errorAt('out', `found a ${f} with a value but no out`, 'the result in the field out')
-  if (f === 'cas' && typeof (output ?? true) !== 'boolean' && !isSameEdnValue(input, output))
-    throw fields.errorAt('out', `found ${formatJson(output)} as the result of a cas`, 'true or false')
-  const callMs = number('callMs')
-  const retMs = number('retMs')
-  const callLine = number('callLine')
-  const isComplete = outcome !== 'unknown'
+  const end = outcome === 'unknown' ? Infinity : ret
+
+  const output = outcome === 'ok' ? fields.value('out') : null
+  const input = fields.value('v') ?? fields.value('value')
+  if (outcome === 'ok') assertValidResult(fields, f, input, output)
+  // A compare-and-set that completed without an output succeeded.
+  const isImplicitSuccess = f === 'cas' && outcome === 'ok' && output === null
+
+  const time = parseTime(fields, outcome)
+  const callLine = fields.number('callLine')
   return {
     source: fields.source,
     at: fields.path,
@@ -160,25 +158,45 @@ function parseOp(fields: JsonFields): RawHistoryOp {
     number: start,
     process: fields.required('p', parseName, 'a process number or name'),
     ...(f !== undefined && { f }),
-    key: value('k') ?? value('key'),
+    key: fields.value('k') ?? fields.value('key'),
     input,
-    // A compare-and-set that completed without an output succeeded.
-    output: f === 'cas' && outcome === 'ok' && output === null ? true : output,
+    output: isImplicitSuccess ? true : output,
     outcome,
     start,
-    end: outcome === 'unknown' ? Infinity : ret,
-    location:
-      callLine === undefined
-        ? { unit: 'event', start, ...(isComplete && { end: ret }) }
-        : { unit: 'line', start: callLine, ...(isComplete && { end: number('retLine') ?? callLine }) },
-    ...(callMs !== undefined && {
-      time: {
-        unit: 'us',
-        start: msToMicros(callMs),
-        ...(isComplete && retMs !== undefined && { end: msToMicros(retMs) }),
-      },
-    }),
+    end,
+    location: callLine === undefined ? toEventSpan(start, end) : parseLineSpan(fields, callLine, outcome),
+    ...(time && { time }),
   }
+}
+
+/** Throws `HistoryParseError` if a successful operation's result is in the wrong field or has the wrong type. */
+function assertValidResult(fields: JsonFields, f: string | undefined, input: Value, output: Value): void {
+  const needsResult = ['read', 'dequeue', 'generate'].includes(getOpKindByName(f ?? '') ?? '')
+  const hasPlainInput = needsResult && input !== null && !looksLikeTxn(input)
+  if (hasPlainInput && !fields.names().includes('out'))
+    throw fields.errorAt('out', `found a ${f} with a value but no out`, 'the result in the field out')
+
+  if (f !== 'cas') return
+  const isCasResult = output === null || typeof output === 'boolean' || isSameEdnValue(input, output)
+  if (!isCasResult) throw fields.errorAt('out', `found ${formatJson(output)} as the result of a cas`, 'true or false')
+}
+
+function parseTime(fields: JsonFields, outcome: OpOutcome): RawHistoryOp['time'] {
+  const callMs = fields.number('callMs')
+  const retMs = fields.number('retMs')
+  if (callMs === undefined) return undefined
+
+  const start = msToMicros(callMs)
+  if (outcome === 'unknown' || retMs === undefined) return { unit: 'us', start }
+  return { unit: 'us', start, end: msToMicros(retMs) }
+}
+
+const toEventSpan = (start: number, end: number): RawHistoryOp['location'] =>
+  end === Infinity ? { unit: 'event', start } : { unit: 'event', start, end }
+
+function parseLineSpan(fields: JsonFields, start: number, outcome: OpOutcome): RawHistoryOp['location'] {
+  if (outcome === 'unknown') return { unit: 'line', start }
+  return { unit: 'line', start, end: fields.number('retLine') ?? start }
 }
 
 /** A validating accessor for a JSON object's fields. Errors include the field's location in the file. */
@@ -212,6 +230,15 @@ class JsonFields {
     const value = this.optional(name, read, expected)
     if (value === undefined) throw this.errorAt(name, `found no ${name}`, expected)
     return value
+  }
+
+  number(name: string): number | undefined {
+    return this.optional(name, parseNumber, 'a number')
+  }
+
+  /** Returns null if the field is absent. */
+  value(name: string): Value {
+    return this.optional(name, parseValue, 'a value')?.value ?? null
   }
 
   objects(name: string, expected: string): readonly JsonFields[] | undefined {
