@@ -49,61 +49,89 @@ type Broadcasts = readonly (Value | null)[]
 function findReachableDecisions(configuration: Configuration, config: Config): readonly Bit[] {
   const { nodes, undelivered } = configuration
   const decisions = new Set(nodes.flatMap(({ decision }) => (decision ? [decision.value] : [])))
-  if (decisions.size > 0) return [...decisions]
-  const phases = nodes.map(({ awaits, round }) => (awaits ? getPhaseIndex({ type: awaits, round }) : 0))
-  const known = [...undelivered, ...nodes.flatMap(({ received }) => received)].map(getPhaseIndex)
-  const lastKnownPhase = Math.max(0, ...known.filter((phase) => phase < Math.max(...phases) + MAX_PHASES_AHEAD))
+  if (decisions.size > 0 || nodes.length === 0) return [...decisions]
+
+  const lastKnownPhase = findLastKnownPhase(configuration)
   const seen = new Set<string>()
   let possible: readonly Broadcasts[] = [nodes.map(({ round, input }) => (round === 0 ? input : null))]
-  for (let phase = Math.min(...phases); nodes.length > 0 && possible.length > 0 && decisions.size < 2; phase++) {
-    const isInPhase = (message: ReceivedMessage) => getPhaseIndex(message) === phase
-    const inboxes = nodes.map((node) => getInbox(node, undelivered, isInPhase))
-    // After the last message that already exists, all rounds are alike and the order of the nodes does not matter.
-    const isAfterKnown = phase >= lastKnownPhase
+  for (let phase = Math.min(...nodes.map(getAwaitedPhase)); possible.length > 0 && decisions.size < 2; phase++) {
+    const inboxes = nodes.map((node) => getInbox(node, undelivered, phase))
     const next: Broadcasts[] = []
     for (const sent of possible) {
-      const choices = nodes.map(({ members }, i) => {
-        const own = sent[i] ?? null
-        const { counted = [], available = [] } = inboxes[i] ?? {}
-        if (own === null && phases[i] !== phase) return [null]
-        const others = sent.filter((value, k): value is Value => value !== null && k !== i)
-        const quorum = getQuorumSize(members.length, config)
-        const tallies = listTallies(own === null ? counted : [own, ...counted], [...available, ...others], quorum)
-        const results = tallies.map(({ value, count }): Value => {
-          if (phase % 2 === 0) return 2 * count > members.length ? value : '?'
-          if (count > config.f) decisions.add(value)
-          return value
-        })
-        return results.length > 0 ? [...new Set(results)] : [null]
-      })
-      for (const broadcasts of listCombinations(choices)) {
-        const key = isAfterKnown
-          ? `${phase % 2} ${broadcasts.map(String).toSorted().join()}`
-          : `${phase}: ${broadcasts.join()}`
+      const outcomes = inboxes.map((inbox, i) => listOutcomes(inbox, sent, i, config))
+      for (const { decision } of outcomes.flat()) if (decision !== undefined) decisions.add(decision)
+
+      for (const broadcasts of listCombinations(outcomes.map(getChoices))) {
+        const key = getSearchKey(broadcasts, phase, lastKnownPhase)
         if (!seen.has(key)) next.push(broadcasts)
         seen.add(key)
       }
     }
     possible = next
   }
+
   return [...decisions].toSorted((a, b) => a - b)
 }
 
-/** Returns the values of one phase that the node has already counted, and those that it can still receive. */
-function getInbox(
-  { self, received }: State,
-  undelivered: readonly UndeliveredMessage[],
-  isInPhase: (message: ReceivedMessage) => boolean,
-) {
-  const counted = received.filter(isInPhase)
-  const bySender = new Map(
-    undelivered.flatMap((message) =>
-      message.to === self && isInPhase(message) ? [[message.from, message.value]] : [],
-    ),
-  )
-  for (const { from } of counted) bySender.delete(from)
-  return { counted: counted.map(({ value }) => value), available: [...bySender.values()] }
+const getAwaitedPhase = ({ awaits, round }: State): number => (awaits ? getPhaseIndex({ type: awaits, round }) : 0)
+
+/** Returns the last phase for which a message already exists. */
+function findLastKnownPhase({ nodes, undelivered }: Configuration): number {
+  const limit = Math.max(...nodes.map(getAwaitedPhase)) + MAX_PHASES_AHEAD
+  const known = [...undelivered, ...nodes.flatMap(({ received }) => received)].map(getPhaseIndex)
+  return Math.max(0, ...known.filter((phase) => phase < limit))
 }
+
+/** After the last message that already exists, all rounds are alike and the order of the nodes does not matter. */
+function getSearchKey(broadcasts: Broadcasts, phase: number, lastKnownPhase: number): string {
+  if (phase < lastKnownPhase) return `${phase}: ${broadcasts.join()}`
+  return `${phase % 2} ${broadcasts.map(String).toSorted().join()}`
+}
+
+/** The values of one phase that a node has already counted, and those that it can still receive. */
+interface Inbox {
+  readonly node: State
+  readonly phase: number
+  readonly counted: readonly Value[]
+  readonly available: readonly Value[]
+}
+
+function getInbox(node: State, undelivered: readonly UndeliveredMessage[], phase: number): Inbox {
+  const isInPhase = (message: ReceivedMessage) => getPhaseIndex(message) === phase
+  const counted = node.received.filter(isInPhase)
+  const incoming = undelivered.filter((message) => message.to === node.self && isInPhase(message))
+
+  const bySender = new Map(incoming.map(({ from, value }) => [from, value]))
+  for (const { from } of counted) bySender.delete(from)
+  return { node, phase, counted: counted.map(({ value }) => value), available: [...bySender.values()] }
+}
+
+/** One way for a node to finish a phase. */
+interface Outcome {
+  readonly sends: Value
+  readonly decision?: Bit
+}
+
+/** Returns the ways in which the node at `index` can finish the inbox's phase, if the nodes broadcast `sent` in it. */
+function listOutcomes(inbox: Inbox, sent: Broadcasts, index: number, config: Config): readonly Outcome[] {
+  const { node, phase, counted, available } = inbox
+  const own = sent[index] ?? null
+  const isInPhase = own !== null || getAwaitedPhase(node) === phase
+  if (!isInPhase) return []
+
+  const n = node.members.length
+  const others = sent.filter((value, i): value is Value => value !== null && i !== index)
+  const certain = own === null ? counted : [own, ...counted]
+  const tallies = listTallies(certain, [...available, ...others], getQuorumSize(n, config))
+
+  const countsReports = phase % 2 === 0
+  if (countsReports) return tallies.map(({ value, count }) => ({ sends: 2 * count > n ? value : '?' }))
+  return tallies.map(({ value, count }) => (count > config.f ? { sends: value, decision: value } : { sends: value }))
+}
+
+/** Returns the values that a node can send next. A node that cannot finish the phase sends nothing. */
+const getChoices = (outcomes: readonly Outcome[]): Broadcasts =>
+  outcomes.length > 0 ? [...new Set(outcomes.map(({ sends }) => sends))] : [null]
 
 const countOf = (values: readonly Value[], wanted: Value): number => values.filter((value) => value === wanted).length
 

@@ -94,77 +94,124 @@ function describePayments(block: Block, input: FigureInput): NonNullable<TreeVer
   return [heading, { text: `${nameOf(to)} sees ${text}` }]
 }
 
+/** The miners' recent blocks, and the branches that they form. */
+interface Chains {
+  readonly blocks: readonly Block[]
+  /** The miners that are running, each with the block that it mines on. */
+  readonly mining: readonly { readonly miner: Miner; readonly tip: Block }[]
+  /** The longest public chains, and then the chains that are mined on. */
+  readonly branches: readonly (readonly Block[])[]
+  readonly maxHeight: number
+  readonly isTied: boolean
+  /** The ids of the blocks in the first longest chain, in any longest chain, and in any of the `branches`. */
+  readonly first: ReadonlySet<string>
+  readonly main: ReadonlySet<string>
+  readonly live: ReadonlySet<string>
+  readonly withheld: ReadonlySet<string>
+  readonly parents: ReadonlySet<string>
+}
+
 function tree(input: FigureInput): Tree {
-  const { nameOf, selected } = input
   const miners = input.servers as readonly Miner[]
-  const running = miners.filter(({ up }) => up !== 'down')
-  const tips = running.map(({ context }) => getMiningTip(context))
-  const publicTips = miners.map(({ context }) => getChainTip(context.disk))
-  const blocks = collectBlocks(miners, [...tips, ...publicTips])
-  const getBranches = (ends: readonly Block[]) =>
-    [...new Map(ends.map((tip) => [tip.id, tip])).values()].map((tip) => getAncestry(blocks, tip))
-  const maxHeight = Math.max(...publicTips.map(({ height }) => height))
-  const longest = getBranches(publicTips.filter(({ height }) => height === maxHeight))
-  const branches = [...longest, ...getBranches(tips)]
-  const first = getIds(longest[0] ?? [])
-  const main = getIds(longest.flat())
-  const live = getIds(branches.flat())
-  const withheld = getIds(miners.flatMap(getWithheld))
-  const parents = new Set([...blocks.values()].map(({ parent }) => parent))
+  const chains = findChains(miners)
+  const blocks = chains.blocks.toSorted((a, b) => getRank(a, chains) - getRank(b, chains) || a.height - b.height)
 
-  function getStatus({ id }: Block): TreeVertex['status'] {
-    if (withheld.has(id)) return 'tentative'
-    return main.has(id) ? 'main' : live.has(id) ? undefined : 'discarded'
-  }
-  function getBranchName(block: Block): string | undefined {
-    const status = getStatus(block)
-    if (status === 'main' && block.height === maxHeight && maxHeight > 0)
-      return longest.length > 1 ? 'tied' : withheld.size > 0 ? 'longest public chain' : 'longest chain'
-    if (parents.has(block.id) || block.height === 0) return undefined
-    return status === 'tentative' ? 'private' : status === 'discarded' ? 'abandoned' : 'shorter branch'
-  }
-  function toVertex(block: Block): TreeVertex {
-    const { id, height, parent, miner } = block
-    const notes = describePayments(block, input)
-    const branchName = getBranchName(block)
-    const minersHere = running.filter((_, i) => tips[i]?.id === id).map((one) => nameOf(one.id))
-    const phrases = [
-      height === 0 ? 'The genesis block' : `Block ${id}, found by ${nameOf(miner)} on top of block ${parent}`,
-      ...notes.map(({ text }) => text),
-      ...(branchName ? [branchName] : []),
-      ...(minersHere.length > 0 ? [`mining on it: ${minersHere.join(', ')}`] : []),
-    ]
-    const place = { id, depth: height, parent: height === 0 ? undefined : parent }
-    return {
-      ...place,
-      text: id,
-      owner: miner || undefined,
-      status: getStatus(block),
-      branchName,
-      notes,
-      description: `${phrases.join('; ')}.`,
-    }
-  }
-
-  const getRank = ({ id }: Block) => (first.has(id) ? 0 : live.has(id) ? 1 : 2)
-  const sorted = [...blocks.values()].toSorted((a, b) => getRank(a) - getRank(b) || a.height - b.height)
   return {
-    vertices: sorted.map(toVertex),
-    keyDepths: getKeyHeights(sorted, branches),
+    vertices: blocks.map((block) => toVertex(block, chains, input)),
+    keyDepths: getKeyHeights(blocks, chains.branches),
     owners: {
       title: 'Hash power',
       tipLabel: 'mining here',
       list: miners.map(({ id, up, byzantine, context }) => ({
         id,
-        name: nameOf(id),
+        name: input.nameOf(id),
         initial: getMinerLetter(context),
         sharePct: context.hashPowerPct,
         detail: up === 'down' ? 'crashed' : byzantine && 'attacker',
         tip: up === 'down' ? undefined : getMiningTip(context).id,
-        isSelected: id === selected,
+        isSelected: id === input.selected,
       })),
     },
   }
+}
+
+function findChains(miners: readonly Miner[]): Chains {
+  const mining = miners.filter(({ up }) => up !== 'down').map((miner) => ({ miner, tip: getMiningTip(miner.context) }))
+  const miningTips = mining.map(({ tip }) => tip)
+  const publicTips = miners.map(({ context }) => getChainTip(context.disk))
+  const blocksById = collectBlocks(miners, [...miningTips, ...publicTips])
+  const blocks = [...blocksById.values()]
+
+  const getBranches = (ends: readonly Block[]) =>
+    [...new Map(ends.map((tip) => [tip.id, tip])).values()].map((tip) => getAncestry(blocksById, tip))
+  const maxHeight = Math.max(...publicTips.map(({ height }) => height))
+  const longest = getBranches(publicTips.filter(({ height }) => height === maxHeight))
+  const branches = [...longest, ...getBranches(miningTips)]
+
+  return {
+    blocks,
+    mining,
+    branches,
+    maxHeight,
+    isTied: longest.length > 1,
+    first: getIds(longest[0] ?? []),
+    main: getIds(longest.flat()),
+    live: getIds(branches.flat()),
+    withheld: getIds(miners.flatMap(getWithheld)),
+    parents: new Set(blocks.map(({ parent }) => parent)),
+  }
+}
+
+function getRank({ id }: Block, { first, live }: Chains): number {
+  if (first.has(id)) return 0
+  return live.has(id) ? 1 : 2
+}
+
+function toVertex(block: Block, chains: Chains, input: FigureInput): TreeVertex {
+  const { id, height, parent, miner } = block
+  const { nameOf } = input
+  const notes = describePayments(block, input)
+  const branchName = getBranchName(block, chains)
+  const minersHere = chains.mining.filter(({ tip }) => tip.id === id).map((one) => nameOf(one.miner.id))
+
+  const phrases = [
+    height === 0 ? 'The genesis block' : `Block ${id}, found by ${nameOf(miner)} on top of block ${parent}`,
+    ...notes.map(({ text }) => text),
+  ]
+  if (branchName) phrases.push(branchName)
+  if (minersHere.length > 0) phrases.push(`mining on it: ${minersHere.join(', ')}`)
+
+  return {
+    id,
+    depth: height,
+    parent: height === 0 ? undefined : parent,
+    text: id,
+    owner: miner || undefined,
+    status: getStatus(block, chains),
+    branchName,
+    notes,
+    description: `${phrases.join('; ')}.`,
+  }
+}
+
+function getStatus({ id }: Block, { withheld, main, live }: Chains): TreeVertex['status'] {
+  if (withheld.has(id)) return 'tentative'
+  if (main.has(id)) return 'main'
+  return live.has(id) ? undefined : 'discarded'
+}
+
+function getBranchName(block: Block, chains: Chains): string | undefined {
+  if (block.height === 0) return undefined
+
+  const status = getStatus(block, chains)
+  if (status === 'main' && block.height === chains.maxHeight) {
+    if (chains.isTied) return 'tied'
+    return chains.withheld.size > 0 ? 'longest public chain' : 'longest chain'
+  }
+
+  if (chains.parents.has(block.id)) return undefined
+  if (status === 'tentative') return 'private'
+  return status === 'discarded' ? 'abandoned' : 'shorter branch'
 }
 
 export const figures = { tree }

@@ -18,46 +18,63 @@ function chooseReason(clock: Disclaimer, other: Disclaimer, request: ViolatingRe
 
 /** Returns the reason for each shared check that the settings do not guarantee. */
 export function getDisclaimers(config: Config, setup: RunSetup) {
-  const { servers, getRequesters, violatingRequest, wrongClocks = [] } = setup
-  const source = getTimestampSource(config)
-  const wrongClock =
-    source !== undefined &&
-    wrongClocks.includes(source) &&
-    `if versions are timestamps and a ${source}’s clock is wrong`
-
-  const n = servers.length
-  const { readQuorum: r, writeQuorum: w } = config
-  const hasOneWriter = config.coordination === 'client' && getRequesters('write', 'add', 'cas').length <= 1
-  const missesWrites =
-    r + w <= n
-      ? `because R + W = ${r + w} is not greater than N = ${n}`
-      : config.withoutQuorum === 'answer' && 'if a server responds without a quorum'
-  const misordersWrites =
-    config.versionsFrom === 'own-count'
-      ? !hasOneWriter && 'if several writers take versions from their local counters'
-      : !source && missesWrites
-
-  const hasLists = getRequesters('add').length > 0
-  const hasRivalValues = getRequesters('write', 'cas').length > 0 && getRequesters('write', 'add', 'cas').length > 1
-  const overwrites =
-    (hasLists && config.lists === 'replace' && 'if a newer list overwrites a concurrent one') ||
-    (hasLists && hasRivalValues && 'if a newer list overwrites a concurrent value that is not a list')
-
-  const regular = missesWrites || misordersWrites || overwrites
-  const needsConsensus = getRequesters('cas').length > 0 && 'for compare-and-set, which needs consensus'
-  // A stale read has its own reason, also in a run with compare-and-set.
-  const atomic =
-    (violatingRequest?.op === 'read' && missesWrites) ||
-    needsConsensus ||
-    regular ||
-    (config.repair !== 'before-answer' && 'unless a read writes back its value before it responds') ||
-    (hasLists && 'for lists that are merged')
+  const { servers, violatingRequest } = setup
+  const wrongClock = whyClockIsWrong(config, setup)
+  const losesWrites = whyWritesAreMisordered(config, setup) || whyListsOverwrite(config, setup)
+  const notRegular = whyReadsMissWrites(config, setup) || losesWrites
+  const notAtomic = whyNotAtomic(config, setup, notRegular)
 
   return {
-    'acked-writes-survive': wrongClock || misordersWrites || overwrites,
-    'read-your-writes': chooseReason(wrongClock, regular, violatingRequest),
-    'monotonic-writes': wrongClock || misordersWrites || overwrites,
-    consistency: chooseReason(wrongClock, atomic, violatingRequest),
-    'replicas-converge': config.scrubEveryMs === 0 && n > 1 && 'without anti-entropy',
+    'acked-writes-survive': wrongClock || losesWrites,
+    'read-your-writes': chooseReason(wrongClock, notRegular, violatingRequest),
+    'monotonic-writes': wrongClock || losesWrites,
+    consistency: chooseReason(wrongClock, notAtomic, violatingRequest),
+    'replicas-converge': config.scrubEveryMs === 0 && servers.length > 1 && 'without anti-entropy',
   }
 }
+
+function whyClockIsWrong(config: Config, { wrongClocks = [] }: RunSetup): Disclaimer {
+  const source = getTimestampSource(config)
+  if (source === undefined || !wrongClocks.includes(source)) return false
+  return `if versions are timestamps and a ${source}’s clock is wrong`
+}
+
+function whyReadsMissWrites({ readQuorum: r, writeQuorum: w, withoutQuorum }: Config, setup: RunSetup): Disclaimer {
+  const n = setup.servers.length
+  if (r + w <= n) return `because R + W = ${r + w} is not greater than N = ${n}`
+  return withoutQuorum === 'answer' && 'if a server responds without a quorum'
+}
+
+function whyWritesAreMisordered(config: Config, setup: RunSetup): Disclaimer {
+  if (config.versionsFrom === 'own-count') {
+    const hasOneWriter = config.coordination === 'client' && countWriters(setup) <= 1
+    return !hasOneWriter && 'if several writers take versions from their local counters'
+  }
+
+  // Without timestamps, a write takes its version from a read.
+  return !getTimestampSource(config) && whyReadsMissWrites(config, setup)
+}
+
+function whyListsOverwrite(config: Config, setup: RunSetup): Disclaimer {
+  if (!isRequested(setup, 'add')) return false
+  if (config.lists === 'replace') return 'if a newer list overwrites a concurrent one'
+
+  const hasRivalValues = isRequested(setup, 'write', 'cas') && countWriters(setup) > 1
+  return hasRivalValues && 'if a newer list overwrites a concurrent value that is not a list'
+}
+
+function whyNotAtomic(config: Config, setup: RunSetup, notRegular: Disclaimer): Disclaimer {
+  // A stale read has its own reason, also in a run with compare-and-set.
+  const missesWrites = whyReadsMissWrites(config, setup)
+  if (missesWrites && setup.violatingRequest?.op === 'read') return missesWrites
+
+  if (isRequested(setup, 'cas')) return 'for compare-and-set, which needs consensus'
+  if (notRegular) return notRegular
+  if (config.repair !== 'before-answer') return 'unless a read writes back its value before it responds'
+  return isRequested(setup, 'add') && 'for lists that are merged'
+}
+
+const isRequested = ({ getRequesters }: RunSetup, ...ops: readonly string[]): boolean =>
+  getRequesters(...ops).length > 0
+
+const countWriters = ({ getRequesters }: RunSetup): number => getRequesters('write', 'add', 'cas').length

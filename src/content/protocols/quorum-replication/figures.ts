@@ -36,28 +36,58 @@ type Responses = ReadonlyMap<NodeId, VersionedValue | null | undefined>
  * Returns the replicas that answered an operation before its coordinator finished it: those that replied to a read, or
  * acknowledged a write. The coordinator forgets them, so they come from the trace.
  */
-function findResponses({ op, callId, returnId }: OperationRecord, { trace, eventCount }: FigureInput): Responses {
-  const isRead = op.op === 'read'
-  const responses = new Map<NodeId, VersionedValue | null | undefined>()
-  let server: NodeId | undefined
+function findResponses(record: OperationRecord, input: FigureInput): Responses {
+  const events = listMessageEvents(record, input)
+  return record.op.op === 'read' ? findReadReplies(events) : findWriteAcks(events)
+}
+
+/** Yields the sends and deliveries of the messages that belong to an operation. */
+function* listMessageEvents({ op, callId, returnId }: OperationRecord, { trace, eventCount }: FigureInput) {
   for (const event of trace.slice(callId, Math.min(returnId ?? eventCount, callId + MAX_SCANNED_EVENTS))) {
     if (event.kind !== 'send' && event.kind !== 'deliver') continue
+
     const message = event.message as Message | ClientRequestMessage
-    if (('task' in message ? message.task : message.id) !== op.id) continue
+    const opId = 'task' in message ? message.task : message.id
+    if (opId === op.id) yield { event, message }
+  }
+}
+
+type MessageEvents = ReturnType<typeof listMessageEvents>
+
+function findReadReplies(events: MessageEvents): Responses {
+  const replies = new Map<NodeId, VersionedValue | null | undefined>()
+  let server: NodeId | undefined
+  for (const { event, message } of events) {
+    if (event.kind === 'send') {
+      const hasResult = message.type === 'put' || message.type === 'response'
+      if (hasResult) break
+      continue
+    }
+
+    if (message.type === 'request') server ??= event.node
+    if (message.type === 'got') replies.set(event.messageId.from, message.stored)
+    // A server counts its own copy without a message.
+    if (server) replies.set(server, undefined)
+  }
+  return replies
+}
+
+function findWriteAcks(events: MessageEvents): Responses {
+  const acks = new Map<NodeId, undefined>()
+  let server: NodeId | undefined
+  for (const { event, message } of events) {
     if (event.kind === 'deliver') {
       if (message.type === 'request') server ??= event.node
-      if (message.type === 'got' && isRead) responses.set(event.messageId.from, message.stored)
-      if (message.type === 'kept' && !isRead) responses.set(event.messageId.from, undefined)
-      // A server counts its own copy without a message.
-      if (server && isRead) responses.set(server, undefined)
-    } else if (message.type === 'put' || message.type === 'response') {
-      // A compare-and-set that returns false stores nothing.
-      const hasStored = message.type === 'put' || (message.outcome === 'ok' && message.value !== false)
-      if (server && hasStored) responses.set(server, undefined)
-      if (isRead || message.type === 'response') break
+      if (message.type === 'kept') acks.set(event.messageId.from, undefined)
+      continue
     }
+
+    // A compare-and-set that returns false stores nothing.
+    const reportsWrite = message.type === 'response' && message.outcome === 'ok' && message.value !== false
+    if (server && (message.type === 'put' || reportsWrite)) acks.set(server, undefined)
+    if (message.type === 'response') break
   }
-  return responses
+  return acks
 }
 
 const ENDINGS = { ok: '', open: ' so far', failed: ', failed', unknown: ', outcome unknown' }
