@@ -72,6 +72,7 @@ const unsupportedOptions = [
 ] as const
 
 const MAX_SERVERS = 60
+const MAX_TIMEOUT_MS = 60_000
 
 /** Rejects Maelstrom's other options, and repairs `–-nemesis`, which the text of Gossip Glomers 6c has. */
 function prepareArguments(args: readonly string[], warnings: string[]): readonly string[] {
@@ -231,30 +232,29 @@ async function parseSettings(
   isMaelstrom: boolean,
   warnings: string[],
 ): Promise<MaelstromRunSettings> {
-  if (!command[0] || (!isMaelstrom && values.workload === undefined))
+  const lacksWorkload = !isMaelstrom && values.workload === undefined
+  if (!command[0] || lacksWorkload)
     throw new UsageError('Pass a workload and a program, as in -w echo --bin ./my-node.', usage)
   const workload = parseEnumOption('workload', values.workload ?? 'lin-kv', maelstromWorkloadNames)
   checkCombination(values, workload, warnings)
+
   const serverNames = parseServerNames(values, warnings)
   const { script, nodes: scriptNodes } = await loadScript(values.script, serverNames)
   if (values.script && script.length === 0)
     throw new UsageError(`--script: '${values.script}' has no faults. Pass another, or use --nemesis.`)
-  const scriptSeconds = Math.ceil(Math.max(0, ...script.map(({ atMs }) => atMs)) / 1000) + 4
-  const defaults = isMaelstrom
-    ? { nodes: 5, seconds: 60, rate: 5, latencyMs: 0, distribution: 'constant' }
-    : { nodes: 3, seconds: (values.faults ?? values.nemesis) ? 30 : 10, rate: 20, latencyMs: 10 }
-  const [timeOption, seconds = `${Math.max(defaults.seconds, scriptSeconds)}`] = pickOption(
-    values,
-    'time-limit',
-    'seconds',
-  )
+
+  const defaults = getDefaults(values, isMaelstrom)
+  const defaultSeconds = Math.max(defaults.seconds, getScriptSeconds(script))
+  const [timeOption, seconds = `${defaultSeconds}`] = pickOption(values, 'time-limit', 'seconds')
+
   const nodes = parseServerCount(values, serverNames, scriptNodes ?? defaults.nodes)
   const faults = parseFaults(values, nodes, warnings)
-  if (process.platform === 'win32' && [...faults.faultKinds, ...script.map((entry) => entry.do)].includes('pause'))
+  const hasPause = faults.faultKinds.includes('pause') || script.some((entry) => entry.do === 'pause')
+  if (hasPause && process.platform === 'win32')
     throw new UsageError('Windows cannot pause a process. Use another fault, or use WSL.')
+
   const latencyMs = parseIntegerOption('latency', values.latency ?? `${defaults.latencyMs}`, 0, 10_000)
   const distribution = values['latency-dist'] ?? defaults.distribution
-  const timeoutMs = workload === 'lin-kv' ? Math.min(Math.max(1000, isMaelstrom ? 10 * latencyMs : 0), 60_000) : 5000
   return {
     workload,
     command,
@@ -271,15 +271,47 @@ async function parseSettings(
     ...faults,
     script,
     recoveryMs: parseSecondsAsMs('recovery', values.recovery ?? '10'),
-    knobs: {
-      clientTimeoutMs: parseIntegerOption('timeout', values.timeout ?? `${timeoutMs}`, 1, 60_000),
-      skipsRequests: true,
-      ...(values.lenient && { lenient: true }),
-      ...parseIsolationLevel(values),
-      // Maelstrom's echo test fails if any request gets no response.
-      ...parseLimits(values, isMaelstrom && workload === 'echo' ? 'total' : undefined),
-    },
+    knobs: parseKnobs(values, workload, isMaelstrom, latencyMs),
   }
+}
+
+function getDefaults(values: CliValues, isMaelstrom: boolean) {
+  if (isMaelstrom) return { nodes: 5, seconds: 60, rate: 5, latencyMs: 0, distribution: 'constant' }
+
+  const hasRandomFaults = Boolean(values.faults ?? values.nemesis)
+  return { nodes: 3, seconds: hasRandomFaults ? 30 : 10, rate: 20, latencyMs: 10 }
+}
+
+const SECONDS_AFTER_SCRIPT = 4
+
+function getScriptSeconds(script: MaelstromRunSettings['script']): number {
+  const lastMs = Math.max(0, ...script.map(({ atMs }) => atMs))
+  return Math.ceil(lastMs / 1000) + SECONDS_AFTER_SCRIPT
+}
+
+function parseKnobs(
+  values: CliValues,
+  workload: MaelstromWorkloadName,
+  isMaelstrom: boolean,
+  latencyMs: number,
+): MaelstromRunSettings['knobs'] {
+  const timeoutMs = getDefaultTimeoutMs(workload, isMaelstrom, latencyMs)
+  // Maelstrom's echo test fails if any request gets no response.
+  const defaultAvailability = isMaelstrom && workload === 'echo' ? 'total' : undefined
+
+  return {
+    clientTimeoutMs: parseIntegerOption('timeout', values.timeout ?? `${timeoutMs}`, 1, MAX_TIMEOUT_MS),
+    skipsRequests: true,
+    ...(values.lenient && { lenient: true }),
+    ...parseIsolationLevel(values),
+    ...parseLimits(values, defaultAvailability),
+  }
+}
+
+function getDefaultTimeoutMs(workload: MaelstromWorkloadName, isMaelstrom: boolean, latencyMs: number): number {
+  if (workload !== 'lin-kv') return 5000
+  if (!isMaelstrom) return 1000
+  return Math.min(Math.max(1000, 10 * latencyMs), MAX_TIMEOUT_MS)
 }
 
 /**

@@ -126,21 +126,33 @@ const parseSimArgs = (args: readonly string[]) =>
     ...sweepOptions,
   })
 
-function toSimOptions(values: ReturnType<typeof parseSimArgs>['values']): SimOptions {
-  const { seed, seeds, until, trace, json, history, svg } = values
-  if (seed !== undefined && seeds !== undefined) throw new UsageError('--seeds cannot be combined with --seed')
-  if (values.protocol !== undefined && values.shard !== undefined)
+type SimArgs = ReturnType<typeof parseSimArgs>['values']
+
+/** Throws a `UsageError` for options that exclude each other, or for an empty file name. */
+function checkOptions(values: SimArgs): void {
+  const has = (option: keyof SimArgs) => values[option] !== undefined && values[option] !== false
+
+  if (has('seeds') && has('seed')) throw new UsageError('--seeds cannot be combined with --seed')
+  if (has('shard') && has('protocol'))
     throw new UsageError('--shard cannot be combined with --protocol, because sim join does not load code')
-  if (trace && seeds !== undefined) throw new UsageError('--trace cannot be combined with --seeds')
-  if (svg !== undefined && seeds !== undefined)
+  if (has('trace') && has('seeds')) throw new UsageError('--trace cannot be combined with --seeds')
+
+  if (has('svg') && has('seeds'))
     throw new UsageError('--svg cannot be combined with --seeds, because a diagram shows one run. Use --seed N.')
-  if (svg === '') throw new UsageError('--svg needs the name of a file')
-  if (history !== undefined && (trace || json || seeds !== undefined))
+  if (values.svg === '') throw new UsageError('--svg needs the name of a file')
+
+  if (has('history') && (has('seeds') || has('trace') || has('json')))
     throw new UsageError('--history cannot be combined with --seeds, --trace or --json')
-  if (values.find !== undefined && (trace || seeds !== undefined || history !== undefined))
+  if (has('find') && (has('seeds') || has('trace') || has('history')))
     throw new UsageError('--find cannot be combined with --seeds, --trace or --history')
+}
+
+function toSimOptions(values: SimArgs): SimOptions {
+  checkOptions(values)
+
+  const { find, seed, seeds, until, trace, json, history, svg } = values
   return {
-    ...(values.find !== undefined && { find: parseIntegerOption('find', values.find, 1, 10_000_000) }),
+    ...(find !== undefined && { find: parseIntegerOption('find', find, 1, 10_000_000) }),
     ...(seed !== undefined && { seed: parseIntegerOption('seed', seed, 0, Number.MAX_SAFE_INTEGER) }),
     ...(seeds !== undefined && { seeds: parseIntegerOption('seeds', seeds, 1, MAX_SEEDS) }),
     ...(until !== undefined && { untilMs: parseUntilMs(until) }),
