@@ -261,74 +261,110 @@ export function linksToClassSubmissions(links: readonly string[]): ClassSubmissi
 export function readClassSubmissions(files: readonly UploadedLmsFile[]): ClassSubmissions {
   const { tables, works: allWorks } = collectFilesByStudent(files)
   const works = keepLatest(allWorks)
-  const preferred = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
-  if (!preferred) return listWithoutTable(works)
+  const classList = tables.findLast(({ table }) => table.format !== 'roster') ?? tables.at(-1)
+  if (!classList) return listWithoutTable(works)
 
-  const match = createMatcher(preferred, works)
-  const worksByStudent = new Map(preferred.students.map((student) => [student, [] as CollectedStudentFiles[]]))
+  const matching = matchWorks(classList, works)
+  const unusedTables = tables.filter((other) => other !== classList)
+  return {
+    table: classList.table,
+    rows: [...createStudentRows(classList, matching), ...matching.unmatched.map(toUnmatchedRow)],
+    notices: listFileNotices(classList, unusedTables, matching),
+  }
+}
+
+interface Matching {
+  readonly worksByStudent: ReadonlyMap<LmsTableStudent, readonly CollectedStudentFiles[]>
+  /** The students to whom an ambiguous submission may belong. */
+  readonly namesakes: ReadonlySet<LmsTableStudent>
+  readonly inGroups: ReadonlySet<LmsTableStudent>
+  readonly unmatched: readonly CollectedStudentFiles[]
+  /** True if the table needs an archive with the students' work, and no work matches a student. */
+  readonly lacksSubmissions: boolean
+}
+
+function matchWorks(classList: ParsedLmsTable, works: readonly CollectedStudentFiles[]): Matching {
+  const match = createMatcher(classList, works)
+  const worksByStudent = new Map(classList.students.map((student) => [student, [] as CollectedStudentFiles[]]))
   const namesakes = new Set<LmsTableStudent>()
-  const inGroups = new Set(preferred.students.filter((student) => student.isInGroup))
+  const inGroups = new Set(classList.students.filter((student) => student.isInGroup))
   const unmatched: CollectedStudentFiles[] = []
+
   for (const work of works) {
     const { students, by, isAmbiguous } = match(work)
     if (isAmbiguous || students.length === 0) unmatched.push(work)
-    const notes =
-      by === 'id'
-        ? work.notes
-        : [
-            ...work.notes,
-            by === 'name'
-              ? 'The submission was matched by name, because the table and the file share no id.'
-              : `This is the submission of the group ${work.name}.`,
-          ]
+
     for (const student of students) {
       if (by === 'group') inGroups.add(student)
       if (isAmbiguous) namesakes.add(student)
-      else worksByStudent.get(student)?.push({ ...work, notes })
+      else worksByStudent.get(student)?.push(withMatchNote(work, by))
     }
   }
 
-  const isWorksheet = preferred.table.format === 'moodle-worksheet'
-  const lacksSubmissions = (isWorksheet || !preferred.hasTextColumn) && unmatched.length === works.length
-  const explainAbsence = (student: LmsTableStudent): string | undefined => {
-    if (namesakes.has(student))
-      return 'Several students or groups have this name, so the submission could not be matched. Name each file after its student’s id, and add it.'
-    if (student.hasSubmitted === false) return undefined
-    return student.hasSubmitted || lacksSubmissions
-      ? 'The student’s work is not in these files. Add the latest ZIP archive of the submissions.'
-      : 'No work matches this student, and the table does not say who submitted. The work may be under another name or a group member’s. Check your LMS, and enter the grade there.'
-  }
-  const groups = groupBy([...inGroups], (student) => student.group)
-  function createStudentRow(student: LmsTableStudent): SubmissionRow {
+  const needsArchive = classList.table.format === 'moodle-worksheet' || !classList.hasTextColumn
+  const lacksSubmissions = needsArchive && unmatched.length === works.length
+  return { worksByStudent, namesakes, inGroups, unmatched, lacksSubmissions }
+}
+
+function withMatchNote(work: CollectedStudentFiles, by: Match['by']): CollectedStudentFiles {
+  if (by === 'id') return work
+
+  const note =
+    by === 'name'
+      ? 'The submission was matched by name, because the table and the file share no id.'
+      : `This is the submission of the group ${work.name}.`
+  return { ...work, notes: [...work.notes, note] }
+}
+
+function createStudentRows({ table, students }: ParsedLmsTable, matching: Matching): SubmissionRow[] {
+  const { worksByStudent, inGroups } = matching
+  const isWorksheet = table.format === 'moodle-worksheet'
+  const groups = groupBy(inGroups, (student) => student.group)
+
+  return students.map((student) => {
     const isInGroup = inGroups.has(student)
     // A group's answer can be for the id of any member.
     const members = isInGroup && student.hasSubmitted !== false ? (groups.get(student.group) ?? []) : []
     const studentIds = [...new Set([student, ...members].flatMap((member) => member.studentIds))]
-    const context = { whyAbsent: explainAbsence(student), isWorksheet }
+
+    const context = { whyAbsent: explainAbsence(student, matching), isWorksheet }
     return createRow({ ...student, isInGroup, studentIds }, worksByStudent.get(student) ?? [], context)
+  })
+}
+
+/** Says why the files may lack the student's work. Returns undefined if the student certainly submitted nothing. */
+function explainAbsence(student: LmsTableStudent, { namesakes, lacksSubmissions }: Matching): string | undefined {
+  if (namesakes.has(student))
+    return 'Several students or groups have this name, so the submission could not be matched. Name each file after its student’s id, and add it.'
+  if (student.hasSubmitted === false) return undefined
+  if (student.hasSubmitted || lacksSubmissions)
+    return 'The student’s work is not in these files. Add the latest ZIP archive of the submissions.'
+  return 'No work matches this student, and the table does not say who submitted. The work may be under another name or a group member’s. Check your LMS, and enter the grade there.'
+}
+
+function listFileNotices(
+  classList: ParsedLmsTable,
+  unusedTables: readonly ParsedLmsTable[],
+  { unmatched, lacksSubmissions }: Matching,
+): string[] {
+  const name = classList.table.fileName ?? ''
+  const notices = unusedTables.map(
+    ({ table }) => `${table.fileName ?? ''} is not used. The grades are written to one table, ${name}.`,
+  )
+
+  if (unmatched.length > 0) {
+    notices.push(
+      plural(
+        unmatched.length,
+        `1 submission matches no student in ${name}. Its result is only in the report. Check that all files are from the same assignment.`,
+        `${unmatched.length} submissions match no student in ${name}. Their results are only in the report. Check that all files are from the same assignment.`,
+      ),
+    )
+  } else if (lacksSubmissions) {
+    const lack = classList.hasTextColumn
+      ? 'has no uploaded files, and Moodle has removed all hyperlinks and line breaks from its online texts'
+      : 'lists the students but not their work'
+    notices.push(`${name} ${lack}. Add the ZIP archive of the submissions.`)
   }
-  const name = preferred.table.fileName ?? ''
-  return {
-    table: preferred.table,
-    rows: [...preferred.students.map(createStudentRow), ...unmatched.map(toUnmatchedRow)],
-    notices: [
-      ...tables
-        .filter((other) => other !== preferred)
-        .map(({ table }) => `${table.fileName ?? ''} is not used. The grades are written to one table, ${name}.`),
-      ...(lacksSubmissions && works.length === 0
-        ? [
-            `${name} ${preferred.hasTextColumn ? 'has no uploaded files, and Moodle has removed all hyperlinks and line breaks from its online texts' : 'lists the students but not their work'}. Add the ZIP archive of the submissions.`,
-          ]
-        : []),
-      ...(unmatched.length > 0
-        ? [
-            plural(
-              unmatched.length,
-              `1 submission matches no student in ${name}. Its result is only in the report. Check that all files are from the same assignment.`,
-              `${unmatched.length} submissions match no student in ${name}. Their results are only in the report. Check that all files are from the same assignment.`,
-            ),
-          ]
-        : []),
-    ],
-  }
+  return notices
 }

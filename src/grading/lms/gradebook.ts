@@ -1,22 +1,23 @@
 /** Turns a class's results into marked, scored rows, and into the table that the LMS imports. */
 import { plural } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import { normalizeStudentId } from '#lib/student-id.ts'
-import { truncate } from '#lib/truncate.ts'
 import { createUngradedResult, type SubmissionResult } from '../submission.ts'
+import { createAuthorshipCheck, type Authorship } from './authorship.ts'
+import type { SubmissionRow, ClassSubmissions } from './class-submissions.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'
-import { containsFeedback, mergeFeedback, readAutomaticGrade } from './feedback-cell.ts'
+import { createGradeComparer, type ExistingGrade } from './existing-grade.ts'
+import { containsFeedback, mergeFeedback } from './feedback-cell.ts'
+import { chooseGradeColumn } from './grade-column.ts'
 import {
-  createGradeMatcher,
   describePassMark,
   findSchemeProblem,
   formatGrade,
   formatPoints,
+  fractionToPoints,
   isSameGrade,
+  type GradingScheme,
 } from './grading-scheme.ts'
-import { type GradeColumn, type LmsTable } from './table.ts'
-import type { SubmissionRow, ClassSubmissions } from './class-submissions.ts'
-import { normalizeStudentName } from './text.ts'
+import { formatFeedback, listForeignIdentities } from './student-feedback.ts'
+import type { GradeColumn, LmsTable } from './table.ts'
 
 export const gradebookFlagLabels = {
   missing: 'Missing',
@@ -92,30 +93,54 @@ export interface Gradebook {
 }
 
 export const DEFAULT_MAX_POINTS = 100
-const MAX_FEEDBACK_CHARS = 2500
-/** Excel cuts off a cell at 32,767 characters. */
-const MAX_LINK_CHARS = 8000
 
-function chooseGradeColumn(table: LmsTable, { title, gradeColumn }: GradebookOptions): GradeColumn | undefined {
-  const { gradeColumns: columns, format } = table
-  const header = table.records[0] ?? []
-  const create = (name: string): GradeColumn => {
-    const found = header.findIndex((cell) => cell.trim() === name)
-    if (found >= 0) return { index: found, title: name }
-    return { index: header.length, title: name, feedbackIndex: format === 'canvas' ? undefined : header.length + 1 }
-  }
-  const named = (name: string): GradeColumn[] =>
-    columns.filter(
-      (column) =>
-        normalizeStudentName(column.title.replace(/ \([^()]*\)$/, '')) === normalizeStudentName(name) ||
-        normalizeStudentName(column.title.replace(/^[^:]*: /, '').replace(/ \([^()]*\)$/, '')) ===
-          normalizeStudentName(name),
-    )
-  const only = (list: readonly GradeColumn[]): GradeColumn | undefined => (list.length === 1 ? list[0] : undefined)
-  if (gradeColumn !== undefined)
-    return columns.find((column) => column.title === gradeColumn) ?? only(named(gradeColumn)) ?? create(gradeColumn)
-  if (columns.length === 0) return create(format === 'canvas' ? title || 'Faultline' : 'Grade')
-  return only(columns) ?? only(named(title))
+/** A row with the result that counts. */
+interface GradedRow extends SubmissionRow {
+  readonly result: SubmissionResult | undefined
+  /** True if the lecturer has yet to provide the student's work, or an intact copy of it. */
+  readonly lacksWork: boolean
+}
+
+/** `results` has one entry for each of `submissions.rows`. An entry is undefined while it is being graded. */
+export function buildGradebook(
+  submissions: ClassSubmissions,
+  results: readonly (SubmissionResult | undefined)[],
+  options: GradebookOptions,
+): Gradebook {
+  const { table } = submissions
+  const gradeColumn = chooseGradeColumn(table, options.title, options.gradeColumn)
+  const maxPoints = options.points ?? getTableMaximum(gradeColumn) ?? DEFAULT_MAX_POINTS
+  const scheme = { table, column: gradeColumn, maxPoints, passPercent: options.passPercent }
+  const problem = findSchemeProblem(scheme)
+
+  const graded = submissions.rows.map((row, index) => toGradedRow(row, results[index]))
+  const rows = buildRows(graded, scheme, options)
+
+  const gradebook = { table, options, maxPoints, gradeColumn, problem, rows }
+  const notices = [
+    problem,
+    describePassMark(scheme),
+    ...submissions.notices,
+    warnOfUngradedStudents(gradebook),
+    warnOfOutdatedGrades(gradebook),
+    warnOfRoundedGrades(gradebook),
+    ...warnOfKeptGrades(gradebook),
+    warnOfLockedGrades(gradebook),
+    warnOfReplacedGrades(gradebook),
+    warnOfMaximum(gradebook),
+    warnOfMissingFeedbackColumn(gradebook),
+  ]
+  return { ...gradebook, notices: notices.filter((notice) => notice !== undefined) }
+}
+
+const getTableMaximum = (column: GradeColumn | undefined): number | undefined => column?.maxPoints || undefined
+
+function toGradedRow(row: SubmissionRow, graderResult: SubmissionResult | undefined): GradedRow {
+  const result = resolveResult(row, graderResult)
+  const doubt = findDoubt(row, result)
+  if (doubt !== undefined) return { ...row, lacksWork: true, result: createUngradedResult('not-graded', doubt) }
+
+  return { ...row, lacksWork: row.result?.status === 'not-graded', result }
 }
 
 function resolveResult(row: SubmissionRow, result: SubmissionResult | undefined): SubmissionResult | undefined {
@@ -132,13 +157,78 @@ function findDoubt({ damage }: SubmissionRow, result: SubmissionResult | undefin
   return result.status === 'graded' && isIntact ? undefined : damage.remedy
 }
 
+function buildRows(rows: readonly GradedRow[], scheme: GradingScheme, options: GradebookOptions): GradebookRow[] {
+  const { maxPoints } = scheme
+  const isWritable = findSchemeProblem(scheme) === undefined
+  const checkAuthorship = createAuthorshipCheck(rows)
+  const compareWithTable = createGradeComparer(scheme, options)
+
+  return rows.map((row) => {
+    const { result } = row
+    const points = typeof result?.score === 'number' ? fractionToPoints(result.score, maxPoints) : null
+    const grade = points === null ? '' : formatGrade(points, scheme)
+
+    const authorship = checkAuthorship(row)
+    const existing = compareWithTable(row, grade)
+    const marks = [
+      ...markSubmission(row),
+      ...markAuthorship(row, authorship),
+      ...(result?.flags ?? []),
+      ...markExistingGrade(row, existing, isWritable),
+    ]
+
+    const hidden = listForeignIdentities(row, authorship)
+    return {
+      ...row,
+      points,
+      grade,
+      marks,
+      feedback: result && !row.lacksWork ? formatFeedback(row, result, hidden, maxPoints, options.siteUrl) : '',
+      hasExistingEntry: existing.hasGradeOrFeedback,
+      keepsExistingGrade: existing.isKept,
+      automaticGrade: existing.automaticGrade,
+    }
+  })
+}
+
+function markSubmission(row: GradedRow): Mark[] {
+  const { result, problems } = row
+  const marks: Mark[] = []
+  const mark = (kind: GradebookFlagKind, text: string) => marks.push({ kind, text })
+
+  if (result && result.status !== 'graded') mark(result.status, result.summary)
+  if (row.lacksWork && !row.damage) mark('missing', result?.summary ?? '')
+  if (row.isDraft) mark('draft', 'Moodle lists this submission as a draft. It is graded like any other.')
+  if (row.record === undefined) mark('unmatched', 'This submission matches no student in the table.')
+  if (row.isLate) mark('late', 'The LMS marks this submission as late. No points were deducted.')
+  if (problems.length > 0 && result?.status !== 'unreadable') mark('skipped-file', problems.join(' '))
+  return marks
+}
+
+function markAuthorship({ result }: GradedRow, { copies, nameOwners, hasAmbiguousName }: Authorship): Mark[] {
+  const marks: Mark[] = []
+  const mark = (kind: GradebookFlagKind, text: string) => marks.push({ kind, text })
+
+  if (copies.length > 0) mark('identical', `Other students gave the same answer: ${listNames(copies)}.`)
+  if (nameOwners.length > 0) mark('other-name', `The answer has another student’s name: ${listNames(nameOwners)}.`)
+  if (hasAmbiguousName) mark('same-name', `Several answers have the name ${result?.typedName}.`)
+  return marks
+}
+
+function markExistingGrade({ result, isLocked }: GradedRow, existing: ExistingGrade, isWritable: boolean): Mark[] {
+  const { cell, automaticGrade, differs, isKept } = existing
+  if (isLocked) return [{ kind: 'locked', text: 'Moodle does not let the worksheet change this grade.' }]
+
+  const kind = 'existing-grade'
+  if (mayBeOutdated({ result, automaticGrade }))
+    return [{ kind, text: `The automatic grade ${automaticGrade} from an earlier grading may be outdated.` }]
+  if (!differs || !isWritable) return []
+  if (isKept) return [{ kind, text: `The table already has the grade ${cell}, which is kept.` }]
+  return [{ kind, text: `The table’s grade ${cell} is replaced.` }]
+}
+
 const mayBeOutdated = ({ result, automaticGrade }: Pick<GradebookRow, 'result' | 'automaticGrade'>): boolean =>
   automaticGrade !== undefined && result?.score === null
-
-const isSameAuthor = (a: SubmissionRow, b: SubmissionRow): boolean =>
-  a === b || (a.group !== undefined && a.group === b.group)
-
-export const fractionToPoints = (share: number, maxPoints: number): number => Math.round(share * maxPoints * 100) / 100
 
 /** Returns whether the table shows an earlier automatic grade with fewer decimals than it has. */
 const isRounded = ({ record, automaticGrade }: GradebookRow, table: LmsTable, column?: GradeColumn): boolean =>
@@ -152,227 +242,145 @@ function listNames(rows: readonly SubmissionRow[]): string {
   return count > 0 ? `${names} and ${count} more` : names
 }
 
-/** Writes the feedback for a student. `hidden` are the names and ids that must not appear in it. */
-function formatFeedback(
-  row: SubmissionRow,
-  result: SubmissionResult,
-  hidden: readonly string[],
-  maxPoints: number,
-  siteUrl?: string,
-): string {
-  const clean = (text: string): string =>
-    truncate(
-      hidden.reduce((rest, name) => rest.replaceAll(name, '…'), text),
-      MAX_FEEDBACK_CHARS,
-    )
-  const summary = clean(result.summary)
-  const requirements = result.requirements.flatMap(({ title, score, weight, feedback, link }) => {
-    const points = score === null ? '?' : fractionToPoints(score * weight, maxPoints)
-    const heading = `${title} (${points}/${fractionToPoints(weight, maxPoints)} points).`
-    const isLinked =
-      siteUrl !== undefined &&
-      link !== undefined &&
-      score !== 1 &&
-      link !== result.link &&
-      link.length <= MAX_LINK_CHARS
-    const details = result.summary.includes(feedback) ? '' : feedback
-    const isNeeded = result.requirements.length > 1 || details !== ''
-    return [...(isNeeded ? [clean(`${heading} ${details}`.trim())] : []), ...(isLinked ? [siteUrl + link] : [])]
-  })
-  return [
-    result.score === null ? `Not graded automatically. ${summary}` : summary,
-    ...requirements,
-    ...row.problems.filter((problem) => !result.summary.includes(problem)).map(clean),
-  ].join('\n')
+type Grades = Omit<Gradebook, 'notices'>
+
+function warnOfUngradedStudents({ rows }: Grades): string | undefined {
+  const inTable = rows.filter((row) => row.record !== undefined)
+  const ungraded = inTable.filter((row) => row.result?.score === null && !row.keepsExistingGrade)
+  if (ungraded.length === 0) return undefined
+
+  return plural(
+    ungraded.length,
+    '1 student is not graded, so that grade stays empty. Add any missing files, or enter the grade in your LMS.',
+    `${ungraded.length} students are not graded, so their grades stay empty. Add any missing files, or enter the grades in your LMS.`,
+  )
 }
 
-/** `results` has one entry for each of `submissions.rows`. An entry is undefined while it is being graded. */
-export function buildGradebook(
-  submissions: ClassSubmissions,
-  results: readonly (SubmissionResult | undefined)[],
-  options: GradebookOptions,
-): Gradebook {
-  const { table } = submissions
-  const gradeColumn = chooseGradeColumn(table, options)
-  const tableMax = gradeColumn?.maxPoints || undefined
-  const maxPoints = options.points ?? tableMax ?? DEFAULT_MAX_POINTS
-  const graded = submissions.rows.map((row, index) => {
-    const result = resolveResult(row, results[index])
-    const doubt = findDoubt(row, result)
-    const lacksWork = doubt !== undefined || row.result?.status === 'not-graded'
-    return { ...row, lacksWork, result: doubt === undefined ? result : createUngradedResult('not-graded', doubt) }
-  })
-  const scheme = { table, column: gradeColumn, maxPoints, passPercent: options.passPercent }
-  const problem = findSchemeProblem(scheme)
-  const showsGrade = createGradeMatcher(scheme)
-  const byFingerprint = groupBy(graded, ({ result }) => result?.fingerprint)
-  const byTypedName = groupBy(graded, ({ result }) => normalizeStudentName(result?.typedName ?? ''))
-  const byName = groupBy(graded, ({ name }) => normalizeStudentName(name))
-
-  const rows = graded.map((row): GradebookRow => {
-    const { result } = row
-    const points = typeof result?.score === 'number' ? fractionToPoints(result.score, maxPoints) : null
-    const grade = points === null ? '' : formatGrade(points, scheme)
-    const marks: Mark[] = []
-    const mark = (kind: GradebookFlagKind, text: string): number => marks.push({ kind, text })
-    if (result && result.status !== 'graded') mark(result.status, result.summary)
-    if (row.lacksWork && !row.damage) mark('missing', result?.summary ?? '')
-    if (row.isDraft) mark('draft', 'Moodle lists this submission as a draft. It is graded like any other.')
-    if (row.record === undefined) mark('unmatched', 'This submission matches no student in the table.')
-    if (row.isLate) mark('late', 'The LMS marks this submission as late. No points were deducted.')
-    if (row.problems.length > 0 && result?.status !== 'unreadable') mark('skipped-file', row.problems.join(' '))
-    const duplicates = result?.fingerprint === undefined ? [] : (byFingerprint.get(result.fingerprint) ?? [])
-    const copies = duplicates.filter((other) => !isSameAuthor(row, other))
-    if (copies.length > 0) mark('identical', `Other students gave the same answer: ${listNames(copies)}.`)
-    const typedName = normalizeStudentName(result?.typedName ?? '') === '' ? undefined : result?.typedName
-    const namesakes = typedName === undefined ? undefined : byName.get(normalizeStudentName(typedName))
-    const isOtherName = namesakes !== undefined && !namesakes.some((other) => isSameAuthor(row, other))
-    if (isOtherName) mark('other-name', `The answer has another student’s name: ${listNames(namesakes)}.`)
-    // Without an LMS, the typed name is all that identifies a student.
-    if (row.id === '' && typedName !== undefined && (byTypedName.get(normalizeStudentName(typedName))?.length ?? 0) > 1)
-      mark('same-name', `Several answers have the name ${typedName}.`)
-    marks.push(...(result?.flags ?? []))
-
-    const [cell = '', comment = ''] = [gradeColumn?.index, gradeColumn?.feedbackIndex].map((index) =>
-      table.records[row.record ?? -1]?.[index ?? -1]?.trim().replace(/^-$/, ''),
-    )
-    const earlier = readAutomaticGrade(comment)
-    const automaticGrade = !row.isLocked && earlier !== undefined && showsGrade(cell, earlier) ? earlier : undefined
-    const differs = result !== undefined && cell !== '' && !isSameGrade(automaticGrade ?? cell, grade)
-    // If the work behind an earlier grade is absent now, the files are probably incomplete.
-    const isOutdated = row.submission.texts.length > 0 && automaticGrade !== undefined
-    const canReplace = options.overwrite === true || isOutdated
-    // In Canvas, EX excuses a student from the assignment.
-    const keepsExistingGrade =
-      row.isLocked === true || (differs && (!canReplace || grade === '' || cell.toUpperCase() === 'EX'))
-    if (row.isLocked) mark('locked', 'Moodle does not let the worksheet change this grade.')
-    else if (mayBeOutdated({ result, automaticGrade }))
-      mark('existing-grade', `The automatic grade ${automaticGrade} from an earlier grading may be outdated.`)
-    else if (differs && problem === undefined)
-      mark(
-        'existing-grade',
-        keepsExistingGrade
-          ? `The table already has the grade ${cell}, which is kept.`
-          : `The table’s grade ${cell} is replaced.`,
-      )
-
-    const typedId = result?.typedStudentId ?? ''
-    const isOwnId = row.submission.studentIds.some((id) => normalizeStudentId(id) === normalizeStudentId(typedId))
-    const hidden = [isOtherName ? (typedName ?? '') : '', isOwnId ? '' : typedId].filter((text) => text.length > 2)
-    const feedback = result && !row.lacksWork ? formatFeedback(row, result, hidden, maxPoints, options.siteUrl) : ''
-    const hasExistingEntry = cell + comment !== ''
-    return { ...row, points, grade, marks, feedback, hasExistingEntry, keepsExistingGrade, automaticGrade }
-  })
-
-  const notices = [problem, describePassMark(scheme), ...submissions.notices].filter((notice) => notice !== undefined)
-  const count = (test: (row: GradebookRow) => boolean): number => rows.filter(test).length
-  const kept = count((row) => row.keepsExistingGrade && !row.isLocked && !mayBeOutdated(row))
-  const locked = count((row) => row.isLocked === true)
-  const replaced = count((row) => !row.keepsExistingGrade && row.marks.some(({ kind }) => kind === 'existing-grade'))
-  const ungraded = count((row) => row.record !== undefined && row.result?.score === null && !row.keepsExistingGrade)
-  if (ungraded > 0)
-    notices.push(
-      plural(
-        ungraded,
-        '1 student is not graded, so that grade stays empty. Add any missing files, or enter the grade in your LMS.',
-        `${ungraded} students are not graded, so their grades stay empty. Add any missing files, or enter the grades in your LMS.`,
-      ),
-    )
+function warnOfOutdatedGrades({ rows }: Grades): string | undefined {
   const outdated = rows.filter(mayBeOutdated)
-  if (outdated.length > 0)
-    notices.push(
-      `The earlier automatic grade may be outdated for ${listNames(outdated)}, whose work cannot be graded now. Moodle keeps that grade, even a 0, until you replace it. ${outdated[0]?.result?.summary}`,
-    )
-  const rounded = options.overwrite ? [] : rows.filter((row) => isRounded(row, table, gradeColumn))
-  if (rounded.length > 0)
-    notices.push(
-      `Moodle rounded the grade of ${listNames(rounded)}, so a tutor’s change to the rounded number would be overwritten. If a tutor changed grades, let Moodle show two decimals and download the worksheet again.`,
-    )
-  if (kept > 0)
-    notices.push(
-      plural(
-        kept,
-        '1 student already has a different grade in the table. That grade is kept.',
-        `${kept} students already have a different grade in the table. Those grades are kept.`,
-      ),
-    )
-  if (kept > 0 && gradeColumn?.feedbackIndex === undefined && !options.overwrite)
-    notices.push(
-      'This table does not show which grades are automatic. To update them, select “Replace existing grades and feedback” or use --overwrite. That also replaces a tutor’s grades.',
-    )
-  if (locked > 0)
-    notices.push(
-      `Moodle will not change ${plural(locked, '1 grade', `${locked} grades`)}. To change a locked or overridden grade, release it in Moodle’s gradebook and download the worksheet again.`,
-    )
-  if (replaced > 0)
-    notices.push(plural(replaced, '1 existing grade is replaced.', `${replaced} existing grades are replaced.`))
-  if (problem === undefined && tableMax !== undefined && maxPoints > tableMax)
-    notices.push(`The table’s maximum is ${tableMax} points. The LMS may reject higher grades.`)
-  if (
-    gradeColumn &&
-    !gradeColumn.scale &&
-    tableMax === undefined &&
-    options.points === undefined &&
-    rows.some((row) => row.id !== '')
+  if (outdated.length === 0) return undefined
+
+  return `The earlier automatic grade may be outdated for ${listNames(outdated)}, whose work cannot be graded now. Moodle keeps that grade, even a 0, until you replace it. ${outdated[0]?.result?.summary}`
+}
+
+function warnOfRoundedGrades({ rows, table, gradeColumn, options }: Grades): string | undefined {
+  const rounded = rows.filter((row) => isRounded(row, table, gradeColumn))
+  if (rounded.length === 0 || options.overwrite) return undefined
+
+  return `Moodle rounded the grade of ${listNames(rounded)}, so a tutor’s change to the rounded number would be overwritten. If a tutor changed grades, let Moodle show two decimals and download the worksheet again.`
+}
+
+function warnOfKeptGrades({ rows, gradeColumn, options }: Grades): string[] {
+  const kept = rows.filter((row) => row.keepsExistingGrade && !row.isLocked && !mayBeOutdated(row))
+  if (kept.length === 0) return []
+
+  const notice = plural(
+    kept.length,
+    '1 student already has a different grade in the table. That grade is kept.',
+    `${kept.length} students already have a different grade in the table. Those grades are kept.`,
   )
-    notices.push(
-      `The files do not give a maximum grade, so the grades are out of ${maxPoints}. Set the points if the LMS has another maximum.`,
-    )
-  if (gradeColumn && gradeColumn.feedbackIndex === undefined)
-    notices.push(
-      table.format === 'canvas'
-        ? 'Canvas does not import feedback from a table. The feedback is in the report.'
-        : 'The table has no feedback column. The feedback is in the report.',
-    )
-  return { table, options, maxPoints, gradeColumn, problem, rows, notices }
+  const showsAutomaticGrades = gradeColumn?.feedbackIndex !== undefined
+  if (showsAutomaticGrades || options.overwrite) return [notice]
+
+  return [
+    notice,
+    'This table does not show which grades are automatic. To update them, select “Replace existing grades and feedback” or use --overwrite. That also replaces a tutor’s grades.',
+  ]
+}
+
+function warnOfLockedGrades({ rows }: Grades): string | undefined {
+  const locked = rows.filter((row) => row.isLocked)
+  if (locked.length === 0) return undefined
+
+  const grades = plural(locked.length, '1 grade', `${locked.length} grades`)
+  return `Moodle will not change ${grades}. To change a locked or overridden grade, release it in Moodle’s gradebook and download the worksheet again.`
+}
+
+function warnOfReplacedGrades({ rows }: Grades): string | undefined {
+  const replaced = rows.filter(
+    (row) => !row.keepsExistingGrade && row.marks.some(({ kind }) => kind === 'existing-grade'),
+  )
+  if (replaced.length === 0) return undefined
+
+  return plural(replaced.length, '1 existing grade is replaced.', `${replaced.length} existing grades are replaced.`)
+}
+
+function warnOfMaximum({ rows, gradeColumn, maxPoints, options, problem }: Grades): string | undefined {
+  const tableMax = getTableMaximum(gradeColumn)
+  if (tableMax !== undefined)
+    return maxPoints > tableMax && problem === undefined
+      ? `The table’s maximum is ${tableMax} points. The LMS may reject higher grades.`
+      : undefined
+
+  const usesDefaultMaximum = gradeColumn && !gradeColumn.scale && options.points === undefined
+  const isFromLms = rows.some((row) => row.id !== '')
+  return usesDefaultMaximum && isFromLms
+    ? `The files do not give a maximum grade, so the grades are out of ${maxPoints}. Set the points if the LMS has another maximum.`
+    : undefined
+}
+
+function warnOfMissingFeedbackColumn({ table, gradeColumn }: Grades): string | undefined {
+  if (!gradeColumn || gradeColumn.feedbackIndex !== undefined) return undefined
+
+  return table.format === 'canvas'
+    ? 'Canvas does not import feedback from a table. The feedback is in the report.'
+    : 'The table has no feedback column. The feedback is in the report.'
 }
 
 /**
  * Returns the LMS's table with the grades and feedback filled in, to be saved as UTF-8. No other cell changes.
  * Returns undefined if the gradebook has a `problem`.
  */
-export function formatLmsTable({
-  table,
-  options,
-  maxPoints,
-  gradeColumn,
-  problem,
-  rows,
-}: Gradebook): string | undefined {
+export function formatLmsTable(gradebook: Gradebook): string | undefined {
+  const { table, maxPoints, gradeColumn, problem, rows } = gradebook
   if (!gradeColumn || problem !== undefined) return undefined
+
   const { index, title, feedbackIndex } = gradeColumn
   const isNew = index === table.records[0]?.length
   const width = isNew ? (feedbackIndex ?? index) + 1 : (table.records[0]?.length ?? 0)
-  const records = table.records.map((cells) =>
-    cells.join('') === ''
-      ? [...cells]
-      : Array.from({ length: Math.max(width, cells.length) }, (_, at) => cells[at] ?? ''),
-  )
-  const write = (record: number | undefined, column: number | undefined, text: string): void => {
+  const records = table.records.map((cells) => padRecord(cells, width))
+  const write = (record: number | undefined, column: number | undefined, text: string | undefined): void => {
     const cells = records[record ?? -1]
-    if (cells && column !== undefined) cells[column] = text
+    if (cells && column !== undefined && text !== undefined) cells[column] = text
   }
+
   if (isNew) {
     write(0, index, escapeCsvFormula(title))
     write(0, feedbackIndex, 'Feedback')
     write(table.pointsRecord, index, formatPoints(maxPoints, table))
   }
-  const isHtml = table.format === 'moodle-worksheet' || table.fileName !== undefined
+
   for (const row of rows) {
-    const { record, grade, feedback, keepsExistingGrade, automaticGrade } = row
-    // Moodle would import the rounded grade.
-    if (isRounded(row, table, gradeColumn)) write(record, index, automaticGrade ?? '')
-    if (mayBeOutdated(row) && automaticGrade === '0') write(record, index, '')
-    if (feedback === '') continue
-    const cell = records[record ?? -1]?.[feedbackIndex ?? -1] ?? ''
-    // Moodle imports every feedback cell, so feedback that stays must get its line breaks and links back.
-    if (keepsExistingGrade && !containsFeedback(cell, feedback, options.siteUrl)) continue
-    if (!keepsExistingGrade) write(record, index, grade)
-    const existing = options.overwrite === true && !keepsExistingGrade ? '' : cell
-    const text = isHtml ? mergeFeedback(existing, feedback, grade, options.siteUrl) : feedback
-    write(record, feedbackIndex, escapeCsvFormula(text))
+    write(row.record, index, getNewGradeCell(row, gradebook))
+    const comment = records[row.record ?? -1]?.[feedbackIndex ?? -1] ?? ''
+    write(row.record, feedbackIndex, getNewFeedbackCell(row, comment, gradebook))
   }
   return formatCsv(records, table.dialect)
+}
+
+function padRecord(cells: readonly string[], width: number): string[] {
+  const isBlank = cells.join('') === ''
+  return Array.from({ length: isBlank ? cells.length : Math.max(width, cells.length) }, (_, at) => cells[at] ?? '')
+}
+
+/** Returns undefined if the cell stays as it is. */
+function getNewGradeCell(row: GradebookRow, { table, gradeColumn }: Gradebook): string | undefined {
+  if (row.feedback !== '' && !row.keepsExistingGrade) return row.grade
+  if (mayBeOutdated(row) && row.automaticGrade === '0') return ''
+  // Moodle would import the rounded grade.
+  return isRounded(row, table, gradeColumn) ? row.automaticGrade : undefined
+}
+
+/** Returns undefined if the cell stays as it is. */
+function getNewFeedbackCell(row: GradebookRow, cell: string, { table, options }: Gradebook): string | undefined {
+  const { grade, feedback, keepsExistingGrade } = row
+  if (feedback === '') return undefined
+  // Moodle imports every feedback cell, so feedback that stays must get its line breaks and links back.
+  if (keepsExistingGrade && !containsFeedback(cell, feedback, options.siteUrl)) return undefined
+
+  const isHtml = table.format === 'moodle-worksheet' || table.fileName !== undefined
+  const existing = options.overwrite === true && !keepsExistingGrade ? '' : cell
+  return escapeCsvFormula(isHtml ? mergeFeedback(existing, feedback, grade, options.siteUrl) : feedback)
 }
 
 /** Returns a table for the lecturer with every row, mark and explanation. It is not for the LMS or for students. */

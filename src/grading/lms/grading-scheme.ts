@@ -1,7 +1,7 @@
 /** Converts points to the grades that the LMS accepts. */
 import { parseDecimal, type GradeColumn, type LmsTable } from './table.ts'
 
-interface GradingScheme {
+export interface GradingScheme {
   readonly table: LmsTable
   readonly column: GradeColumn | undefined
   readonly maxPoints: number
@@ -32,6 +32,8 @@ export function describePassMark({ column, passPercent }: GradingScheme): string
   const [failing, passing] = column.scale
   return `“${passing}” counts as passing: students with at least ${passPercent}% get it, and the others get “${failing}”. If that is the wrong way round, choose a scale in Moodle that lists the failing item first.`
 }
+
+export const fractionToPoints = (share: number, maxPoints: number): number => Math.round(share * maxPoints * 100) / 100
 
 /** Writes a number with the table's decimal separator. */
 export const formatPoints = (points: number, { hasDecimalComma }: LmsTable): string =>

@@ -97,6 +97,7 @@ function inspect({ records }: ParsedCsv) {
   return { header, rows, where, titled, emails, readTexts }
 }
 type Columns = ReturnType<typeof inspect>
+type Row = Columns['rows'][number]
 type Recognized = Omit<ParsedLmsTable, 'table'> & Pick<LmsTable, 'format' | 'gradeColumns' | 'pointsRecord'>
 
 const hasLinks = (cells: readonly string[]): boolean => cells.some((cell) => findShareLinks(cell).length > 0)
@@ -114,83 +115,146 @@ const parseScale = (cell = ''): string[] => cell.split(/\n| {3}/).flatMap((item)
 
 const NO = /^(?:no|nein|non|não|nee|nej|nei|nie|ne|nem|ei|hayır|нет|ні|否|いいえ|아니오)$/i
 
+/** The columns by which a worksheet is recognized. */
+interface WorksheetLandmarks {
+  readonly idIndex: number
+  readonly gradeIndex: number
+  /** The columns that could hold the maximum grade, and those that could hold a scale. */
+  readonly maxima: readonly number[]
+  readonly scales: readonly number[]
+  /** The columns with the times of the submission and of the grade. */
+  readonly times: readonly number[]
+}
+
 /** See Moodle's `mod/assign/gradingtable.php` for the order of the columns. */
-function recognizeWorksheet({ header, rows, where, titled, emails, readTexts }: Columns): Recognized | undefined {
-  const [idIndex] = where((cells) => cells.filter((cell) => /^\p{L}[^\d@]*\d+$/u.test(cell)).length > cells.length / 2)
+function recognizeWorksheet(columns: Columns): Recognized | undefined {
+  const landmarks = findLandmarks(columns)
+  if (!landmarks) return undefined
+
+  const layout = locateOtherColumns(columns, landmarks)
+  const { gradeIndex, feedbackIndex, textIndexes } = layout
+  const { maxPoints, scale } = readGradeType(columns, layout)
+  return {
+    format: 'moodle-worksheet',
+    gradeColumns: [{ index: gradeIndex, title: columns.header[gradeIndex] ?? '', maxPoints, scale, feedbackIndex }],
+    hasTextColumn: textIndexes.length > 0,
+    students: columns.rows.map((row) => readWorksheetStudent(row, columns, layout)),
+  }
+}
+
+function findLandmarks(columns: Columns): WorksheetLandmarks | undefined {
+  const { header, rows, where, titled } = columns
+  const [idIndex] = where((cells) => cells.filter(isParticipantId).length > cells.length / 2)
   if (idIndex === undefined || idIndex > 1) return undefined
-  const blankOrNumber = where((cells) => cells.every(isBlankOrNumber))
-  const constants = where((cells) => cells.every((cell) => cell === cells[0] && (parseDecimal(cell) ?? 0) > 0))
-  const scales = where((cells, index) => {
+
+  const numeric = where((cells) => cells.every(isBlankOrNumber))
+  const maxima = where((cells) => cells.every((cell) => cell === cells[0] && isPositiveNumber(cell)))
+  const scales = findScaleColumns(columns)
+  const maxIndex = maxima.findLast((index) => numeric.includes(index - 1)) ?? scales[0]
+  const gradeIndex = titled(HEADERS.grade)[0] ?? (maxIndex === undefined ? undefined : maxIndex - 1)
+  if (gradeIndex === undefined) return undefined
+
+  const times = findTimeColumns(columns).filter((index) => index > gradeIndex + 1)
+  const hasKnownTitle =
+    HEADERS.identifier.test(header[idIndex] ?? '') && rows.some((row) => /\p{L}{4}/u.test(row.at(idIndex)))
+  const hasKnownOrder = maxIndex !== undefined && times.length > 0
+  return hasKnownTitle || hasKnownOrder ? { idIndex, gradeIndex, maxima, scales, times } : undefined
+}
+
+/** Matches "Participant 7001" in any language. */
+const isParticipantId = (cell: string): boolean => /^\p{L}[^\d@]*\d+$/u.test(cell)
+const isPositiveNumber = (cell: string): boolean => (parseDecimal(cell) ?? 0) > 0
+const isDashOrTime = (cell: string): boolean => /^(?:-|(?=.*\d[:.h]\d\d)[^#<]{8,70})$/.test(cell)
+
+/** A scale is the same in every row, and the column before it holds its items. */
+const findScaleColumns = ({ rows, where }: Columns): number[] =>
+  where((cells, index) => {
     const items = parseScale(cells[0])
     const isGrade = (cell: string) => cell === '' || items.includes(cell)
     return items.length > 1 && rows.every((row) => row.at(index) === cells[0] && isGrade(row.at(index - 1)))
   })
-  const maxIndex = constants.findLast((index) => blankOrNumber.includes(index - 1)) ?? scales[0]
-  const gradeIndex = titled(HEADERS.grade)[0] ?? (maxIndex === undefined ? undefined : maxIndex - 1)
-  if (gradeIndex === undefined) return undefined
-  // Short feedback with a decimal number can look like a time.
-  const times = where(
-    (cells, index) =>
-      index > gradeIndex + 1 &&
-      (/^last modified/i.test(header[index] ?? '') ||
-        cells.every((cell) => /^(?:-|(?=.*\d[:.h]\d\d)[^#<]{8,70})$/.test(cell))) &&
-      !HEADERS.feedback.test(header[index] ?? ''),
-  )
-  const isTitled =
-    HEADERS.identifier.test(header[idIndex] ?? '') && rows.some((row) => /\p{L}{4}/u.test(row.at(idIndex)))
-  if (!isTitled && (maxIndex === undefined || times.length === 0)) return undefined
 
-  const [submittedIndex, gradedIndex] = times.length > 1 ? [times[0], times.at(-1)] : [undefined, times[0]]
-  const isBetweenTimes = (index: number): boolean => index > (submittedIndex ?? Infinity) && index < (gradedIndex ?? 0)
-  const feedbackIndex =
-    titled(HEADERS.feedback).findLast((index) => index > (gradedIndex ?? gradeIndex)) ??
-    (gradedIndex !== undefined && gradedIndex + 1 < header.length ? gradedIndex + 1 : undefined)
+const findTimeColumns = ({ header, where }: Columns): number[] =>
+  where((cells, index) => {
+    const title = header[index] ?? ''
+    // Short feedback with a decimal number can look like a time.
+    if (HEADERS.feedback.test(title)) return false
+    return /^last modified/i.test(title) || cells.every(isDashOrTime)
+  })
+
+/** Finds each column by its title, or else by its position relative to the landmarks. */
+function locateOtherColumns({ header, where, titled, emails }: Columns, landmarks: WorksheetLandmarks) {
+  const { idIndex, gradeIndex, times } = landmarks
+  const submittedIndex = times.length > 1 ? times[0] : undefined
+  const gradedIndex = times.at(-1)
+  const canChangeIndex = titled(HEADERS.canChange)[0] ?? (times[0] ?? 0) - 1
+
+  const afterGraded = gradedIndex !== undefined && gradedIndex + 1 < header.length ? gradedIndex + 1 : undefined
+  const feedbackIndex = titled(HEADERS.feedback).findLast((index) => index > (gradedIndex ?? gradeIndex)) ?? afterGraded
+
+  const isBetweenTimes = (index: number) => times.some((time) => time < index) && times.some((time) => time > index)
   const textIndexes = where(
-    (cells, index) =>
-      index !== feedbackIndex && (isBetweenTimes(index) || HEADERS.text.test(header[index] ?? '') || hasLinks(cells)),
-  )
+    (cells, index) => isBetweenTimes(index) || HEADERS.text.test(header[index] ?? '') || hasLinks(cells),
+  ).filter((index) => index !== feedbackIndex)
+
   const statusIndex = titled(HEADERS.status)[0] ?? gradeIndex - 1
   const nameIndex = idIndex + 1 < statusIndex ? idIndex + 1 : undefined
+  const groupIndex = titled(HEADERS.group)[0]
   // Moodle shows the identity fields that the site has chosen. A department, for example, does not identify a student.
-  const identifying = where((cells, index) => {
-    const filled = cells.filter(Boolean)
-    return (
-      index > idIndex + 1 && index < statusIndex && (emails.includes(index) || new Set(filled).size === filled.length)
-    )
-  })
-  const [groupIndex] = titled(HEADERS.group)
-  // The grade is followed by the maximum or the scale, unless the assignment's grade type is "None".
-  const schemeTitle = header[gradeIndex + 1] ?? ''
-  const scheme = rows[0]?.at(gradeIndex + 1)
-  const hasScale = scales.includes(gradeIndex + 1) || HEADERS.scale.test(schemeTitle)
-  const [canChangeIndex = (times[0] ?? 0) - 1] = titled(HEADERS.canChange)
-  const isYesOrNo = canChangeIndex === gradeIndex + 1 && /^\p{L}\D*$/u.test(scheme ?? '')
-  const takesNoGrade = isYesOrNo || parseDecimal(scheme) === 0
-  const scale = hasScale ? parseScale(scheme) : takesNoGrade ? [] : undefined
-  const maxPoints = !scale && constants.includes(gradeIndex + 1) ? parseDecimal(scheme) : undefined
+  const identifying = where((cells, index) => emails.includes(index) || areDistinct(cells.filter(Boolean)))
+  const studentIdIndexes = identifying.filter((index) => index > idIndex + 1 && index < statusIndex)
+
   return {
-    format: 'moodle-worksheet',
-    gradeColumns: [{ index: gradeIndex, title: header[gradeIndex] ?? '', maxPoints, scale, feedbackIndex }],
-    hasTextColumn: textIndexes.length > 0,
-    students: rows.map((row) => {
-      const status = row.at(statusIndex)
-      const hasTime = submittedIndex === undefined ? undefined : /\d/.test(row.at(submittedIndex))
-      const hasSubmitted = /^no submission/i.test(status) ? false : hasTime
-      return {
-        record: row.record,
-        id: row.at(idIndex),
-        fileId: /\d+$/.exec(row.at(idIndex))?.[0],
-        name: row.at(nameIndex),
-        group: row.at(groupIndex ?? gradeIndex - 1),
-        isInGroup: row.at(groupIndex) !== '',
-        isLocked: NO.test(row.at(canChangeIndex)),
-        studentIds: identifying.map(row.at).filter(Boolean),
-        texts: readTexts(row, textIndexes),
-        status: status.replace(/[ -]{1,20}$/, ''),
-        isLate: hasSubmitted !== false && isLateStatus(status),
-        hasSubmitted,
-      }
-    }),
+    ...landmarks,
+    nameIndex,
+    studentIdIndexes,
+    statusIndex,
+    groupIndex,
+    canChangeIndex,
+    submittedIndex,
+    textIndexes,
+    feedbackIndex,
+  }
+}
+type WorksheetLayout = ReturnType<typeof locateOtherColumns>
+
+const areDistinct = (cells: readonly string[]): boolean => new Set(cells).size === cells.length
+
+/** The grade is followed by the maximum or the scale, unless the assignment's grade type is "None". */
+function readGradeType({ header, rows }: Columns, layout: WorksheetLayout): Pick<GradeColumn, 'maxPoints' | 'scale'> {
+  const index = layout.gradeIndex + 1
+  const cell = rows[0]?.at(index) ?? ''
+
+  const isScale = layout.scales.includes(index) || HEADERS.scale.test(header[index] ?? '')
+  if (isScale) return { scale: parseScale(cell) }
+
+  const isYesOrNo = index === layout.canChangeIndex && /^\p{L}\D*$/u.test(cell)
+  const takesNoGrade = isYesOrNo || parseDecimal(cell) === 0
+  if (takesNoGrade) return { scale: [] }
+
+  return layout.maxima.includes(index) ? { maxPoints: parseDecimal(cell) } : {}
+}
+
+function readWorksheetStudent(row: Row, { readTexts }: Columns, layout: WorksheetLayout): LmsTableStudent {
+  const { gradeIndex, groupIndex, submittedIndex } = layout
+  const id = row.at(layout.idIndex)
+  const status = row.at(layout.statusIndex)
+  const hasTime = submittedIndex === undefined ? undefined : /\d/.test(row.at(submittedIndex))
+  const hasSubmitted = /^no submission/i.test(status) ? false : hasTime
+
+  return {
+    record: row.record,
+    id,
+    fileId: /\d+$/.exec(id)?.[0],
+    name: row.at(layout.nameIndex),
+    group: row.at(groupIndex ?? gradeIndex - 1),
+    isInGroup: row.at(groupIndex) !== '',
+    isLocked: NO.test(row.at(layout.canChangeIndex)),
+    studentIds: layout.studentIdIndexes.map(row.at).filter(Boolean),
+    texts: readTexts(row, layout.textIndexes),
+    status: status.replace(/[ -]{1,20}$/, ''),
+    isLate: hasSubmitted !== false && isLateStatus(status),
+    hasSubmitted,
   }
 }
 
@@ -199,7 +263,7 @@ function recognizeCanvas({ header, rows, titled }: Columns): Recognized | undefi
   const idIndex = header.indexOf('ID')
   const sisIndexes = titled(/\bSIS\b|^Integration ID$/)
   if ((idIndex !== 1 && idIndex !== 2) || (!header.includes('Section') && sisIndexes.length === 0)) return undefined
-  const isStudent = (row: Columns['rows'][number]): boolean => [idIndex, ...sisIndexes].some(row.at)
+  const isStudent = (row: Row): boolean => [idIndex, ...sisIndexes].some(row.at)
   const points = rows.find((row) => !isStudent(row) && row.at(0) !== '')
   const firstAssignment = Math.max(idIndex, header.indexOf('Section'), ...sisIndexes) + 1
   const isAssignment = (index: number): boolean =>

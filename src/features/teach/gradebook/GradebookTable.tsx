@@ -3,11 +3,11 @@ import { useState, type ReactNode } from 'react'
 import {
   gradebookFlagLabels,
   formatGradebookReport,
-  fractionToPoints,
   type Gradebook,
   type GradebookRow,
   type GradebookFlagKind,
 } from '#grading/lms/gradebook.ts'
+import { fractionToPoints } from '#grading/lms/grading-scheme.ts'
 import { groupBy } from '#lib/lists.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { compareNatural } from '#ui/browser/natural-sort.ts'
