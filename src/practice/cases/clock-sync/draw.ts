@@ -1,4 +1,10 @@
-import { PAGE_WIDTH_PT, type Figure, type FigureLayoutMode, type FigureShape } from '#practice/figure/figure.ts'
+import {
+  PAGE_WIDTH_PT,
+  type Figure,
+  type FigureLayoutMode,
+  type FigurePoint,
+  type FigureShape,
+} from '#practice/figure/figure.ts'
 import {
   createTargetStyler,
   drawFigureLabel,
@@ -74,80 +80,114 @@ export function drawClockSyncExchange(
   return { width, height: top + EXCHANGE_HEIGHT_PT, shapes }
 }
 
+interface Drawing {
+  readonly parsed: ClockSyncCase
+  readonly solution: ClockSyncSolution | undefined
+  readonly layout: FigureLayoutMode
+  readonly format: ReturnType<typeof createTimeFormat>
+  readonly getStyle: ReturnType<typeof createTargetStyler>
+}
+
 export function drawClockSyncCase(
   parsed: ClockSyncCase,
   solution: ClockSyncSolution | undefined,
   { layout, view }: WorksheetDisplayOptions,
 ): Figure {
-  const { exchanges, minDelay, processing, readings, tolerance, toleranceFrom } = parsed
-  const { duration, signed } = createTimeFormat(getTypedTimes(parsed))
-  const parts: (readonly FigureShape[])[] = []
-  let width = MIN_WIDTH_PT
-  let bottom = 0
-  const getStyle = createTargetStyler(layout, view['selected'])
-  const addLines = (lines: readonly string[], left: number, top: number, style: FigureLabelStyle = {}) => {
-    width = Math.max(width, left + measureWidestLabelPt(lines))
-    parts.push(
-      lines.map((text, i) =>
-        drawFigureLabel([left, top + (i + 0.5) * LINE_HEIGHT_PT], text, { anchor: 'start', ...style }),
-      ),
-    )
-  }
-  const addCaption = (text: string) => {
-    addLines([text], 2, bottom)
-    bottom += LINE_HEIGHT_PT + 6
-  }
+  const format = createTimeFormat(getTypedTimes(parsed))
+  const drawing = { parsed, solution, layout, format, getStyle: createTargetStyler(layout, view['selected']) }
+  const [coordinator] = parsed.readings
 
-  exchanges.forEach((times, i) => {
-    const exchange = drawClockSyncExchange(times, bottom, (position, label) =>
-      getStyle(`time ${i} ${position}`, `Exchange ${i + 1}, ${label}`),
-    )
-    const isBeside = layout !== 'narrow' && exchange.width + ANSWERS_WIDTH_PT <= PAGE_WIDTH_PT
-    parts.push(exchange.shapes)
-    width = Math.max(width, exchange.width + (isBeside && layout === 'wide' ? ANSWERS_WIDTH_PT : 0))
-    if (solution) {
-      const { delay, offset, error, bounds, setTo } = computeOffsetAndDelay(times, parsed)
-      const lines = [
-        `delay ${duration(delay)}${exchanges.length > 1 && solution.fields.exchanges[i]?.delay === solution.fields.exchanges[(solution.fields.best ?? 0) - 1]?.delay ? ' (least)' : ''}`,
-        ...(hasClientTimes(times)
-          ? [`offset ${signed(offset)}`, `bounds ${bounds.map(signed).join(' to ')}`]
-          : [`new time ${formatReading(times[0] ?? '', setTo)}`, `error ± ${duration(error)}`]),
-      ]
-      addLines(lines, isBeside ? exchange.width + 12 : LINE_START_PT, isBeside ? bottom + 25 : exchange.height, {
-        tone: 'right',
-      })
-    }
-    bottom = exchange.height + (isBeside ? 4 : 3 * LINE_HEIGHT_PT + 10)
-  })
-  if (exchanges.length > 0 && minDelay !== '0') addCaption(`Minimum one-way delay: ${minDelay}`)
-  if (processing !== '0') addCaption(`Processing time at the server: ${processing}`)
+  // The parts are stacked, and each part's height includes the parts above it.
+  const parts: Figure[] = []
+  const getBottom = () => parts.at(-1)?.height ?? 0
+  for (const [i, times] of parsed.exchanges.entries())
+    parts.push(drawExchangeWithAnswers(drawing, times, i, getBottom()))
+  for (const caption of listCaptions(parsed)) parts.push(drawCaption(caption, getBottom()))
+  if (coordinator) parts.push(drawBerkeleyTable(drawing, coordinator.time, getBottom()))
+
+  const width = parts.reduce((widest, part) => Math.max(widest, part.width), MIN_WIDTH_PT)
+  return { width: Math.ceil(width), height: getBottom(), shapes: parts.flatMap(({ shapes }) => shapes) }
+}
+
+function drawLines(lines: readonly string[], [left, top]: FigurePoint, style: FigureLabelStyle = {}) {
+  const shapes = lines.map((text, i) =>
+    drawFigureLabel([left, top + (i + 0.5) * LINE_HEIGHT_PT], text, { anchor: 'start', ...style }),
+  )
+  return { shapes, width: left + measureWidestLabelPt(lines) }
+}
+
+const drawCaption = (text: string, top: number): Figure => ({
+  ...drawLines([text], [2, top]),
+  height: top + LINE_HEIGHT_PT + 6,
+})
+
+function drawExchangeWithAnswers(drawing: Drawing, times: readonly string[], index: number, top: number): Figure {
+  const { solution, layout, getStyle } = drawing
+  const exchange = drawClockSyncExchange(times, top, (position, label) =>
+    getStyle(`time ${index} ${position}`, `Exchange ${index + 1}, ${label}`),
+  )
+
+  const isBeside = layout !== 'narrow' && exchange.width + ANSWERS_WIDTH_PT <= PAGE_WIDTH_PT
+  const width = exchange.width + (isBeside && layout === 'wide' ? ANSWERS_WIDTH_PT : 0)
+  const height = exchange.height + (isBeside ? 4 : 3 * LINE_HEIGHT_PT + 10)
+  if (!solution) return { width, height, shapes: exchange.shapes }
+
+  const at: FigurePoint = isBeside ? [exchange.width + 12, top + 25] : [LINE_START_PT, exchange.height]
+  const answers = drawLines(listAnswers(drawing, times, hasLeastDelay(solution, index)), at, { tone: 'right' })
+  return { width: Math.max(width, answers.width), height, shapes: [...exchange.shapes, ...answers.shapes] }
+}
+
+function hasLeastDelay({ fields: { exchanges, best } }: ClockSyncSolution, index: number): boolean {
+  if (exchanges.length < 2 || best === null) return false
+  return exchanges[index]?.delay === exchanges[best - 1]?.delay
+}
+
+function listAnswers({ parsed, format }: Drawing, times: readonly string[], isLeast: boolean): string[] {
+  const { duration, signed } = format
+  const { delay, offset, error, bounds, setTo } = computeOffsetAndDelay(times, parsed)
+  const delayLine = `delay ${duration(delay)}${isLeast ? ' (least)' : ''}`
+  return hasClientTimes(times)
+    ? [delayLine, `offset ${signed(offset)}`, `bounds ${bounds.map(signed).join(' to ')}`]
+    : [delayLine, `new time ${formatReading(times[0] ?? '', setTo)}`, `error ± ${duration(error)}`]
+}
+
+function listCaptions(parsed: ClockSyncCase): string[] {
+  const { exchanges, minDelay, processing, readings, tolerance, toleranceFrom } = parsed
+  const captions: string[] = []
+  if (exchanges.length > 0 && minDelay !== '0') captions.push(`Minimum one-way delay: ${minDelay}`)
+  if (processing !== '0') captions.push(`Processing time at the server: ${processing}`)
 
   const [coordinator] = readings
-  if (coordinator) {
-    addCaption(`Coordinator: ${coordinator.name}${tolerance === null ? '' : `. Tolerance: ${tolerance}`}`)
-    if (tolerance !== null)
-      addCaption(`Clocks are compared with ${toleranceFrom === 'group' ? 'each other' : 'the coordinator'}`)
-    const { average, clocks } = averageBerkeleyClocks(parsed)
-    const rows = clocks.map(({ name, adjustment, isIgnored }, i) => [
-      name,
-      readings[i]?.time.replace('-', '−') ?? '',
-      ...(solution ? [isIgnored ? 'no' : 'yes', signed(adjustment)] : []),
-    ])
-    const header = ['clock', 'reading', ...(solution ? ['averaged', 'adjustment'] : [])]
-    const table = drawRuledTable([header, ...rows], [2, bottom], TABLE_ROW_HEIGHT_PT[layout], (row, column) =>
-      column === 1
-        ? getStyle(`clock ${row - 1}`, `Reading of ${rows[row - 1]?.slice(0, 2).join(': ')}`)
-        : column > 1
-          ? { tone: 'right' }
-          : {},
-    )
-    parts.push(table.shapes)
-    width = Math.max(width, table.right + 2)
-    if (solution)
-      addLines([`Average: ${formatReading(coordinator.time, average)}`], 2, table.bottom + 6, {
-        tone: 'right',
-      })
-    bottom = table.bottom + LINE_HEIGHT_PT + 8
+  if (!coordinator) return captions
+  if (tolerance === null) return [...captions, `Coordinator: ${coordinator.name}`]
+  return [
+    ...captions,
+    `Coordinator: ${coordinator.name}. Tolerance: ${tolerance}`,
+    `Clocks are compared with ${toleranceFrom === 'group' ? 'each other' : 'the coordinator'}`,
+  ]
+}
+
+function drawBerkeleyTable(drawing: Drawing, coordinatorTime: string, top: number): Figure {
+  const { parsed, solution, layout, format, getStyle } = drawing
+  const { average, clocks } = averageBerkeleyClocks(parsed)
+  const header = ['clock', 'reading', ...(solution ? ['averaged', 'adjustment'] : [])]
+  const rows = clocks.map(({ name, adjustment, isIgnored }, i) => [
+    name,
+    parsed.readings[i]?.time.replace('-', '−') ?? '',
+    ...(solution ? [isIgnored ? 'no' : 'yes', format.signed(adjustment)] : []),
+  ])
+
+  const table = drawRuledTable([header, ...rows], [2, top], TABLE_ROW_HEIGHT_PT[layout], (row, column) => {
+    if (column === 0) return {}
+    if (column === 1) return getStyle(`clock ${row - 1}`, `Reading of ${rows[row - 1]?.slice(0, 2).join(': ')}`)
+    return { tone: 'right' }
+  })
+  const lines = solution ? [`Average: ${formatReading(coordinatorTime, average)}`] : []
+  const answer = drawLines(lines, [2, table.bottom + 6], { tone: 'right' })
+
+  return {
+    width: Math.max(table.right + 2, answer.width),
+    height: table.bottom + LINE_HEIGHT_PT + 8,
+    shapes: [...table.shapes, ...answer.shapes],
   }
-  return { width: Math.ceil(width), height: bottom, shapes: parts.flat() }
 }

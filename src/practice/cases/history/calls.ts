@@ -87,24 +87,48 @@ interface WrittenCall {
 }
 
 /** Tells the object, the arguments and the result apart by their number. The key is empty if no object is named. */
-function splitItems({ action, object, inside, after, isPending }: WrittenCall) {
+function splitItems(written: WrittenCall) {
+  const { action, object, inside } = written
   const { count, result } = getSignature(action)
-  // In W(x)ok, ok is the value that is written.
-  const isValue = action === 'write' && object === undefined && inside.length === 1 && !/^\d/.test(inside[0] ?? '')
-  const isAcknowledged = result !== 'required' && ACKNOWLEDGEMENT.test(after ?? '') && !isValue
+  const after = isAcknowledged(written) ? undefined : written.after
   // Only a write may have its argument after the parentheses.
-  if (after !== undefined && !isAcknowledged && !result && action !== 'write') return undefined
-  const items = after === undefined || isAcknowledged ? [...inside] : [...inside, after]
-  const hasResult =
-    result !== undefined &&
-    (items.length > inside.length ||
-      (result === 'required' ? !isPending : items.length > count + Number(object === undefined)))
+  if (after !== undefined && !result && action !== 'write') return undefined
+
+  const items = after === undefined ? [...inside] : [...inside, after]
+  const hasResult = endsWithResult({ ...written, after })
+  if (hasResult && items.length === 0) return undefined
+
   const shown = hasResult ? items.pop() : undefined
-  const key = object ?? (items.length > count ? items.shift() : '') ?? ''
-  // R(x) and W(x) lack a value, but R(1) and W(1) lack only the key. The 1 in add(1,2) is not an object.
-  const isUnclear = isMethodName(action) ? /^\d/.test(key) : key === '' && inside.some((item) => NAME_START.test(item))
-  const isComplete = items.length === count && hasResult === (shown !== undefined) && !isUnclear
-  return isComplete ? { key, items: items.map(readValue), shown } : undefined
+  const key = object ?? (items.length > count ? items.shift() : undefined) ?? ''
+  if (items.length !== count || isKeyUnclear(written, key)) return undefined
+
+  return { key, items: items.map(readValue), shown }
+}
+
+/** Returns whether the word after the parentheses only says that the call returned. */
+function isAcknowledged({ action, object, inside, after = '' }: WrittenCall): boolean {
+  if (!ACKNOWLEDGEMENT.test(after) || getSignature(action).result === 'required') return false
+
+  // In W(x)ok, ok is the value that is written.
+  const hasOnlyKey = object === undefined && inside.length === 1 && !/^\d/.test(inside[0] ?? '')
+  return action !== 'write' || !hasOnlyKey
+}
+
+function endsWithResult({ action, object, inside, after, isPending }: WrittenCall): boolean {
+  const { count, result } = getSignature(action)
+  if (result === undefined) return false
+  if (after !== undefined) return true
+  if (result === 'required') return !isPending
+
+  const keyCount = object === undefined ? 1 : 0
+  return inside.length > keyCount + count
+}
+
+function isKeyUnclear({ action, inside }: WrittenCall, key: string): boolean {
+  // The 1 in add(1,2) is not an object.
+  if (isMethodName(action)) return /^\d/.test(key)
+  // R(x) and W(x) lack a value, but R(1) and W(1) lack only the key.
+  return key === '' && inside.some((item) => NAME_START.test(item))
 }
 
 function toCall(written: WrittenCall): HistoryCall | undefined {

@@ -32,94 +32,144 @@ const withPremises = (constraint: Constraint): Constraint[] => [
   constraint,
 ]
 
+interface Proof {
+  readonly text: string
+  /** The operation whose result completes the proof. */
+  readonly reader: Operation
+}
+
+/** A reader whose value has just one possible source. Without a `source`, that is the initial value. */
+interface Reading {
+  readonly reader: Operation
+  readonly source: Operation | undefined
+}
+
 /**
  * Proves that there is no legal order, by deriving constraints until they form a cycle. Returns `undefined` if it finds
- * no such proof, which can happen if a value is written twice or the proof needs a case distinction. `reader` is the
- * operation whose result completes the proof.
+ * no such proof, which can happen if a value is written twice or the proof needs a case distinction.
  */
-function findProof(
-  operations: readonly Operation[],
-  rules: HistoryOrderRules,
-): { text: string; reader: Operation } | undefined {
+function findProof(operations: readonly Operation[], rules: HistoryOrderRules): Proof | undefined {
   if (operations.length > MAX_REFUTED_OPERATIONS) return undefined
+
+  const readers = (rules.keepsReadsFrom ? operations : rules.readers).filter(({ needs }) => needs !== undefined)
+  const unsupplied = readers.find((reader) => countSources(operations, reader) === 0)
+  if (unsupplied) return describeMissingSource(unsupplied)
+
+  const readings = readers
+    .filter((reader) => countSources(operations, reader) === 1)
+    .map((reader): Reading => ({ reader, source: findReadsFromCandidates(operations, reader)[0] }))
+  const mustSeeLatest = readings.filter(({ reader }) => rules.readers.includes(reader))
+
+  const graph = createConstraintGraph(operations)
+  addGivenOrder(graph, operations, rules)
+  deriveReadsFrom(graph, readings)
+  deriveOverwrites(graph, operations, mustSeeLatest)
+
+  const cycle = graph.getCycle()
+  return cycle && describeCycle(operations, cycle)
+}
+
+const countSources = (operations: readonly Operation[], reader: Operation): number =>
+  findReadsFromCandidates(operations, reader).length + (reader.needs === reader.initial ? 1 : 0)
+
+const describeMissingSource = (reader: Operation): Proof => ({
+  reader,
+  text: `${describeNeed(reader)}, but ${reader.key} starts as ${reader.initial} and no other operation writes ${reader.needs} to it.`,
+})
+
+interface Cycle {
+  readonly constraints: readonly Constraint[]
+  readonly reader: Operation
+}
+
+function describeCycle(operations: readonly Operation[], { constraints, reader }: Cycle): Proof {
+  const names = [...constraints, ...constraints.slice(0, 1)].map(({ from }) => operations[from]?.name)
+  const sentences = [...new Set(constraints.flatMap(withPremises))].map(({ sentence }) => sentence)
+  return { reader, text: `${sentences.join(' ')} That is a cycle: ${names.join(' → ')}.` }
+}
+
+interface Reason {
+  readonly because: string
+  readonly premises?: readonly Constraint[]
+}
+
+function createConstraintGraph(operations: readonly Operation[]) {
   const edges = new Map<number, Constraint[]>(operations.map(({ index }) => [index, []]))
   const findPath = (a: Operation, b: Operation) => findShortestPath(edges, a.index, b.index)
-  let cycle: { constraints: readonly Constraint[]; reader: Operation } | undefined
-  let derived = 0
+  let cycle: Cycle | undefined
 
-  function add(a: Operation, b: Operation, because: string, premises: readonly Constraint[] = []): Constraint {
+  function add(a: Operation, b: Operation, { because, premises = [] }: Reason): Constraint {
     const sentence = `${a.name} must come before ${b.name}, because ${because}.`
     const constraint = { from: a.index, to: b.index, sentence, premises }
     edges.get(a.index)?.push(constraint)
     return constraint
   }
 
-  function derive(
-    reader: Operation,
-    a: Operation,
-    b: Operation,
-    because: string,
-    premises?: readonly Constraint[],
-  ): void {
-    if (cycle || findPath(a, b)) return
+  /** Adds what follows from the result of `reader`, until there is a cycle. Returns whether the constraint is new. */
+  function derive(reader: Operation, a: Operation, b: Operation, reason: Reason): boolean {
+    if (cycle || findPath(a, b)) return false
+
     const back = findPath(b, a)
-    const constraint = add(a, b, because, premises)
+    const constraint = add(a, b, reason)
     if (back) cycle = { constraints: [constraint, ...back], reader }
-    derived++
+    return true
   }
 
+  return { add, derive, findPath, getCycle: () => cycle }
+}
+type ConstraintGraph = ReturnType<typeof createConstraintGraph>
+
+function addGivenOrder({ add }: ConstraintGraph, operations: readonly Operation[], rules: HistoryOrderRules): void {
   for (const a of operations)
     for (const b of operations) {
-      if (precedesInProgramOrder(a, b)) add(a, b, 'one client runs them in this order')
+      if (precedesInProgramOrder(a, b)) add(a, b, { because: 'one client runs them in this order' })
       else if (rules.keepsRealTime && precedesInRealTime(a, b))
-        add(a, b, `${a.name} ends at ${a.end} and ${b.name} starts at ${b.start}`)
+        add(a, b, { because: `${a.name} ends at ${a.end} and ${b.name} starts at ${b.start}` })
     }
+}
 
-  const pairs: { reader: Operation; source: Operation | undefined; other: Operation }[] = []
-  for (const reader of rules.keepsReadsFrom ? operations : rules.readers) {
-    if (reader.needs === undefined) continue
-    const writers = findReadsFromCandidates(operations, reader)
-    const sourceCount = writers.length + (reader.needs === reader.initial ? 1 : 0)
-    if (sourceCount === 0)
-      return {
-        reader,
-        text: `${describeNeed(reader)}, but ${reader.key} starts as ${reader.initial} and no other operation writes ${reader.needs} to it.`,
-      }
-    if (sourceCount > 1) continue
-    const [source] = writers
-    if (source) derive(reader, source, reader, `${describeNeed(reader)} and only ${source.name} can supply that value`)
-    if (!rules.readers.includes(reader)) continue
-    for (const other of operations)
-      if (other.key === reader.key && other.stores !== undefined && other !== source && other !== reader)
-        pairs.push({ reader, source, other })
+function deriveReadsFrom({ derive }: ConstraintGraph, readings: readonly Reading[]): void {
+  for (const { reader, source } of readings) {
+    if (!source) continue
+    derive(reader, source, reader, { because: `${describeNeed(reader)} and only ${source.name} can supply that value` })
   }
+}
 
-  // No other write of the key may come between a reader and its source.
-  for (let before = -1; before !== derived;) {
-    before = derived
-    for (const { reader, source, other } of pairs) {
-      const path = source ? findPath(source, other) : []
-      const value = source ? `that value after ${source.name} wrote it` : 'that initial value'
-      if (path) derive(reader, reader, other, `${describeNeed(reader)} and ${other.name} overwrites ${value}`, path)
-    }
-    if (before !== derived) continue
-    for (const { reader, source, other } of pairs) {
-      const path = source && findPath(other, reader)
-      if (path)
-        derive(
-          reader,
-          other,
-          source,
-          `${describeNeed(reader)} from ${source.name} after ${other.name} has written ${other.stores}`,
-          path,
-        )
-    }
-  }
-  if (!cycle) return undefined
-  const { constraints, reader } = cycle
-  const names = [...constraints, ...constraints.slice(0, 1)].map(({ from }) => operations[from]?.name)
-  const sentences = [...new Set(constraints.flatMap(withPremises))].map(({ sentence }) => sentence)
-  return { reader, text: `${sentences.join(' ')} That is a cycle: ${names.join(' → ')}.` }
+/** No other write of the key may come between a reader and its source. */
+function deriveOverwrites(graph: ConstraintGraph, operations: readonly Operation[], readings: readonly Reading[]) {
+  const writes = operations.filter(({ stores }) => stores !== undefined)
+  const rivals = readings.flatMap(({ reader, source }) =>
+    writes
+      .filter((other) => other.key === reader.key && other !== source && other !== reader)
+      .map((other): Rival => ({ reader, source, other })),
+  )
+
+  const applyToAll = (rule: typeof putAfterReader) => rivals.map((rival) => rule(graph, rival)).includes(true)
+  while (applyToAll(putAfterReader) || applyToAll(putBeforeSource)) continue
+}
+
+/** A reading, and another write of its key. */
+interface Rival extends Reading {
+  readonly other: Operation
+}
+
+/** A write that comes after the source must also come after the reader. */
+function putAfterReader({ findPath, derive }: ConstraintGraph, { reader, source, other }: Rival): boolean {
+  const premises = source ? findPath(source, other) : []
+  if (!premises) return false
+
+  const value = source ? `that value after ${source.name} wrote it` : 'that initial value'
+  const because = `${describeNeed(reader)} and ${other.name} overwrites ${value}`
+  return derive(reader, reader, other, { because, premises })
+}
+
+/** A write that comes before the reader must also come before the source. */
+function putBeforeSource({ findPath, derive }: ConstraintGraph, { reader, source, other }: Rival): boolean {
+  const premises = source && findPath(other, reader)
+  if (!premises) return false
+
+  const because = `${describeNeed(reader)} from ${source.name} after ${other.name} has written ${other.stores}`
+  return derive(reader, other, source, { because, premises })
 }
 
 /** Returns a proof for each violation that it finds. Each proof does without the results that completed the earlier ones. */

@@ -79,109 +79,163 @@ const toText = (text: string, at: FigurePoint, anchor: TextShape['anchor'] = 'mi
   anchor,
 })
 
+const toClientLabel = (name: string, at: FigurePoint, anchor: TextShape['anchor']): TextShape => ({
+  ...toText(name, at, anchor),
+  size: 10,
+  isBold: true,
+})
+
+interface ClientRow {
+  readonly client: string
+  readonly items: readonly { start: number; end: number; call: string; name: string }[]
+}
+
 export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): HistoryLayout {
-  const { clients, operations, isTimed } = history
   const isVertical = layout === 'narrow'
+  const clientRows = listClientRows(history)
+  const scale = createTimeScale(history, clientRows, layout)
+  const layOutRows = isVertical ? layOutDownwards : layOutRightwards
+  const { rows, bars, width, height, ticks, axisAcross } = layOutRows(clientRows, scale)
+
+  return {
+    isVertical,
+    rows,
+    bars,
+    isToScale: scale.isToScale,
+    toAlong: scale.toAlong,
+    toTime: scale.toTime,
+    toPoint: (along, across) => (isVertical ? [across, along] : [along, across]),
+    width,
+    height,
+    ticks,
+    axis: { from: scale.axisStart, to: scale.axisEnd, across: axisAcross },
+  }
+}
+
+function listClientRows(history: HistoryCase): ClientRow[] {
+  const { clients, operations, isTimed } = history
   const names = getOperationNames(history)
   const byClient = groupBy(operations.entries(), ([, { client }]) => client)
-  const rowItems = clients.map((_, client) =>
-    (byClient.get(client) ?? []).map(([index, operation], position) => ({
+
+  return clients.map(({ name }, client) => ({
+    client: name,
+    items: (byClient.get(client) ?? []).map(([index, operation], position) => ({
       start: isTimed ? operation.start : position,
       end: isTimed ? operation.end : position,
       call: formatHistoryCall(operation),
       name: names[index] ?? '',
     })),
-  )
-  const times = [...new Set(rowItems.flat().flatMap(({ start, end }) => [start, end]))]
-    .filter(Number.isFinite)
-    .toSorted((a, b) => a - b)
-  const first = times[0] ?? 0
-  const last = times.at(-1) ?? 0
-  const knots = isTimed
-    ? [...times, ...(times.length === 1 ? [last + 1] : [])]
-    : [-0.3, Math.max(last + 0.3, layout === 'print' ? 1 : 2.3)]
-  const span = (knots.at(-1) ?? 1) - (knots[0] ?? first)
+  }))
+}
 
-  const clientNames = clients.map(({ name }) => name)
-  const axisStart = isVertical ? 24 : measureWidestLabelPt(clientNames, 10) + 12
+/** Maps times to positions on the axis. If two times would be too close to scale, all times are spaced evenly. */
+function createTimeScale({ operations, isTimed }: HistoryCase, rows: readonly ClientRow[], layout: FigureLayoutMode) {
+  const allTimes = rows.flatMap(({ items }) => items).flatMap(({ start, end }) => [start, end])
+  const times = [...new Set(allTimes)].filter(Number.isFinite).toSorted((a, b) => a - b)
+  const knots = isTimed ? getTimedKnots(times) : getUntimedKnots(times, layout)
+  const first = knots[0] ?? 0
+  const span = (knots.at(-1) ?? 1) - first
+
+  const clientNames = rows.map(({ client }) => client)
+  const axisStart = layout === 'narrow' ? 24 : measureWidestLabelPt(clientNames, 10) + 12
   const isOpenEnded = operations.some(({ end }) => end === Infinity)
   const margins = 2 * AXIS_MARGIN_PT + (isOpenEnded ? 14 : 0)
   const available = PAGE_WIDTH_PT - 2 - axisStart - margins
-  const length = isVertical
-    ? Math.max(isTimed ? 240 : 0, (isTimed ? knots.length : span) * (isTimed ? 23 : 40))
-    : isTimed
-      ? Math.max(available, knots.length * 10)
-      : Math.max(Math.min(available, span * 90), span * 22)
-  const isToScale = !isTimed || knots.every((knot, i) => (knot - (knots[i - 1] ?? -Infinity)) / span >= 11 / length)
-  const positions = knots.map(
-    (knot, i) =>
-      axisStart + AXIS_MARGIN_PT + length * (isToScale ? (knot - (knots[0] ?? 0)) / span : i / (knots.length - 1)),
-  )
+  const length = isTimed ? getTimedLength(knots.length, available, layout) : getUntimedLength(span, available, layout)
   const axisEnd = axisStart + length + margins
-  const toAlong = (time: number) => (time === Infinity ? axisEnd - 8 : interpolate(knots, positions, time))
-  const spans = rowItems.map((items) =>
-    items.map((item) => ({ ...item, from: toAlong(item.start), to: toAlong(item.end) })),
-  )
-  const shownTimes = isTimed ? times : []
+
+  const isToScale = !isTimed || knots.every((knot, i) => (knot - (knots[i - 1] ?? -Infinity)) / span >= 11 / length)
+  const shares = knots.map((knot, i) => (isToScale ? (knot - first) / span : i / (knots.length - 1)))
+  const positions = shares.map((share) => axisStart + AXIS_MARGIN_PT + length * share)
+
+  return {
+    isTimed,
+    isToScale,
+    axisStart,
+    axisEnd,
+    tickTimes: isTimed ? times : [],
+    toAlong: (time: number) => (time === Infinity ? axisEnd - 8 : interpolate(knots, positions, time)),
+    toTime: (along: number) => interpolate(positions, knots, along),
+  }
+}
+type TimeScale = ReturnType<typeof createTimeScale>
+
+/** Interpolation needs two knots. */
+const getTimedKnots = (times: readonly number[]): readonly number[] =>
+  times.length === 1 ? times.flatMap((time) => [time, time + 1]) : times
+
+function getUntimedKnots(positions: readonly number[], layout: FigureLayoutMode): readonly number[] {
+  const last = positions.at(-1) ?? 0
+  return [-0.3, Math.max(last + 0.3, layout === 'print' ? 1 : 2.3)]
+}
+
+const getTimedLength = (knotCount: number, available: number, layout: FigureLayoutMode): number =>
+  layout === 'narrow' ? Math.max(240, knotCount * 23) : Math.max(available, knotCount * 10)
+
+const getUntimedLength = (span: number, available: number, layout: FigureLayoutMode): number =>
+  layout === 'narrow' ? span * 40 : Math.max(Math.min(available, span * 90), span * 22)
+
+/** Gives each client a column, with the labels to the right of its bars. */
+function layOutDownwards(clientRows: readonly ClientRow[], { isTimed, tickTimes, axisEnd, toAlong }: TimeScale) {
+  const axisAcross = isTimed ? measureWidestLabelPt(tickTimes.map(String)) + 8 : 0
+  const minColumnWidth = Math.min(90, (PHONE_WIDTH_PT - axisAcross - 36) / clientRows.length)
   const rows: HistoryLayout['rows'][number][] = []
   const bars: HistoryBar[] = []
-  const addRow = (client: number, across: number, at: FigurePoint, anchor: TextShape['anchor']) =>
-    rows.push({ across, label: { ...toText(clientNames[client] ?? '', at, anchor), size: 10, isBold: true } })
-  const common = {
-    isVertical,
-    rows,
-    bars,
-    isToScale,
-    toAlong,
-    toTime: (along: number) => interpolate(positions, knots, along),
-    toPoint: (along: number, across: number): FigurePoint => (isVertical ? [across, along] : [along, across]),
-  }
+  let left = axisAcross + 6
+  let height = axisEnd + 4
 
-  if (isVertical) {
-    const axisAcross = isTimed ? measureWidestLabelPt(shownTimes.map(String)) + 8 : 0
-    let left = axisAcross + 6
-    let height = axisEnd + 4
-    for (const [client, items] of spans.entries()) {
-      const across = left + 15
-      let labelEnd = 0
-      addRow(client, across, [across - BAR_THICKNESS_PT / 2, 11], 'start')
-      for (const { from, to, call, name } of items) {
-        const x = across + BAR_THICKNESS_PT / 2 + 3
-        const y = Math.max((from + to - LINE_PT) / 2, labelEnd)
-        labelEnd = y + 2 * LINE_PT
-        bars.push({
-          from,
-          to,
-          across,
-          call: toText(call, [x, y], 'start'),
-          name: toText(name, [x, y + LINE_PT], 'start'),
-        })
-      }
-      height = Math.max(height, labelEnd)
-      const labels = measureWidestLabelPt(items.flatMap(({ call, name }) => [call, name]))
-      const share = Math.min(90, (PHONE_WIDTH_PT - axisAcross - 36) / clients.length)
-      left += Math.max(share, labels + 28, measureWidestLabelPt([clientNames[client] ?? ''], 10) + 10)
+  for (const { client, items } of clientRows) {
+    const across = left + 15
+    rows.push({ across, label: toClientLabel(client, [across - BAR_THICKNESS_PT / 2, 11], 'start') })
+
+    const x = across + BAR_THICKNESS_PT / 2 + 3
+    let labelEnd = 0
+    for (const { start, end, call, name } of items) {
+      const from = toAlong(start)
+      const to = toAlong(end)
+      const y = Math.max((from + to - LINE_PT) / 2, labelEnd)
+      bars.push({
+        from,
+        to,
+        across,
+        call: toText(call, [x, y], 'start'),
+        name: toText(name, [x, y + LINE_PT], 'start'),
+      })
+      labelEnd = y + 2 * LINE_PT
     }
-    const ticks = shownTimes.map((time) => ({
-      along: toAlong(time),
-      label: toText(String(time), [axisAcross - 6, toAlong(time)], 'end'),
-    }))
-    return { ...common, width: left, height, ticks, axis: { from: axisStart, to: axisEnd, across: axisAcross } }
+
+    height = Math.max(height, labelEnd)
+    left += Math.max(minColumnWidth, measureItemLabels(items) + 28, estimateTextWidthPt(client, 10) + 10)
   }
 
-  const width = Math.max(axisEnd + 2, measureWidestLabelPt(spans.flat().flatMap(({ call, name }) => [call, name])) + 4)
+  const ticks = tickTimes.map((time) => ({
+    along: toAlong(time),
+    label: toText(String(time), [axisAcross - 6, toAlong(time)], 'end'),
+  }))
+  return { rows, bars, width: left, height, ticks, axisAcross }
+}
+
+/** Gives each client a row, with the calls above its bars and the names below them. */
+function layOutRightwards(clientRows: readonly ClientRow[], scale: TimeScale) {
+  const { isTimed, tickTimes, axisStart, axisEnd, toAlong } = scale
+  const width = Math.max(axisEnd + 2, measureItemLabels(clientRows.flatMap(({ items }) => items)) + 4)
+  const rows: HistoryLayout['rows'][number][] = []
+  const bars: HistoryBar[] = []
   let top = 4
-  for (const [client, items] of spans.entries()) {
+
+  for (const { client, items } of clientRows) {
+    const spans = items.map((item) => ({ ...item, from: toAlong(item.start), to: toAlong(item.end) }))
     const stack = (field: 'call' | 'name') =>
       stackLabels(
-        items.map((item) => ({ along: (item.from + item.to) / 2, text: item[field] })),
+        spans.map((span) => ({ along: (span.from + span.to) / 2, text: span[field] })),
         width,
       )
     const above = stack('call')
     const below = stack('name')
     const across = top + above.height + BAR_THICKNESS_PT / 2 + 1
-    addRow(client, across, [axisStart - 8, across], 'end')
-    for (const [i, { from, to }] of items.entries()) {
+    rows.push({ across, label: toClientLabel(client, [axisStart - 8, across], 'end') })
+
+    for (const [i, { from, to }] of spans.entries()) {
       const toLabel = ({ placed }: typeof above, side: number) => {
         const { x, line, text } = placed[i] as (typeof placed)[number]
         return toText(text, [x, across + side * (BAR_THICKNESS_PT / 2 + 1 + (line + 0.5) * LINE_PT)])
@@ -190,14 +244,17 @@ export function layOutHistory(history: HistoryCase, layout: FigureLayoutMode): H
     }
     top = across + BAR_THICKNESS_PT / 2 + 1 + below.height + 8
   }
-  const stacked = stackLabels(
-    shownTimes.map((time) => ({ along: toAlong(time), text: String(time) })),
+
+  const tickLabels = stackLabels(
+    tickTimes.map((time) => ({ along: toAlong(time), text: String(time) })),
     width,
   )
-  const ticks = stacked.placed.map(({ x, line, text }) => ({
+  const ticks = tickLabels.placed.map(({ x, line, text }) => ({
     along: toAlong(Number(text)),
     label: toText(text, [x, top + 4 + (line + 0.5) * LINE_PT]),
   }))
-  const height = isTimed ? top + 6 + stacked.height : top
-  return { ...common, width, height, ticks, axis: { from: axisStart, to: axisEnd, across: top } }
+  return { rows, bars, width, height: isTimed ? top + 6 + tickLabels.height : top, ticks, axisAcross: top }
 }
+
+const measureItemLabels = (items: ClientRow['items']): number =>
+  measureWidestLabelPt(items.flatMap(({ call, name }) => [call, name]))

@@ -279,42 +279,43 @@ export function findLegalOrders(history: HistoryCase, keepsRealTime: boolean) {
   return { operations, problem, first, orders: all ? { count: all.count, list: all.list.map(toNames) } : null }
 }
 
+const UNDECIDED = {
+  linearizable: null,
+  sequential: null,
+  causal: null,
+  pram: null,
+  linearizations: null,
+  sequentialOrders: null,
+  culprit: null,
+  culprits: null,
+}
+
 export function solveHistory(history: HistoryCase): HistorySolution {
   const names = getOperationNames(history)
-  const undecided = { linearizable: null, sequential: null, causal: null, pram: null }
-  if (names.length > MAX_SEARCHED_OPERATIONS) {
-    const fields = {
-      operations: names,
-      ...undecided,
-      linearizations: null,
-      sequentialOrders: null,
-      culprit: null,
-      culprits: null,
-    }
-    return { fields, evidence: {}, hasGivenUp: true }
-  }
+  if (names.length > MAX_SEARCHED_OPERATIONS)
+    return { fields: { operations: names, ...UNDECIDED }, evidence: {}, hasGivenUp: true }
+
   const timed = history.isTimed ? findLegalOrders(history, true) : undefined
+  const linearizable = hasOrder(timed?.first)
+
+  // A linearization is also a sequential order.
   const { operations, problem, first, orders } = findLegalOrders(history, false)
-  const linearizable = timed?.first ? timed.first.count > 0 : null
+  const sequentialOrder = first ?? (linearizable ? timed?.first : undefined)
+  const sequential = hasOrder(sequentialOrder)
+
   const culprits = linearizable === false ? findCulprits(operations, createBudget(operations)) : undefined
   const culpritNames = culprits?.list.map((index) => names[index] ?? '') ?? []
-  const sequentialOrder = first ?? (linearizable ? timed?.first : undefined)
-  const sequential = sequentialOrder ? sequentialOrder.count > 0 : null
 
   const hasViews = findNonReadWrite(history) === undefined
-  const pramViews =
-    !hasViews || sequential ? undefined : searchViews(operations, problem, createBudget(operations), 'all')
-  const pram = hasViews ? sequential || (pramViews ? areAllFound(pramViews) : null) : null
-  const causalViews = pram && !sequential ? searchCausalViews(operations, problem, createBudget(operations)) : undefined
-  const causal = pram && (sequential || (causalViews === undefined ? null : causalViews !== null))
+  const views = hasViews ? solveViews(operations, problem, sequential) : undefined
 
   return {
     fields: {
       operations: names,
       linearizable,
       sequential,
-      causal,
-      pram,
+      causal: views?.causal ?? null,
+      pram: views?.pram ?? null,
       linearizations: timed?.orders ?? null,
       sequentialOrders: orders,
       culprit: culpritNames[0] ?? null,
@@ -324,9 +325,30 @@ export function solveHistory(history: HistoryCase): HistorySolution {
       linearization: timed?.first,
       sequentialOrder,
       culprits: culprits?.list,
-      pramViews,
-      causalViews: causalViews ?? undefined,
+      pramViews: views?.pramViews,
+      causalViews: views?.causalViews,
     },
-    hasGivenUp: !orders || timed?.orders === null || culprits?.isComplete === false || (hasViews && causal === null),
+    hasGivenUp: [orders, timed?.orders, views?.causal].includes(null) || culprits?.isComplete === false,
   }
+}
+
+/** Returns `null` if the search gave up or did not run. */
+const hasOrder = (found: OrderSearchResult | undefined): boolean | null => (found ? found.count > 0 : null)
+
+/** Sequential consistency implies causal consistency, which implies PRAM consistency. */
+function solveViews(
+  operations: Operations,
+  problem: OrderSearchProblem,
+  sequential: boolean | null,
+): Pick<HistoryFields, 'pram' | 'causal'> & Pick<HistoryEvidence, 'pramViews' | 'causalViews'> {
+  if (sequential) return { pram: true, causal: true }
+
+  const pramViews = searchViews(operations, problem, createBudget(operations), 'all')
+  if (!pramViews) return { pram: null, causal: null }
+  if (!areAllFound(pramViews)) return { pram: false, causal: false, pramViews }
+
+  const causalViews = searchCausalViews(operations, problem, createBudget(operations))
+  if (causalViews === undefined) return { pram: true, causal: null, pramViews }
+  if (causalViews === null) return { pram: true, causal: false, pramViews }
+  return { pram: true, causal: true, pramViews, causalViews }
 }

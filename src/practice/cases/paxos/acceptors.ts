@@ -147,82 +147,135 @@ function reboot(acceptor: PaxosAcceptor, rule: PaxosCase['reboots']): PaxosAccep
   return rule === 'forget-promise' ? { ...acceptor, promised: acceptor.accepted?.[0] ?? null } : acceptor
 }
 
+/** A number's first proposal, and the own value that the proposer had at that time. */
+interface FirstUse {
+  readonly proposal: NumberedProposal
+  readonly own: string | null
+}
+
+/** The state between two steps. Proposal numbers are normalized in the keys. */
+interface Replay extends Pick<PaxosCase, 'values' | 'reboots'> {
+  readonly majority: number
+  readonly acceptors: Map<string, PaxosAcceptor>
+  readonly promisesByNumber: Map<string, readonly PaxosAcceptor[]>
+  readonly firstUses: Map<string, FirstUse>
+  readonly proposals: Map<string, ProposalRecord>
+  readonly choices: Set<ProposalRecord>
+}
+
 /** Applies the steps to the acceptors. Throws `NotationError` if an `accept` step has no value to send. */
-export function applyPaxosSteps({ acceptors: initial, steps, values, reboots }: Omit<PaxosCase, 'questions'>) {
-  const majority = getMajoritySize(initial.length)
-  const acceptors = new Map(initial.map((acceptor) => [acceptor.name, acceptor]))
-  const proposals = new Map<string, ProposalRecord>()
-  /** For each number: its first proposal, and the own value that the proposer had at that time. */
-  const firstUses = new Map<string, { proposal: NumberedProposal; own: string | null }>()
-  const promisesByKey = new Map<string, readonly PaxosAcceptor[]>()
-  const choices = new Set<ProposalRecord>()
-  const getChosen = () => [...new Set(Array.from(choices, ({ proposal }) => proposal[1]))]
-
-  /** Returns whether the proposal has just reached a majority. */
-  function record(proposal: NumberedProposal, by: readonly PaxosAcceptor[], own: string | null): boolean {
-    const key = normalizeProposalNumber(proposal[0])
-    if (!firstUses.has(key)) firstUses.set(key, { proposal, own })
-    const entry = proposals.get(`${key} ${proposal[1]}`) ?? { proposal, acceptedBy: new Set() }
-    proposals.set(`${key} ${proposal[1]}`, entry)
-    for (const { name } of by) entry.acceptedBy.add(name)
-    if (entry.acceptedBy.size < majority || choices.has(entry)) return false
-    choices.add(entry)
-    return true
+export function applyPaxosSteps({ acceptors, steps, values, reboots }: Omit<PaxosCase, 'questions'>) {
+  const replay: Replay = {
+    values,
+    reboots,
+    majority: getMajoritySize(acceptors.length),
+    acceptors: new Map(acceptors.map((acceptor) => [acceptor.name, acceptor])),
+    promisesByNumber: new Map(),
+    firstUses: new Map(),
+    proposals: new Map(),
+    choices: new Set(),
   }
+  for (const acceptor of acceptors) if (acceptor.accepted) recordProposal(replay, acceptor.accepted, [acceptor], null)
 
-  for (const acceptor of initial) if (acceptor.accepted) record(acceptor.accepted, [acceptor], null)
-  const results = steps.map((request): PaxosStepResult => {
-    const { phase, n, to, value: written } = request
-    const recipients = to.flatMap((name) => acceptors.get(name) ?? [])
-    if (phase === 'reboot') {
-      for (const acceptor of recipients) acceptors.set(acceptor.name, reboot(acceptor, reboots))
-      const unused = { promises: undefined, required: undefined, brokenRule: undefined }
-      return { ...unused, request, value: null, isChoice: false, ok: [], refused: [], chosen: getChosen() }
-    }
-    const key = normalizeProposalNumber(n)
-    const earlier = promisesByKey.get(key) ?? []
-    const first = firstUses.get(key)
-    const promises = phase === 'accept' && !first ? pickPromises(request, earlier, majority) : undefined
-    const legal = promises
-      ? pickValue(request, promises, majority)
-      : phase === 'accept'
-        ? (first?.proposal[1] ?? null)
-        : null
-    // A proposer has one own value, so another value for the same number can only be meant to be sent.
-    const isSentAsWritten = values === 'sent' || request.isAsWritten || (first !== undefined && written !== first.own)
-    const value = isSentAsWritten ? (written ?? legal) : legal
-    const agrees = (acceptor: PaxosAcceptor) =>
-      (value === null ? wouldAcceptorPromise : wouldAcceptorAccept)(acceptor, n)
-    const ok = recipients.filter(agrees)
-    for (const { name, accepted } of ok)
-      acceptors.set(name, { name, promised: n, accepted: value === null ? accepted : [n, value] })
-    // An acceptor that has forgotten its promise may make it again.
-    if (value === null) promisesByKey.set(key, [...new Map([...earlier, ...ok].map((one) => [one.name, one])).values()])
-    const isChoice = value !== null && record([n, value], ok, written)
-    const required = legal !== null && legal !== value ? legal : undefined
-    const valueRule = promises ? 'ignored-promise' : 'reused-number'
-    return {
-      request,
-      value,
-      promises,
-      required,
-      brokenRule:
-        promises && promises.length < majority ? 'no-majority' : required === undefined ? undefined : valueRule,
-      isChoice,
-      ok,
-      refused: recipients.filter((acceptor) => !agrees(acceptor)),
-      chosen: getChosen(),
-    }
-  })
+  const results = steps.map((step) =>
+    step.phase === 'reboot' ? applyReboot(replay, step) : applyRequest(replay, step),
+  )
+
   const toFact = ({ proposal, acceptedBy }: ProposalRecord) => ({ proposal, acceptedBy: [...acceptedBy] })
   return {
     results,
-    final: [...acceptors.values()],
-    firstProposals: Array.from(firstUses.values(), ({ proposal }) => proposal),
-    proposals: Array.from(proposals.values(), toFact),
-    choices: Array.from(choices, toFact),
-    chosen: getChosen(),
+    final: [...replay.acceptors.values()],
+    firstProposals: Array.from(replay.firstUses.values(), ({ proposal }) => proposal),
+    proposals: Array.from(replay.proposals.values(), toFact),
+    choices: Array.from(replay.choices, toFact),
+    chosen: getChosen(replay),
   }
+}
+
+const getChosen = ({ choices }: Replay): string[] => [...new Set(Array.from(choices, ({ proposal }) => proposal[1]))]
+
+const getRecipients = ({ acceptors }: Replay, { to }: PaxosRequest): PaxosAcceptor[] =>
+  to.flatMap((name) => acceptors.get(name) ?? [])
+
+const getPromises = ({ promisesByNumber }: Replay, n: ProposalNumber): readonly PaxosAcceptor[] =>
+  promisesByNumber.get(normalizeProposalNumber(n)) ?? []
+
+function applyReboot(replay: Replay, request: PaxosRequest): PaxosStepResult {
+  for (const acceptor of getRecipients(replay, request))
+    replay.acceptors.set(acceptor.name, reboot(acceptor, replay.reboots))
+
+  const unused = { promises: undefined, required: undefined, brokenRule: undefined }
+  return { ...unused, request, value: null, isChoice: false, ok: [], refused: [], chosen: getChosen(replay) }
+}
+
+/** Applies a Prepare, which has no value, or an Accept. */
+function applyRequest(replay: Replay, request: PaxosRequest): PaxosStepResult {
+  const { n } = request
+  const { value, promises, required } = decideValue(replay, request)
+  const brokenRule = findBrokenRule(promises, required, replay.majority)
+
+  const wouldAgree = value === null ? wouldAcceptorPromise : wouldAcceptorAccept
+  const recipients = getRecipients(replay, request)
+  const ok = recipients.filter((acceptor) => wouldAgree(acceptor, n))
+  const refused = recipients.filter((acceptor) => !wouldAgree(acceptor, n))
+  for (const { name, accepted } of ok)
+    replay.acceptors.set(name, { name, promised: n, accepted: value === null ? accepted : [n, value] })
+
+  if (value === null) recordPromises(replay, n, ok)
+  const isChoice = value !== null && recordProposal(replay, [n, value], ok, request.value)
+  return { request, value, promises, required, brokenRule, isChoice, ok, refused, chosen: getChosen(replay) }
+}
+
+function decideValue(replay: Replay, request: PaxosRequest): Pick<PaxosStepResult, 'value' | 'promises' | 'required'> {
+  const first = replay.firstUses.get(normalizeProposalNumber(request.n))
+  const { legal, promises } = findLegalValue(replay, request, first)
+
+  // A proposer has one own value, so another value for the same number can only be meant to be sent.
+  const hasOtherValue = first !== undefined && request.value !== first.own
+  const isSentAsWritten = replay.values === 'sent' || request.isAsWritten || hasOtherValue
+  const value = isSentAsWritten ? (request.value ?? legal) : legal
+  return { value, promises, required: legal !== null && legal !== value ? legal : undefined }
+}
+
+/** The first Accept of a number takes its value from the promises, and later ones repeat that value. */
+function findLegalValue(replay: Replay, request: PaxosRequest, first: FirstUse | undefined) {
+  if (request.phase !== 'accept') return { legal: null }
+  if (first) return { legal: first.proposal[1] }
+
+  const promises = pickPromises(request, getPromises(replay, request.n), replay.majority)
+  return { legal: pickValue(request, promises, replay.majority), promises }
+}
+
+function findBrokenRule(
+  promises: readonly PaxosAcceptor[] | undefined,
+  required: string | undefined,
+  majority: number,
+): PaxosStepResult['brokenRule'] {
+  if (promises && promises.length < majority) return 'no-majority'
+  if (required === undefined) return undefined
+  return promises ? 'ignored-promise' : 'reused-number'
+}
+
+function recordPromises(replay: Replay, n: ProposalNumber, by: readonly PaxosAcceptor[]): void {
+  // An acceptor that has forgotten its promise may make it again.
+  const latest = new Map([...getPromises(replay, n), ...by].map((acceptor) => [acceptor.name, acceptor]))
+  replay.promisesByNumber.set(normalizeProposalNumber(n), [...latest.values()])
+}
+
+/** Returns whether the proposal has just reached a majority. */
+function recordProposal(replay: Replay, proposal: NumberedProposal, by: readonly PaxosAcceptor[], own: string | null) {
+  const { firstUses, proposals, choices, majority } = replay
+  const number = normalizeProposalNumber(proposal[0])
+  if (!firstUses.has(number)) firstUses.set(number, { proposal, own })
+
+  const key = `${number} ${proposal[1]}`
+  const entry = proposals.get(key) ?? { proposal, acceptedBy: new Set() }
+  proposals.set(key, entry)
+  for (const { name } of by) entry.acceptedBy.add(name)
+
+  const isChoice = entry.acceptedBy.size >= majority && !choices.has(entry)
+  if (isChoice) choices.add(entry)
+  return isChoice
 }
 
 export type PaxosOutcome = ReturnType<typeof applyPaxosSteps>

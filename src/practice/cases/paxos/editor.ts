@@ -167,45 +167,75 @@ function swapSteps(
   return edit.text === undefined ? edit : { ...edit, view: { ...view, selected: `request ${to}` } }
 }
 
+interface EditContext {
+  readonly text: string
+  readonly parsed: PaxosCase
+  readonly view: WorksheetViewState
+}
+
 function applyPaxosAction(
   text: string,
   parsed: PaxosCase,
   action: WorksheetAction,
   view: WorksheetViewState,
 ): WorksheetEdit {
-  const target = action.type === 'control' ? (view['selected'] ?? '') : action.target
-  const { part, position, acceptor, request } = findPart(parsed, target)
   if (action.type === 'control' && ['values', 'reboots'].includes(action.id))
     return tryEdit(writeSetting(text, action.id, action.value), [])
   if (parsed.timelines) return { message: 'Edit these rows as text.' }
+
+  const context = { text, parsed, view }
   switch (action.type) {
     case 'control':
-      if (action.id.startsWith('add-')) return tryEdit(text, [], [getLineToAdd(parsed, action.id.slice('add-'.length))])
-      if (action.id === 'quorum') return { view: { ...view, quorum: action.value ?? '' } }
-      if (action.id === 'value') return changeValue(text, parsed, target, action.value ?? '')
-      return changeNumber(text, parsed, target, action.id === 'raise-number' ? 1 : -1)
-    case 'tap': {
-      if (!request || !acceptor) return { view: { ...view, selected: view['selected'] === target ? '' : target } }
-      const to = parsed.acceptors
-        .map(({ name }) => name)
-        .filter((name) => request.to.includes(name) !== (name === acceptor.name))
-      return setRequest(text, { ...request, to })
-    }
+      return applyControl(context, action.id, action.value)
+    case 'tap':
+      return applyTap(context, action.target)
     case 'nudge':
-      if (action.dy === 0) return {}
-      return request
-        ? swapSteps(text, parsed, position, position + action.dy, view)
-        : changeNumber(text, parsed, target, -action.dy)
-    case 'drag': {
-      const over = findPart(parsed, action.over)
-      if (request) return swapSteps(text, parsed, position, over.position, view)
-      if (!acceptor || !over.acceptor || over.request) return { message: 'Drop it on another acceptor to copy it.' }
-      if (part === 'promised') return setAcceptors(text, [{ ...over.acceptor, promised: acceptor.promised }])
-      return acceptor.accepted ? setAcceptors(text, [withAccepted(over.acceptor, acceptor.accepted)]) : {}
-    }
+      return applyNudge(context, action.target, action.dy)
+    case 'drag':
+      return applyDrag(context, action.target, action.over)
     case 'delete':
-      return { ...removePart(text, parsed, target), view: { ...view, selected: '' } }
+      return { ...removePart(text, parsed, action.target), view: { ...view, selected: '' } }
   }
+}
+
+function applyControl({ text, parsed, view }: EditContext, id: string, value = ''): WorksheetEdit {
+  if (id.startsWith('add-')) return tryEdit(text, [], [getLineToAdd(parsed, id.slice('add-'.length))])
+  if (id === 'quorum') return { view: { ...view, quorum: value } }
+
+  const selected = view['selected'] ?? ''
+  if (id === 'value') return changeValue(text, parsed, selected, value)
+  return changeNumber(text, parsed, selected, id === 'raise-number' ? 1 : -1)
+}
+
+/** Adds or removes a step's recipient, or else toggles the selection. */
+function applyTap({ text, parsed, view }: EditContext, target: string): WorksheetEdit {
+  const { acceptor, request } = findPart(parsed, target)
+  if (!request || !acceptor) return { view: { ...view, selected: view['selected'] === target ? '' : target } }
+
+  const to = parsed.acceptors
+    .map(({ name }) => name)
+    .filter((name) => request.to.includes(name) !== (name === acceptor.name))
+  return setRequest(text, { ...request, to })
+}
+
+/** Moves a step, or else changes an acceptor's number. */
+function applyNudge({ text, parsed, view }: EditContext, target: string, dy: number): WorksheetEdit {
+  if (dy === 0) return {}
+
+  const { position, request } = findPart(parsed, target)
+  return request ? swapSteps(text, parsed, position, position + dy, view) : changeNumber(text, parsed, target, -dy)
+}
+
+/** Swaps two steps, or else copies a promise or a proposal to another acceptor. */
+function applyDrag({ text, parsed, view }: EditContext, target: string, over: string | undefined): WorksheetEdit {
+  const from = findPart(parsed, target)
+  const to = findPart(parsed, over)
+  if (from.request) return swapSteps(text, parsed, from.position, to.position, view)
+  if (!from.acceptor || !to.acceptor || to.request) return { message: 'Drop it on another acceptor to copy it.' }
+
+  const { promised, accepted } = from.acceptor
+  if (from.part === 'promised') return setAcceptors(text, [{ ...to.acceptor, promised }])
+  return accepted ? setAcceptors(text, [withAccepted(to.acceptor, accepted)]) : {}
 }
 
 /** Returns the selected question or else the first, the quorums that would promise, and the one for the run. */

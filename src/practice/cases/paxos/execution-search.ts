@@ -67,6 +67,28 @@ function pickForGoal(goal: ExecutionGoal, slot: ProposalSlot, free: AcceptorSet,
   return takeFirst(free & slot.mayAcceptLate, lacking) ?? takeFirst(free, lacking)
 }
 
+/** Returns the values of `isEarly` that are possible for the slot's proposal, the preferred one first. */
+function listTimings(slot: ProposalSlot): readonly boolean[] {
+  if (slot.acceptedInRows) return [true]
+  return slot.mayAcceptEarly ? [false, true] : [false]
+}
+
+/** Picks a free member of each quorum that has no acceptor yet. By accepting, it hides all lower proposals from it. */
+function pickHelpers(demands: readonly Demand[], accepting: AcceptorSet, free: AcceptorSet): AcceptorSet {
+  return unite(demands.map(({ quorum }) => (quorum & accepting ? 0 : (takeFirst(quorum & free, 1) ?? 0))))
+}
+
+/** Adds what the proposal's quorum requires of the lower proposals. */
+function addQuorum({ demands, bound, goal }: SearchState, proposal: PlannedProposal): SearchState {
+  const { slot, value, quorum, isEarly } = proposal
+  const isNew = quorum !== 0 && !demands.some((demand) => demand.quorum === quorum && demand.value === value)
+  return {
+    demands: isNew ? [...demands, { quorum, value }] : demands,
+    bound: isEarly ? bound | (quorum & slot.unwritten) : bound,
+    goal,
+  }
+}
+
 export function createExecutionSearch(slots: readonly ProposalSlot[], acceptorCount: number) {
   const majority = getMajoritySize(acceptorCount)
   const members = Array.from({ length: acceptorCount }, (_, row) => 1 << row)
@@ -89,31 +111,25 @@ export function createExecutionSearch(slots: readonly ProposalSlot[], acceptorCo
     const { demands, bound } = state
     const blocked = unite(demands.filter((demand) => demand.value !== value).map(({ quorum }) => quorum))
     if (slot.accepted & blocked) return
-    for (const isEarly of slot.acceptedInRows ? [true] : slot.mayAcceptEarly ? [false, true] : [false]) {
+
+    for (const isEarly of listTimings(slot)) {
       const free = ((isEarly ? slot.mayAcceptEarly : 0) | (slot.mayAcceptLate & ~bound)) & ~blocked
       const needed = goal ? pickForGoal(goal, slot, free, majority) : 0
       if (needed === undefined) continue
-      // One member of a quorum that accepts this value hides all lower proposals from it.
-      const helpers = demands.map(({ quorum }) =>
-        quorum & (slot.accepted | needed) ? 0 : (takeFirst(quorum & free, 1) ?? 0),
-      )
-      for (const acceptors of new Set([needed, needed | unite(helpers)])) {
+
+      const helpers = pickHelpers(demands, slot.accepted | needed, free)
+      for (const acceptors of new Set([needed, needed | helpers])) {
         const accepting = slot.accepted | acceptors
         if (accepting === 0) continue
+
         const open = demands.filter(({ quorum }) => (quorum & accepting) === 0)
         const rest = { demands: open, bound, goal: goal ? undefined : state.goal }
         const key = `${slot.n} ${value} ${isEarly} ${bound} ${toKey(rest)}`
         if (exhausted.has(key)) continue
+
         for (const quorum of slot.isSentInSteps ? [0] : listQuorums(slot, accepting, isEarly)) {
-          const isNew = quorum !== 0 && !open.some((demand) => demand.quorum === quorum && demand.value === value)
-          yield [
-            { slot, value, acceptors, quorum, isEarly },
-            {
-              demands: isNew ? [...open, { quorum, value }] : open,
-              bound: bound | (isEarly ? quorum & slot.unwritten : 0),
-              goal: rest.goal,
-            },
-          ] satisfies Move
+          const proposal = { slot, value, acceptors, quorum, isEarly }
+          yield [proposal, addQuorum(rest, proposal)] satisfies Move
         }
         exhausted.add(key)
       }
@@ -132,18 +148,20 @@ export function createExecutionSearch(slots: readonly ProposalSlot[], acceptorCo
   function search(count: number, state: SearchState): readonly PlannedProposal[] | undefined {
     const slot = slots[count - 1]
     if (!slot) return state.goal ? undefined : []
+
     const key = `${count} ${toKey(state)}`
-    if (known.has(key)) return known.get(key)
-    let found: readonly PlannedProposal[] | undefined
-    for (const [proposal, next] of isHopeless(count, state) ? [] : iterateMoves(slot, state)) {
-      if (++steps > MAX_STEPS) break
+    if (!known.has(key)) known.set(key, isHopeless(count, state) ? undefined : tryMoves(slot, count, state))
+    return known.get(key)
+  }
+
+  function tryMoves(slot: ProposalSlot, count: number, state: SearchState): readonly PlannedProposal[] | undefined {
+    for (const [proposal, next] of iterateMoves(slot, state)) {
+      if (++steps > MAX_STEPS) return undefined
+
       const lower = search(count - 1, next)
-      if (!lower) continue
-      found = proposal ? [...lower, proposal] : lower
-      break
+      if (lower) return proposal ? [...lower, proposal] : lower
     }
-    known.set(key, found)
-    return found
+    return undefined
   }
 
   /** Tries the state without one of its parts, because simpler states have far fewer combinations. */

@@ -56,81 +56,102 @@ function readRequest(line: NotationLine, phase: 'prepare' | 'accept' | 'propose'
 }
 
 export function parsePaxosCase({ kindLine, lines }: NotationSource): PaxosCase {
+  const { declared, withPromise, timelines, requests } = readStatements(lines)
+  if (declared.size === 0) {
+    const remedy = `Add a line such as '${EXAMPLES.acceptors}'.`
+    throw new NotationError(kindLine.number, 'missing', 'There is no acceptor.', remedy)
+  }
+
+  const names = [...declared.keys()]
+  const acceptors = names.map((name) => declared.get(name) ?? { name, promised: null, accepted: null })
+  const steps = requests.filter(({ phase }) => phase !== 'propose').map((step) => resolveRecipients(step, declared))
+  const hasState = acceptors.some(({ promised }) => promised !== null)
+  const parsed = {
+    acceptors,
+    steps: [...mergeTimelines(timelines, acceptors.length), ...steps],
+    questions: requests.filter(({ phase }) => phase === 'propose'),
+    values: readConvention(lines, 'values', paxosValueConventions),
+    reboots: readConvention(lines, 'reboots', paxosRebootConventions),
+    openPromises: hasState ? names.filter((name) => !withPromise.has(name)) : [],
+    ...(timelines.length > 0 && { timelines }),
+  }
+
+  const { final } = applyPaxosSteps(parsed)
+  for (const question of parsed.questions) checkOwnValue(question, final)
+  return parsed
+}
+
+interface Statements {
+  /** The acceptors by name. One that has no row is `undefined`. */
+  readonly declared: Map<string, PaxosAcceptor | undefined>
+  readonly withPromise: Set<string>
+  readonly timelines: PaxosTimeline[]
+  readonly requests: PaxosRequest[]
+}
+
+function readStatements(lines: readonly NotationLine[]): Statements {
   const declared = new Map<string, PaxosAcceptor | undefined>()
   const withPromise = new Set<string>()
   const timelines: PaxosTimeline[] = []
   const requests: PaxosRequest[] = []
   const header = lines.map(readTableHeader).find(Boolean)
+
+  function addRow(line: NotationLine, name: string, text: string): void {
+    if (declared.get(name))
+      throw new NotationError(line.number, 'duplicate', `${name} has two rows.`, 'Put its whole state on one line.')
+
+    const hasTimeline = isTimeline(text)
+    if (hasTimeline) timelines.push(readTimeline(line, name, text))
+
+    const { acceptor, hasPromise } = readAcceptor(line, name, hasTimeline ? 'none' : text, header)
+    declared.set(name, acceptor)
+    if (hasPromise || hasTimeline) withPromise.add(name)
+  }
+
+  function addName(line: NotationLine, name: string): void {
+    const isKeyword = KEYWORDS.some((keyword) => keyword === name.toLowerCase())
+    if (isKeyword || !NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
+    if (!declared.has(name)) declared.set(name, undefined)
+  }
+
   for (const line of lines) {
     const isRule = /^[-|+:= ]+$/.test(line.text)
     if (isRule || readTableHeader(line)) continue
+
     const statement = parsePaxosLine(line)
     if (statement.type === 'other') failSyntax(line, 'This line is not an acceptor, a step or a question.', 'row')
     if (statement.type === 'row') {
-      const { name, rest } = statement
-      if (declared.get(name))
-        throw new NotationError(line.number, 'duplicate', `${name} has two rows.`, 'Put its whole state on one line.')
-      if (isTimeline(rest)) timelines.push(readTimeline(line, name, rest))
-      const { acceptor, hasPromise } = readAcceptor(line, name, isTimeline(rest) ? 'none' : rest, header)
-      declared.set(name, acceptor)
-      if (hasPromise || isTimeline(rest)) withPromise.add(name)
-    } else if (statement.keyword === 'acceptors') {
-      for (const name of splitPaxosWords(statement.rest)) {
-        const isKeyword = KEYWORDS.some((keyword) => keyword === name.toLowerCase())
-        if (isKeyword || !NAME.test(name)) failSyntax(line, `'${name}' is not a name.`, 'acceptors')
-        declared.set(name, declared.get(name))
-      }
-    } else if (statement.keyword !== 'values' && statement.keyword !== 'reboots')
-      requests.push(readRequest(line, statement.keyword, statement.rest))
+      addRow(line, statement.name, statement.rest)
+      continue
+    }
+
+    const { keyword, rest } = statement
+    if (keyword === 'acceptors') for (const name of splitPaxosWords(rest)) addName(line, name)
+    else if (keyword !== 'values' && keyword !== 'reboots') requests.push(readRequest(line, keyword, rest))
   }
-  if (declared.size === 0)
-    throw new NotationError(
-      kindLine.number,
-      'missing',
-      'There is no acceptor.',
-      `Add a line such as '${EXAMPLES.acceptors}'.`,
-    )
-  const acceptors = Array.from(declared, ([name, row]) => row ?? { name, promised: null, accepted: null })
-  const steps = requests
-    .filter(({ phase }) => phase !== 'propose')
-    .map((step) => {
-      const unknown = step.to.find((name) => !declared.has(name))
-      if (unknown !== undefined)
-        throw new NotationError(
-          step.line,
-          'unknown-name',
-          `There is no acceptor ${unknown}.`,
-          'Declare it, or correct the name.',
-        )
-      const recipients = new Set(step.to)
-      return { ...step, to: [...declared.keys()].filter((name) => recipients.has(name)) }
-    })
-  const questions = requests.filter(({ phase }) => phase === 'propose')
-  const hasState = acceptors.some(({ promised }) => promised !== null)
-  const parsed = {
-    acceptors,
-    steps: [...mergeTimelines(timelines, acceptors.length), ...steps],
-    questions,
-    values: readConvention(lines, 'values', paxosValueConventions),
-    reboots: readConvention(lines, 'reboots', paxosRebootConventions),
-    openPromises: hasState ? [...declared.keys()].filter((name) => !withPromise.has(name)) : [],
-    ...(timelines.length > 0 && { timelines }),
+  return { declared, withPromise, timelines, requests }
+}
+
+/** Lists each recipient once, in the order of the declarations. */
+function resolveRecipients(step: PaxosRequest, declared: Statements['declared']): PaxosRequest {
+  const unknown = step.to.find((name) => !declared.has(name))
+  if (unknown !== undefined) {
+    const message = `There is no acceptor ${unknown}.`
+    throw new NotationError(step.line, 'unknown-name', message, 'Declare it, or correct the name.')
   }
-  const { final } = applyPaxosSteps(parsed)
-  for (const { n, value, line } of questions) {
-    if (
-      value === null &&
-      final.filter((acceptor) => !acceptor.accepted && wouldAcceptorPromise(acceptor, n)).length >=
-        getMajoritySize(final.length)
-    )
-      throw new NotationError(
-        line,
-        'missing',
-        'A majority has accepted nothing, so the proposer needs its own value.',
-        `Write it like 'propose ${n} red'.`,
-      )
-  }
-  return parsed
+
+  const recipients = new Set(step.to)
+  return { ...step, to: [...declared.keys()].filter((name) => recipients.has(name)) }
+}
+
+function checkOwnValue({ n, value, line }: PaxosRequest, acceptors: readonly PaxosAcceptor[]): void {
+  if (value !== null) return
+
+  const emptyPromises = acceptors.filter((acceptor) => !acceptor.accepted && wouldAcceptorPromise(acceptor, n))
+  if (emptyPromises.length < getMajoritySize(acceptors.length)) return
+
+  const message = 'A majority has accepted nothing, so the proposer needs its own value.'
+  throw new NotationError(line, 'missing', message, `Write it like 'propose ${n} red'.`)
 }
 
 /** Leaves out a promise that the case leaves open, unless it is above the accepted proposal. */

@@ -49,35 +49,57 @@ function labelCells(cells: readonly string[], header: readonly TableColumn[] | u
 
 /** `hasPromise` says whether the row states the promise. Otherwise, it is the number of the accepted proposal. */
 export function readAcceptor(line: NotationLine, name: string, text: string, header?: readonly TableColumn[]) {
-  const fail = (message: string): never => {
-    throw new NotationError(line.number, 'syntax', message, `Write it like '${ROW_EXAMPLE}'.`)
-  }
-  const written = splitPaxosWords(text)
-  const words = toColumn(written.find((word) => !isNone(word))) ? written : labelCells(written, header)
-  const cells = new Map<TableColumn, string | null>()
-  for (let at = 0; at < words.length;) {
-    const word = words[at++]
-    if (isNone(word)) continue
-    const column = toColumn(word) ?? fail(`'${word}' is not part of an acceptor’s state.`)
-    if (cells.has(column))
-      throw new NotationError(line.number, 'duplicate', `${name} has '${column}' twice.`, 'Keep only the latest one.')
-    const cell = words[at++]
-    if (column !== 'value' && !isNone(cell) && !isProposalNumber(cell))
-      fail('A proposal number must be an integer, or a round and an id such as 3.1.')
-    cells.set(column, isNone(cell) ? null : (cell ?? null))
-    // In `accepted (2, red)`, the value has no keyword, and it may look like one.
-    const hasKeyword = toColumn(words[at]) && words[at + 1] !== undefined && !toColumn(words[at + 1])
-    if (column === 'accepted' && !isNone(cell) && !hasKeyword && !cells.has('value'))
-      cells.set('value', words[at++] ?? null)
-  }
-  const n = cells.get('accepted') ?? null
-  const value = cells.get('value') ?? null
-  // Many tables write 0 or -1 for "nothing yet".
-  const isBlank = n === null || (Number(n) <= 0 && (value === null || isNone(value)))
-  if (isBlank ? value !== null && !isNone(value) : value === null)
-    fail('An accepted proposal needs a number and a value.')
-  const accepted: NumberedProposal | null = isBlank || value === null ? null : [n, value]
+  const words = splitPaxosWords(text)
+  const hasKeywords = toColumn(words.find((word) => !isNone(word))) !== undefined
+  const cells = readCells(line, name, hasKeywords ? words : labelCells(words, header))
+
+  const accepted = toAcceptedProposal(line, cells.get('accepted') ?? null, cells.get('value') ?? null)
   const promised = cells.get('promised') ?? accepted?.[0] ?? null
   const acceptor: PaxosAcceptor = { name, promised, accepted }
   return { acceptor, hasPromise: cells.has('promised') }
+}
+
+function failSyntax(line: NotationLine, message: string): never {
+  throw new NotationError(line.number, 'syntax', message, `Write it like '${ROW_EXAMPLE}'.`)
+}
+
+/** Reads pairs of a keyword and its cell. An empty cell is `null`. */
+function readCells(line: NotationLine, name: string, words: readonly string[]): Map<TableColumn, string | null> {
+  const cells = new Map<TableColumn, string | null>()
+  let at = 0
+  const isAtKeyword = () => toColumn(words[at]) && words[at + 1] !== undefined && !toColumn(words[at + 1])
+
+  while (at < words.length) {
+    const word = words[at++]
+    if (isNone(word)) continue
+
+    const column = toColumn(word) ?? failSyntax(line, `'${word}' is not part of an acceptor’s state.`)
+    if (cells.has(column))
+      throw new NotationError(line.number, 'duplicate', `${name} has '${column}' twice.`, 'Keep only the latest one.')
+
+    const cell = readCell(line, column, words[at++])
+    cells.set(column, cell)
+
+    // In `accepted (2, red)`, the value has no keyword, and it may look like one.
+    const needsValue = column === 'accepted' && cell !== null && !cells.has('value')
+    if (needsValue && !isAtKeyword()) cells.set('value', words[at++] ?? null)
+  }
+  return cells
+}
+
+function readCell(line: NotationLine, column: TableColumn, word: string | undefined): string | null {
+  if (isNone(word)) return null
+  if (column === 'value') return word ?? null
+  if (isProposalNumber(word)) return word
+  failSyntax(line, 'A proposal number must be an integer, or a round and an id such as 3.1.')
+}
+
+function toAcceptedProposal(line: NotationLine, n: string | null, value: string | null): NumberedProposal | null {
+  // Many tables write 0 or -1 for "nothing yet".
+  const lacksNumber = n === null || Number(n) <= 0
+  const lacksValue = value === null || isNone(value)
+  if (lacksNumber && lacksValue) return null
+
+  if (n === null || value === null) failSyntax(line, 'An accepted proposal needs a number and a value.')
+  return [n, value]
 }

@@ -163,75 +163,81 @@ export function drawRaftCase(
 ): Figure {
   const grid = layOutRaftLogGrid(parsed, layout)
   const isScreen = layout !== 'print'
-  const { safe, voters } = solution?.fields ?? {}
-  const defective = new Set(solution?.evidence.defects.flatMap(({ entries }) => entries.map(String)))
-  const toTarget = createTargetStyler(layout, view['selected'])
-  const shapes = drawRaftLogGrid(
-    parsed,
-    grid,
-    ({ name, isDown = false }) => ({
-      ...(isDown && { look: 'crashed' }),
-      ...toTarget(`server ${name}`, `Server ${name}${isDown ? ', crashed' : ''}`, false),
-    }),
-    (server, index) => {
-      const term = server.log[index - 1]
-      const isDefect = defective.has(String([parsed.servers.indexOf(server), index - 1]))
-      const isSafe = safe && hasLogPrefix(safe, server.log.slice(0, index))
-      const label = `${server.name}, index ${index}, ${term === MISSING_RAFT_ENTRY ? 'missing' : `term ${term}`}`
-      return {
-        ...(isDefect ? { tone: 'wrong', isBold: true } : isSafe ? { tone: 'right', isBold: true } : {}),
-        ...toTarget(`entry ${server.name} ${index}`, label, true),
-      }
-    },
-  )
-  if (isScreen) {
-    parsed.servers.forEach(({ name, log }, row) => {
-      const target = { id: `add ${name}`, label: `Add an entry to ${name}` }
-      shapes.push(
-        ...drawBox(grid, grid.getX(log.length) + 3, row, grid.cell, '+', { tone: 'muted', isDashed: true, target }),
-      )
-    })
-  }
+  const logs = drawMarkedLogs(parsed, solution, grid, view['selected'])
+  const addButtons = isScreen ? drawAddButtons(parsed, grid) : []
+  const safeLine = drawSafeLine(solution, grid)
   const gridRight = isScreen ? grid.getX(grid.columns + 1) + 3 : grid.getX(grid.columns)
-  const down = parsed.servers.flatMap(({ name, isDown }) => (isDown ? [name] : []))
-  const settings = [
-    ...(down.length > 0 ? [{ text: `Crashed: ${down.join(', ')}` }] : []),
-    ...(parsed.term === undefined ? [] : [{ text: `Highest term: ${parsed.term}` }]),
-    ...(parsed.size === undefined ? [] : [{ text: `Servers in the cluster: ${parsed.size}` }]),
-  ]
-  const footer = drawParagraphs(
-    [...settings, ...(solution ? getVerdicts(parsed, solution) : [])],
-    [MARGIN, grid.bottom + 8],
-    grid.maxWidth - MARGIN,
-  )
-  const votes = (voters ? parsed.servers : []).map((server): PracticeFigureNote => {
-    const { name, isDown } = server
-    if (isDown) return { text: nodeLooks.crashed.word, tone: 'muted' }
-    const canWin = canWinElection(parsed, server)
-    const names = voters?.[name] ?? []
-    return {
-      text: `${canWin === null ? 'undecided' : canWin ? 'can win' : 'cannot win'}; votes: ${names.length > MAX_LISTED_VOTERS ? `${names.length} servers` : names.join(' ')}`,
-      ...(!canWin && { tone: 'muted' }),
-    }
-  })
+
+  const paragraphs = [...describeSettings(parsed), ...(solution ? getVerdicts(parsed, solution) : [])]
+  const footer = drawParagraphs(paragraphs, [MARGIN, grid.bottom + 8], grid.maxWidth - MARGIN)
+
+  const voters = solution?.fields.voters
+  const votes = voters ? parsed.servers.map((server) => describeVotes(parsed, server, voters[server.name])) : []
   const notes = drawLogNotes(parsed, grid, votes, gridRight + 10, footer.bottom)
-  if (safe?.length) {
-    const x = grid.getX(safe.length)
-    shapes.push({
-      type: 'line',
-      points: [
-        [x, TOP - 5],
-        [x, grid.bottom + 5],
-      ],
-      isBold: true,
-      tone: 'right',
-    })
-  }
+
   const width = Math.max(gridRight, footer.right, notes.right) + MARGIN
   return {
     // On the screen, a fixed width keeps the scale when entries or answers are added.
     width: isScreen ? Math.max(width, grid.maxWidth) : width,
     height: notes.bottom + MARGIN,
-    shapes: [...shapes, ...footer.shapes, ...notes.shapes],
+    shapes: [...logs, ...addButtons, ...safeLine, ...footer.shapes, ...notes.shapes],
   }
+}
+
+/** Draws the logs, and marks the crashed servers, the defective and the safe entries, and the selection. */
+function drawMarkedLogs(parsed: RaftCase, solution: RaftSolution | undefined, grid: RaftLogGrid, selected?: string) {
+  const safe = solution?.fields.safe
+  const defective = new Set(solution?.evidence.defects.flatMap(({ entries }) => entries.map(String)))
+  const toTarget = createTargetStyler(grid.layout, selected)
+
+  const getNameStyle = ({ name, isDown }: RaftCaseServer): BoxStyle => ({
+    ...(isDown && { look: 'crashed' }),
+    ...toTarget(`server ${name}`, `Server ${name}${isDown ? ', crashed' : ''}`, false),
+  })
+
+  function getVerdictStyle(server: RaftCaseServer, index: number): BoxStyle {
+    if (defective.has(String([parsed.servers.indexOf(server), index - 1]))) return { tone: 'wrong', isBold: true }
+    if (safe && hasLogPrefix(safe, server.log.slice(0, index))) return { tone: 'right', isBold: true }
+    return {}
+  }
+
+  return drawRaftLogGrid(parsed, grid, getNameStyle, (server, index) => {
+    const term = server.log[index - 1]
+    const label = `${server.name}, index ${index}, ${term === MISSING_RAFT_ENTRY ? 'missing' : `term ${term}`}`
+    return { ...getVerdictStyle(server, index), ...toTarget(`entry ${server.name} ${index}`, label) }
+  })
+}
+
+const drawAddButtons = ({ servers }: RaftCase, grid: RaftLogGrid): FigureShape[] =>
+  servers.flatMap(({ name, log }, row) => {
+    const target = { id: `add ${name}`, label: `Add an entry to ${name}` }
+    return drawBox(grid, grid.getX(log.length) + 3, row, grid.cell, '+', { tone: 'muted', isDashed: true, target })
+  })
+
+function drawSafeLine(solution: RaftSolution | undefined, grid: RaftLogGrid): FigureShape[] {
+  const safe = solution?.fields.safe
+  if (!safe?.length) return []
+
+  const x = grid.getX(safe.length)
+  const top = [x, TOP - 5] as const
+  const bottom = [x, grid.bottom + 5] as const
+  return [{ type: 'line', points: [top, bottom], isBold: true, tone: 'right' }]
+}
+
+function describeSettings({ servers, term, size }: RaftCase): PracticeFigureNote[] {
+  const down = servers.filter(({ isDown }) => isDown).map(({ name }) => name)
+  const notes: PracticeFigureNote[] = []
+  if (down.length > 0) notes.push({ text: `Crashed: ${down.join(', ')}` })
+  if (term !== undefined) notes.push({ text: `Highest term: ${term}` })
+  if (size !== undefined) notes.push({ text: `Servers in the cluster: ${size}` })
+  return notes
+}
+
+function describeVotes(parsed: RaftCase, server: RaftCaseServer, voters: readonly string[] = []): PracticeFigureNote {
+  if (server.isDown) return { text: nodeLooks.crashed.word, tone: 'muted' }
+
+  const votes = `votes: ${voters.length > MAX_LISTED_VOTERS ? `${voters.length} servers` : voters.join(' ')}`
+  const canWin = canWinElection(parsed, server)
+  if (canWin === null) return { text: `undecided; ${votes}`, tone: 'muted' }
+  return canWin ? { text: `can win; ${votes}` } : { text: `cannot win; ${votes}`, tone: 'muted' }
 }

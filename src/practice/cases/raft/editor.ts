@@ -65,6 +65,16 @@ function getSizeControl(parsed: RaftCase): WorksheetControl {
   return { id: 'servers', label: 'Cluster size', options, value: String(size) }
 }
 
+/** An edit of one server. `target` is the id of the shape, and `index` is set if that shape is an entry. */
+interface EditContext {
+  readonly text: string
+  readonly parsed: RaftCase
+  readonly view: WorksheetViewState
+  readonly target: string
+  readonly server: RaftCaseServer
+  readonly index: number | undefined
+}
+
 function applyRaftAction(
   text: string,
   parsed: RaftCase,
@@ -74,47 +84,68 @@ function applyRaftAction(
   if (action.type === 'control' && action.id === 'add-server') return addServer(text, parsed)
   if (action.type === 'control' && action.id === 'servers')
     return validateWorksheetEdit(parseRaftCase, writeSetting(text, 'servers', action.value), view)
+
   const target = action.type === 'control' ? view['selected'] : action.target
-  const { server, index } = findRaftSelection(parsed, target) ?? {}
-  if (!server || target === undefined) return {}
-  const { name, log } = server
-  const select = (selected: string) => ({ view: { ...view, selected } })
-  const setLog = (changed: RaftLogTerms, owner = server) => editServer(text, parsed, owner, { ...owner, log: changed })
-  const changeTerm = (change: number): WorksheetEdit => {
-    if (index === undefined || change === 0) return {}
-    const term = (log[index - 1] ?? 0) + change
-    return term < 1 ? { message: 'Terms start at 1.' } : { ...setLog(log.with(index - 1, term)), ...select(target) }
-  }
+  const selection = findRaftSelection(parsed, target)
+  if (!selection || target === undefined) return {}
+
+  const context = { text, parsed, view, target, ...selection }
+  const isAddButton = target.startsWith('add ')
   switch (action.type) {
-    case 'tap': {
-      if (!target.startsWith('add ')) return select(view['selected'] === target ? '' : target)
-      const source = findMostUpToDateLog(
-        parsed.servers.map((other) => other.log).filter((other) => hasLogPrefix(other, log)),
-      )
-      const edit = setLog([...log, source[log.length] ?? Math.max(1, getLastLogTerm(log))])
-      return edit.text === undefined ? edit : { ...edit, ...select(`entry ${name} ${log.length + 1}`) }
-    }
+    case 'tap':
+      return isAddButton ? appendEntry(context) : select(context, view['selected'] === target ? '' : target)
     case 'nudge':
-      return changeTerm(-action.dy)
-    case 'drag': {
-      const follower = findRaftSelection(parsed, action.over)?.server
-      if (!follower || follower === server || index === undefined)
-        return { message: 'Drop the entry on another server’s log to replicate it.' }
-      const prefix = log.slice(0, index)
-      return hasLogPrefix(follower.log, prefix)
-        ? { message: `${follower.name} already has this entry.` }
-        : setLog(prefix, follower)
-    }
+      return changeTerm(context, -action.dy)
+    case 'drag':
+      return replicateEntry(context, findRaftSelection(parsed, action.over)?.server)
     case 'delete':
-      if (target.startsWith('add ')) return {}
-      return {
-        ...(index === undefined ? editServer(text, parsed, server) : setLog(log.toSpliced(index - 1, 1))),
-        ...select(''),
-      }
+      return isAddButton ? {} : { ...removeTarget(context), ...select(context, '') }
     case 'control':
-      if (action.id === 'toggle-down') return editServer(text, parsed, server, { ...server, isDown: !server.isDown })
-      return changeTerm(action.id === 'raise-term' ? 1 : -1)
+      if (action.id === 'toggle-down') return toggleDown(context)
+      return changeTerm(context, action.id === 'raise-term' ? 1 : -1)
   }
+}
+
+const select = ({ view }: EditContext, selected: string): WorksheetEdit => ({ view: { ...view, selected } })
+
+const setLog = ({ text, parsed, server }: EditContext, log: RaftLogTerms): WorksheetEdit =>
+  editServer(text, parsed, server, { ...server, log })
+
+const toggleDown = ({ text, parsed, server }: EditContext): WorksheetEdit =>
+  editServer(text, parsed, server, { ...server, isDown: !server.isDown })
+
+/** Copies the next entry of the most up-to-date log that extends this one, or else repeats the last term. */
+function appendEntry(context: EditContext): WorksheetEdit {
+  const { name, log } = context.server
+  const extensions = context.parsed.servers.map((other) => other.log).filter((other) => hasLogPrefix(other, log))
+  const term = findMostUpToDateLog(extensions)[log.length] ?? Math.max(1, getLastLogTerm(log))
+
+  const edit = setLog(context, [...log, term])
+  return edit.text === undefined ? edit : { ...edit, ...select(context, `entry ${name} ${log.length + 1}`) }
+}
+
+function changeTerm(context: EditContext, change: number): WorksheetEdit {
+  const { target, server, index } = context
+  if (index === undefined || change === 0) return {}
+
+  const term = (server.log[index - 1] ?? 0) + change
+  if (term < 1) return { message: 'Terms start at 1.' }
+  return { ...setLog(context, server.log.with(index - 1, term)), ...select(context, target) }
+}
+
+function replicateEntry(context: EditContext, follower: RaftCaseServer | undefined): WorksheetEdit {
+  const { server, index } = context
+  if (!follower || follower === server || index === undefined)
+    return { message: 'Drop the entry on another server’s log to replicate it.' }
+
+  const prefix = server.log.slice(0, index)
+  if (hasLogPrefix(follower.log, prefix)) return { message: `${follower.name} already has this entry.` }
+  return setLog({ ...context, server: follower }, prefix)
+}
+
+function removeTarget(context: EditContext): WorksheetEdit {
+  const { text, parsed, server, index } = context
+  return index === undefined ? editServer(text, parsed, server) : setLog(context, server.log.toSpliced(index - 1, 1))
 }
 
 export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {

@@ -186,42 +186,75 @@ export function drawTxnSchedule(
   solution: TxnScheduleSolution | undefined,
   display: WorksheetDisplayOptions,
 ): Figure {
-  const { operations, timestamps } = schedule
-  const layout = layOutTxnSchedule(operations, display.layout)
-  const isScreen = display.layout !== 'print'
-  const ids = getScheduleOperationIds(operations)
-  const selectedIndex = isScreen ? ids.indexOf(display.view['selected'] ?? '') : -1
-  const selected = operations[selectedIndex]
-  const table = drawScheduleColumns(operations, layout, (i) => {
-    const isInConflict = solution && selected && areOperationsInConflict(selected, operations[i] ?? selected)
-    const label = `${layout.labels[i]} at position ${i + 1}`
-    return {
-      tone: i === selectedIndex ? 'selected' : isInConflict ? (i < selectedIndex ? 'past' : 'future') : undefined,
-      target: isScreen ? { id: ids[i] ?? '', label, isPressed: i === selectedIndex, isDraggable: true } : undefined,
-    }
-  })
-  const timestampNotes = timestamps.map(({ txn, value }) => `Timestamp of ${formatTxnName(txn)}: ${value}`)
-  const notes = [...describeStatedValues(schedule), ...timestampNotes].map((text, i): FigureShape => {
-    const at: FigurePoint = [4, layout.height + 4 + (i + 0.5) * VERDICT_LINE_HEIGHT_PT]
-    return { type: 'text', at, anchor: 'start', text, tone: 'muted' }
-  })
-  const noteWidths = notes.map((note) => (note.type === 'text' ? estimateTextWidthPt(note.text) + 8 : 0))
-  const width = maxWithLowerBound(noteWidths, layout.width)
-  const height = layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT
-  const shapes = [...(isScreen ? drawColumnTargets(layout, display.view['selected']) : []), ...table, ...notes]
+  const layout = layOutTxnSchedule(schedule.operations, display.layout)
+  const operations =
+    display.layout === 'print'
+      ? drawScheduleColumns(schedule.operations, layout, () => ({}))
+      : drawEditableColumns(schedule, layout, { selectedId: display.view['selected'], showsConflicts: !!solution })
+  const notes = drawNotes(schedule, layout)
+  const { width, height } = notes
+  const shapes = [...operations, ...notes.shapes]
 
   const isBeside = display.layout !== 'narrow' && width + ANSWERS_WIDTH_PT + 20 <= PAGE_WIDTH_PT
   const [left, top] = isBeside ? [width + 20, 8] : [4, height + 6]
   const fullWidth = Math.max(width, left + ANSWERS_WIDTH_PT)
   // On a screen, the figure keeps its scale when the answers appear.
-  if (!solution) return { width: isScreen ? fullWidth : width, height, shapes }
-  const graph = solution.evidence && drawPrecedenceGraph(solution.evidence, left, top)
-  const verdictsTop = (graph?.bottom ?? top) + 10
+  if (!solution) return { width: display.layout === 'print' ? width : fullWidth, height, shapes }
+
+  const answers = drawAnswers(solution, display, [left, top])
+  return {
+    width: Math.max(fullWidth, answers.right),
+    height: Math.max(height, answers.bottom),
+    shapes: [...shapes, ...answers.shapes],
+  }
+}
+
+function drawEditableColumns(
+  { operations }: TxnScheduleCase,
+  layout: ScheduleLayout,
+  { selectedId, showsConflicts }: { selectedId: string | undefined; showsConflicts: boolean },
+): FigureShape[] {
+  const ids = getScheduleOperationIds(operations)
+  const selectedIndex = ids.indexOf(selectedId ?? '')
+  const selected = operations[selectedIndex]
+
+  function getTone(index: number): FigureTone | undefined {
+    if (index === selectedIndex) return 'selected'
+    if (!showsConflicts || !selected) return undefined
+    if (!areOperationsInConflict(selected, operations[index] ?? selected)) return undefined
+    return index < selectedIndex ? 'past' : 'future'
+  }
+
+  const columns = drawScheduleColumns(operations, layout, (i) => {
+    const label = `${layout.labels[i]} at position ${i + 1}`
+    return { tone: getTone(i), target: { id: ids[i] ?? '', label, isPressed: i === selectedIndex, isDraggable: true } }
+  })
+  return [...drawColumnTargets(layout, selectedId), ...columns]
+}
+
+/** Lists the stated values and the timestamps below the columns. The size includes the columns. */
+function drawNotes(schedule: TxnScheduleCase, layout: ScheduleLayout): Figure {
+  const timestamps = schedule.timestamps.map(({ txn, value }) => `Timestamp of ${formatTxnName(txn)}: ${value}`)
+  const notes = [...describeStatedValues(schedule), ...timestamps]
+  const shapes = notes.map((text, i): FigureShape => {
+    const at: FigurePoint = [4, layout.height + 4 + (i + 0.5) * VERDICT_LINE_HEIGHT_PT]
+    return { type: 'text', at, anchor: 'start', text, tone: 'muted' }
+  })
+
+  const widths = notes.map((text) => estimateTextWidthPt(text) + 8)
+  const height = layout.height + 6 + notes.length * VERDICT_LINE_HEIGHT_PT
+  return { width: maxWithLowerBound(widths, layout.width), height, shapes }
+}
+
+function drawAnswers(solution: TxnScheduleSolution, display: WorksheetDisplayOptions, [left, top]: FigurePoint) {
+  const graph = solution.evidence
+    ? drawPrecedenceGraph(solution.evidence, left, top)
+    : { shapes: [], right: 0, bottom: top }
+
+  const verdictsTop = graph.bottom + 10
   const properties = solution.fields.multiversion ? getMultiversionVerdicts(solution) : getVerdicts(solution)
   const verdicts = drawVerdictLines(display.hidesVerdicts ? [] : properties, left, verdictsTop)
-  return {
-    width: Math.max(fullWidth, graph?.right ?? 0),
-    height: Math.max(height, verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 4),
-    shapes: [...shapes, ...(graph?.shapes ?? []), ...verdicts],
-  }
+
+  const bottom = verdictsTop + verdicts.length * VERDICT_LINE_HEIGHT_PT + 4
+  return { shapes: [...graph.shapes, ...verdicts], right: graph.right, bottom }
 }

@@ -159,33 +159,50 @@ function applyAction(
   display: WorksheetDisplayOptions,
 ): WorksheetEdit {
   const { view } = display
-  if (action.type === 'control' && action.id === 'run') return { view: { ...view, run: action.value ?? '' } }
-  if (action.type === 'control' && ['locks', 'show'].includes(action.id))
-    return { text: writeSetting(text, action.id, action.value) }
-  if (action.type === 'control' && action.id === 'find')
-    return validateWorksheetEdit(parseTxnSchedule, writeQuery(text, schedule, action.value), view)
+  if (action.type === 'control') {
+    const { id, value } = action
+    if (id === 'run') return { view: { ...view, run: value ?? '' } }
+    if (id === 'locks' || id === 'show') return { text: writeSetting(text, id, value) }
+    if (id === 'find') return validateWorksheetEdit(parseTxnSchedule, writeQuery(text, schedule, value), view)
+  }
   if (action.type === 'tap' && !action.target.startsWith('line:'))
     return { view: { ...view, selected: view['selected'] === action.target ? '' : action.target } }
+
   const selectedIndex = getScheduleOperationIds(schedule.operations).indexOf(view['selected'] ?? '')
   const change =
     action.type === 'control'
       ? applyControl(schedule.operations, action.id, action.value, selectedIndex)
       : applyGesture(schedule.operations, action, display)
   if (!change) return {}
-  if (schedule.asksInterleavings) return { message: 'Edit the transactions as text.' }
-  if (schedule.withLocks) return { message: 'The figure does not show your locks, so edit this schedule as text.' }
-  if (isMultiversionSchedule(schedule.operations)) return { message: 'Edit a schedule with versions as text.' }
-  // An edit removes the transactions' definitions, from which the other schedules may take their values.
-  if (schedule.schedules && hasValues(schedule)) return { message: 'Edit several schedules with values as text.' }
+
+  const refusal = explainTextOnly(schedule)
+  if (refusal) return { message: refusal }
+
   const { operations, selected = -1 } = change
-  const after = formatLines({ operations, timestamps: updateTimestamps(schedule, operations) })
-  const { name = '', labeledLines = [] } = schedule
-  const replaced = [...formatLines(schedule)].flatMap(([line, content]) =>
-    after.get(line) === content || labeledLines.includes(line) ? [] : [[line, after.get(line) ?? ''] as const],
-  )
   const nextView = { ...view, selected: getScheduleOperationIds(operations)[selected] ?? '' }
+  return validateWorksheetEdit(parseTxnSchedule, writeOperations(text, schedule, operations), nextView)
+}
+
+/** Says why the figure cannot change the operations, if that is so. */
+function explainTextOnly(schedule: TxnScheduleCase): string | undefined {
+  if (schedule.asksInterleavings) return 'Edit the transactions as text.'
+  if (schedule.withLocks) return 'The figure does not show your locks, so edit this schedule as text.'
+  if (isMultiversionSchedule(schedule.operations)) return 'Edit a schedule with versions as text.'
+  // An edit removes the transactions' definitions, from which the other schedules may take their values.
+  if (schedule.schedules && hasValues(schedule)) return 'Edit several schedules with values as text.'
+  return undefined
+}
+
+/** Rewrites the lines that change, and joins the labeled lines into one. */
+function writeOperations(text: string, schedule: TxnScheduleCase, operations: Operations): string {
+  const { name = '', labeledLines = [] } = schedule
+  const after = formatLines({ operations, timestamps: updateTimestamps(schedule, operations) })
+  const replaced = [...formatLines(schedule)]
+    .filter(([line, before]) => after.get(line) !== before && !labeledLines.includes(line))
+    .map(([line]) => [line, after.get(line) ?? ''] as const)
+
   const joined = joinLines(labeledLines, formatNamedSchedule({ name, operations }))
-  return validateWorksheetEdit(parseTxnSchedule, editNotationLines(text, new Map([...replaced, ...joined])), nextView)
+  return editNotationLines(text, new Map([...replaced, ...joined]))
 }
 
 function getControls(parsed: TxnScheduleCase, view: WorksheetViewState): readonly WorksheetControl[] {

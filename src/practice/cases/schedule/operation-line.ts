@@ -93,22 +93,45 @@ const isTxn = (name: string): boolean => /^(?:\d+|[A-Z])$/.test(name)
 
 function matchOperation(text: string, at: number): OperationMatch | undefined {
   for (const { action, pattern } of ITEM_ACTIONS) {
-    const [written, number, letter, argument, item = '', value] = matchAt(pattern, text, at) ?? []
-    const subscript = number ?? letter
-    if (written === undefined || (subscript !== undefined && !isTxn(subscript))) continue
-    // In w1(t2,5), t2 is the item.
-    const isItem = argument !== undefined && subscript !== undefined && value === undefined
-    const [ownItem, ownValue] = isItem ? [/t_?\d+(?= ?,)/i.exec(written)?.[0] ?? '', item] : [item, value?.trim()]
-    // A call inside a value, as in w1(x,read(y)), would hide an operation.
-    if (/\p{L}\d* ?\(/u.test(ownValue ?? '')) return undefined
-    // A second argument of a lock may be its mode.
-    if (ownValue && action !== 'r' && action !== 'w') return undefined
-    const txns = [subscript, isItem ? undefined : argument].filter((name) => name !== undefined)
-    return { written, txns, action, item: ownItem, ...(ownValue && { value: ownValue }) }
+    const match = matchAt(pattern, text, at)
+    if (!match) continue
+
+    const parts = readItemParts(match)
+    if (parts.subscript === undefined || isTxn(parts.subscript)) return toItemOperation(action, parts)
   }
+  return matchCommitOrAbort(text, at)
+}
+
+function readItemParts([written, number, letter, argument, item = '', value]: RegExpExecArray) {
+  const subscript = number ?? letter
+
+  // In w1(t2,5), t2 is the item.
+  if (subscript !== undefined && argument !== undefined && value === undefined) {
+    const firstArgument = /t_?\d+(?= ?,)/i.exec(written)?.[0] ?? ''
+    return { written, subscript, txns: [subscript], item: firstArgument, value: item }
+  }
+
+  const txns = [subscript, argument].filter((name) => name !== undefined)
+  return { written, subscript, txns, item, value: value?.trim() }
+}
+
+function toItemOperation(
+  action: OperationMatch['action'],
+  { written, txns, item, value }: ReturnType<typeof readItemParts>,
+): OperationMatch | undefined {
+  if (!value) return { written, txns, action, item }
+  // A second argument of a lock may be its mode.
+  if (action !== 'r' && action !== 'w') return undefined
+  // A call inside a value, as in w1(x,read(y)), would hide an operation.
+  if (/\p{L}\d* ?\(/u.test(value)) return undefined
+  return { written, txns, action, item, value }
+}
+
+function matchCommitOrAbort(text: string, at: number): OperationMatch | undefined {
   const [written, word = '', ...names] = matchAt(END, text, at) ?? []
   const txns = names.filter((name) => name !== undefined)
   if (written === undefined || !txns.every(isTxn)) return undefined
+
   return { written, txns, action: /^c/i.test(word) ? 'c' : 'a', item: '' }
 }
 

@@ -22,7 +22,7 @@ import {
   type TxnScheduleCase,
   type WrittenOperation,
 } from './notation.ts'
-import { readStatementLine, type OperationLine } from './operation-line.ts'
+import { readStatementLine, type OperationLine, type StatementLine } from './operation-line.ts'
 import { readVersions } from './versions.ts'
 
 const MAX_SCHEDULES = 12
@@ -129,7 +129,9 @@ function checkDefinition({ name, operations, withLocks = operations }: NamedSche
   throw new NotationError(definition.number, 'range', message, remedy)
 }
 
-function readTimestamps(settings: readonly (readonly [NotationLine, string])[], txns: readonly number[]) {
+type TimestampSetting = readonly [line: NotationLine, items: string]
+
+function readTimestamps(settings: readonly TimestampSetting[], txns: readonly number[]) {
   const byName = new Map(txns.map((txn) => [formatTxnName(txn), txn]))
   const timestamps = new Map<number, TxnScheduleCase['timestamps'][number]>()
   const values = new Set<number>()
@@ -175,62 +177,85 @@ function findShownSchedule<Schedule extends NamedSchedule>(
 const readAccesses = ({ name, operations, withLocks }: NamedSchedule) =>
   withLocks || name === WITNESS_NAME ? operations : readVersions(operations)
 
-export function parseTxnSchedule({ kindLine, lines, comments = [] }: NotationSource): TxnScheduleCase {
-  const settings: (readonly [NotationLine, string])[] = []
-  const isQuestion = (line: NotationLine) => /^(?:all )?interleavings$/i.test(line.text) || isQueryLine(line)
-  const statementLines = lines.flatMap((line) => {
-    if (isQuestion(line) || isInitialLine(line)) return []
-    const text = line.text.replace(/^(?=ts ?\()/i, 'timestamps ').replaceAll(/\bts ?\((t\d+|[a-z])\)/gi, '$1')
-    const statement = parseNotationLine({ ...line, text }, ['timestamps', 'locks', 'show'])
-    if (statement.type !== 'setting') return readStatementLine(line)
-    if (statement.keyword === 'timestamps') settings.push([line, statement.rest])
-    return []
-  })
+/** The lines of a case, sorted by what they state. */
+interface SortedSource extends NotationSource {
+  readonly operationLines: readonly OperationLine[]
+  readonly timestampSettings: readonly TimestampSetting[]
+  readonly initial: TxnScheduleCase['initial']
+}
 
+export function parseTxnSchedule(source: NotationSource): TxnScheduleCase {
+  const { lines, comments = [] } = source
+  const { statementLines, timestampSettings } = readStatements(lines)
   const operationLines = resolveAssignments(statementLines)
+
   const initialLines = lines.filter(isInitialLine)
-  const initial = readInitialValues(
-    initialLines,
-    comments,
-    operationLines.flatMap(({ operations }) => operations),
-  )
+  const written = operationLines.flatMap(({ operations }) => operations)
+  const initial = readInitialValues(initialLines, comments, written)
+
+  const sorted = { ...source, operationLines, timestampSettings, initial }
   const definitions = findDefinitions(operationLines, initialLines.length > 0)
+  const hasOnlyDefinitions = definitions.length === operationLines.length
+  const asksInterleavings = operationLines.length > 0 && (hasOnlyDefinitions || lines.some(isQuestion))
+  return asksInterleavings ? readInterleavingsCase(sorted) : readSchedulesCase(sorted, definitions)
+}
 
-  if (operationLines.length > 0 && (definitions.length === operationLines.length || lines.some(isQuestion))) {
-    findShownSchedule(lines, [])
-    const [line] = settings[0] ?? []
-    const queryLines = lines.filter(isQueryLine)
-    if (line && queryLines.length === 0)
-      throw new NotationError(line.number, 'missing', 'Timestamps need a schedule.', 'Add one, or remove this line.')
-    const locks = readConvention(lines, 'locks', lockConventions)
-    const operations = readTransactions(operationLines)
-    const parsed = { operations, initial, timestamps: readTimestamps(settings, getScheduleTxns(operations)), locks }
-    return { ...parsed, asksInterleavings: true, queries: readQueries(queryLines, parsed) }
+const isQuestion = (line: NotationLine): boolean => /^(?:all )?interleavings$/i.test(line.text) || isQueryLine(line)
+
+/** Rewrites `ts(T1)=20` as `timestamps T1=20`. */
+const expandTimestampCalls = (text: string): string =>
+  text.replace(/^(?=ts ?\()/i, 'timestamps ').replaceAll(/\bts ?\((t\d+|[a-z])\)/gi, '$1')
+
+function readStatements(lines: readonly NotationLine[]) {
+  const statementLines: StatementLine[] = []
+  const timestampSettings: TimestampSetting[] = []
+  for (const line of lines) {
+    if (isQuestion(line) || isInitialLine(line)) continue
+
+    const text = expandTimestampCalls(line.text)
+    const statement = parseNotationLine({ ...line, text }, ['timestamps', 'locks', 'show'])
+    if (statement.type !== 'setting') statementLines.push(readStatementLine(line))
+    else if (statement.keyword === 'timestamps') timestampSettings.push([line, statement.rest])
   }
+  return { statementLines, timestampSettings }
+}
 
+function readInterleavingsCase({ lines, operationLines, timestampSettings, initial }: SortedSource): TxnScheduleCase {
+  // There is no schedule, so this rejects a `show` line.
+  findShownSchedule(lines, [])
+
+  const queryLines = lines.filter(isQueryLine)
+  const [line] = timestampSettings[0] ?? []
+  if (line && queryLines.length === 0)
+    throw new NotationError(line.number, 'missing', 'Timestamps need a schedule.', 'Add one, or remove this line.')
+
+  const locks = readConvention(lines, 'locks', lockConventions)
+  const operations = readTransactions(operationLines)
+  const timestamps = readTimestamps(timestampSettings, getScheduleTxns(operations))
+  const parsed = { operations, initial, timestamps, locks }
+  return { ...parsed, asksInterleavings: true, queries: readQueries(queryLines, parsed) }
+}
+
+function readSchedulesCase(source: SortedSource, definitions: readonly OperationLine[]): TxnScheduleCase {
+  const { kindLine, lines, operationLines, timestampSettings, initial } = source
   const schedules = groupSchedules(operationLines.slice(definitions.length), definitions)
-  const empty = schedules.find(({ operations }) => operations.length === 0)
   const shown = findShownSchedule(lines, schedules)
+
+  const empty = schedules.find(({ operations }) => operations.length === 0)
   if (!shown || empty) {
-    const number = (empty?.name ? empty.lines[0] : undefined)?.number ?? kindLine.number
-    throw new NotationError(
-      number,
-      'missing',
-      'A schedule needs an operation.',
-      'Add reads or writes, such as r1(x) w2(x).',
-    )
+    const { number } = (empty?.name ? empty.lines[0] : undefined) ?? kindLine
+    const remedy = 'Add reads or writes, such as r1(x) w2(x).'
+    throw new NotationError(number, 'missing', 'A schedule needs an operation.', remedy)
   }
   for (const schedule of schedules) {
-    const extra = schedule.withLocks?.[MAX_OPERATIONS_WITH_LOCKS]
-    if (extra) {
-      const remedy = `With locks, use at most ${MAX_OPERATIONS_WITH_LOCKS} operations.`
-      throw new NotationError(extra.line, 'range', 'The schedule is too long.', remedy)
-    }
+    checkLength(schedule)
     checkEnds(schedule)
     for (const definition of definitions) checkDefinition(schedule, definition)
   }
+
   const ownLines = [...shown.lines, ...definitions]
   const isLabeled = ownLines.some(({ name, hasTxnLabel }) => name !== undefined || hasTxnLabel)
+  const txns = getScheduleTxns(schedules.flatMap(({ operations }) => operations))
   return {
     operations: readAccesses(shown),
     initial,
@@ -240,7 +265,15 @@ export function parseTxnSchedule({ kindLine, lines, comments = [] }: NotationSou
       schedules: schedules.map((one) => ({ name: one.name, operations: readAccesses(one), withLocks: one.withLocks })),
     }),
     ...(isLabeled && { labeledLines: ownLines.map(({ number }) => number) }),
-    timestamps: readTimestamps(settings, getScheduleTxns(schedules.flatMap(({ operations }) => operations))),
+    timestamps: readTimestamps(timestampSettings, txns),
     locks: readConvention(lines, 'locks', lockConventions),
   }
+}
+
+function checkLength({ withLocks }: NamedSchedule): void {
+  const extra = withLocks?.[MAX_OPERATIONS_WITH_LOCKS]
+  if (!extra) return
+
+  const remedy = `With locks, use at most ${MAX_OPERATIONS_WITH_LOCKS} operations.`
+  throw new NotationError(extra.line, 'range', 'The schedule is too long.', remedy)
 }

@@ -46,77 +46,119 @@ export type LockPlacementResult =
  * So each lock point is placed as late as possible.
  */
 export function placeTwoPhaseLocks(steps: TxnScheduleSteps, variant: TwoPhaseLockingVariant): LockPlacementResult {
-  const ends = getCommitOrAbortByTxn(steps)
-  const toLockId = ({ txn, item }: TxnScheduleStep) => `${txn} ${item}`
-  const accesses = groupBy(
-    steps.filter(({ item }) => item !== ''),
-    toLockId,
-  )
-  const locks = new Map(
-    [...accesses].map(([id, group]) => {
-      const first = group[0] as TxnScheduleStep
-      const write = group.find(isExclusiveAccess)
-      const isKept = variant === 'allLocksHeld' || (variant === 'exclusiveLocksHeld' && write)
-      return [id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) }]
-    }),
-  )
+  const locks = findLocks(steps, variant)
   const conflicts = findScheduleConflicts(steps).map((conflict): ConflictWithHeldLock => ({
     ...conflict,
     heldUntil: locks.get(toLockId(conflict.first))?.heldUntil,
   }))
-  const isHeldAt = ({ heldUntil }: Pick<ConflictWithHeldLock, 'heldUntil'>, time: number) =>
-    (heldUntil?.time ?? Infinity) >= time
+
   const stillHeld = conflicts.filter((conflict) => isHeldAt(conflict, conflict.second.time))
   if (stillHeld.length > 0) return { type: 'still-held', conflicts: keepFirstConflicts(stillHeld) }
+
   const edges = toPrecedenceEdges(conflicts)
   const { order, cycle } = sortTxnsTopologically(getScheduleTxns(steps), edges)
   if (cycle.length > 0) return { type: 'cycle', cycle }
 
   const locksByTxn = groupBy(locks.values(), ({ first }) => first.txn)
-  const outgoing = groupBy(edges, ({ from }) => from)
-  /** A lock point is just before the step at `time`. `chain` is the reason why it cannot be later. */
-  const lockPoints = new Map<number, { time: number; chain: readonly TxnScheduleConflict[] }>()
-  const getLockPoint = (txn: number) => lockPoints.get(txn) ?? { time: 0, chain: [] }
-  for (const txn of order.toReversed()) {
-    const lastLock = Math.max(0, ...(locksByTxn.get(txn) ?? []).map(({ strongest }) => strongest.time))
-    const limits = (outgoing.get(txn) ?? []).map((edge) => {
-      const { time, chain } = getLockPoint(edge.to)
-      return edge.second.time <= time ? { time: edge.second.time, chain: [edge] } : { time, chain: [edge, ...chain] }
-    })
-    lockPoints.set(
-      txn,
-      limits.reduce((a, b) => (b.time < a.time ? b : a), { time: lastLock, chain: [] }),
-    )
-  }
+  const getLockPoint = placeLockPoints(order, edges, locksByTxn)
   const late = conflicts.find((conflict) => isHeldAt(conflict, getLockPoint(conflict.to).time))
   if (late) return { type: 'too-late', held: late, chain: getLockPoint(late.to).chain }
 
+  return { type: 'possible', steps: insertLockSteps(steps, order, locksByTxn, getLockPoint) }
+}
+
+/** One transaction's lock on one item. `strongest` is the first access that needs the lock's final mode. */
+interface Lock {
+  readonly first: TxnScheduleStep
+  readonly strongest: TxnScheduleStep
+  readonly heldUntil: TxnScheduleStep | undefined
+}
+
+type LockMode = 'sl' | 'xl' | 'u'
+type LocksByTxn = ReadonlyMap<number, readonly Lock[]>
+
+/** A lock point is just before the step at `time`. `chain` is the reason why it cannot be later. */
+interface LockPoint {
+  readonly time: number
+  readonly chain: readonly TxnScheduleConflict[]
+}
+
+const toLockId = ({ txn, item }: TxnScheduleStep): string => `${txn} ${item}`
+
+const isHeldAt = ({ heldUntil }: Pick<Lock, 'heldUntil'>, time: number): boolean => !heldUntil || heldUntil.time >= time
+
+function findLocks(steps: TxnScheduleSteps, variant: TwoPhaseLockingVariant): Map<string, Lock> {
+  const ends = getCommitOrAbortByTxn(steps)
+  const accesses = steps.filter(({ item }) => item !== '')
+
+  const locks = new Map<string, Lock>()
+  for (const [id, group] of groupBy(accesses, toLockId)) {
+    const first = group[0] as TxnScheduleStep
+    const write = group.find(isExclusiveAccess)
+    const isKept = variant === 'allLocksHeld' || (variant === 'exclusiveLocksHeld' && write)
+    locks.set(id, { first, strongest: write ?? first, heldUntil: isKept ? ends.get(first.txn) : group.at(-1) })
+  }
+  return locks
+}
+
+/** Goes backwards through the serial order, because each lock point is limited by those of the later transactions. */
+function placeLockPoints(order: readonly number[], edges: readonly TxnScheduleConflict[], locksByTxn: LocksByTxn) {
+  const outgoing = groupBy(edges, ({ from }) => from)
+  const lockPoints = new Map<number, LockPoint>()
+  const getLockPoint = (txn: number): LockPoint => lockPoints.get(txn) ?? { time: 0, chain: [] }
+
+  function getLimit(edge: TxnScheduleConflict): LockPoint {
+    const { time, chain } = getLockPoint(edge.to)
+    return edge.second.time <= time ? { time: edge.second.time, chain: [edge] } : { time, chain: [edge, ...chain] }
+  }
+
+  for (const txn of order.toReversed()) {
+    const lastLock = Math.max(0, ...(locksByTxn.get(txn) ?? []).map(({ strongest }) => strongest.time))
+    const limits = (outgoing.get(txn) ?? []).map(getLimit)
+    const earliest = limits.reduce((a, b) => (b.time < a.time ? b : a), { time: lastLock, chain: [] })
+    lockPoints.set(txn, earliest)
+  }
+  return getLockPoint
+}
+
+/** A transaction locks an item when it needs it, and at its lock point the rest. From then on, it unlocks what it can. */
+function insertLockSteps(
+  steps: TxnScheduleSteps,
+  order: readonly number[],
+  locksByTxn: LocksByTxn,
+  getLockPoint: (txn: number) => LockPoint,
+): string[] {
   const result: string[] = []
-  const modes = new Map<string, string>()
-  function acquire(access: TxnScheduleStep): void {
-    const id = toLockId(access)
-    const mode = isExclusiveAccess(access) ? 'xl' : 'sl'
-    if (modes.has(id) && (mode === 'sl' || modes.get(id) !== 'sl')) return
-    modes.set(id, mode)
+  const modes = new Map<string, LockMode>()
+
+  function setMode(access: TxnScheduleStep, mode: LockMode): void {
+    modes.set(toLockId(access), mode)
     result.push(`${mode}${formatTxnSubscript(access.txn)}(${access.item})`)
   }
-  function release(txn: number, time: number): void {
-    for (const lock of locksByTxn.get(txn) ?? []) {
-      if (isHeldAt(lock, time) || modes.get(toLockId(lock.first)) === 'u') continue
-      modes.set(toLockId(lock.first), 'u')
-      result.push(`u${formatTxnSubscript(txn)}(${lock.first.item})`)
-    }
+
+  function acquire(access: TxnScheduleStep): void {
+    const current = modes.get(toLockId(access))
+    const needed = isExclusiveAccess(access) ? 'xl' : 'sl'
+    const isUpgrade = current === 'sl' && needed === 'xl'
+    if (current === undefined || isUpgrade) setMode(access, needed)
   }
+
+  function release(txn: number, time: number): void {
+    for (const lock of locksByTxn.get(txn) ?? [])
+      if (!isHeldAt(lock, time) && modes.get(toLockId(lock.first)) !== 'u') setMode(lock.first, 'u')
+  }
+
   for (const step of steps) {
     for (const txn of order.filter((other) => getLockPoint(other).time === step.time)) {
       for (const { strongest } of locksByTxn.get(txn) ?? []) acquire(strongest)
       release(txn, step.time)
     }
+
     if (step.item !== '') acquire(step)
     result.push(formatScheduleOperation(step))
     if (getLockPoint(step.txn).time <= step.time) release(step.txn, step.time + 1)
   }
-  return { type: 'possible', steps: result }
+  return result
 }
 
 /** The operation `second` waits for `first`, which holds a lock or is ahead in the queue. */

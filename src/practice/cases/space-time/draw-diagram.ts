@@ -8,7 +8,13 @@ import type {
   FigureTone,
 } from '#practice/figure/figure.ts'
 import { getEventGraph, isMarkerMessage, type DiagramEvent, type DiagramMessage, type SpaceTimeCase } from './model.ts'
-import { routeArrow, type CenteredBox, type DiagramEventOutline } from './geometry.ts'
+import {
+  routeArrow,
+  type ArrowRoute,
+  type CenteredBox,
+  type DiagramEventOutline,
+  type LayoutBudget,
+} from './geometry.ts'
 import { LABEL_HEIGHT_PT, PROCESS_NAME_SIZE_PT, type SpaceTimeGrid } from './grid.ts'
 import { createLabelPlacer, type DiagramLabel } from './label-placer.ts'
 
@@ -17,7 +23,7 @@ export const DIAGRAM_START_COLUMN = 0.3
 /** This many overlap tests take about 50 ms on a laptop. */
 const MAX_LAYOUT_STEPS = 2_000_000
 
-interface MarkStyle {
+export interface MarkStyle {
   readonly tone?: FigureTone | undefined
   readonly isBold?: boolean | undefined
   readonly target?: FigureClickTarget | undefined
@@ -27,7 +33,7 @@ interface MarkStyle {
   readonly note?: DiagramLabel | undefined
 }
 
-interface EventMarkStyle extends MarkStyle {
+export interface EventMarkStyle extends MarkStyle {
   readonly isSolid?: boolean | undefined
   readonly isDashed?: boolean | undefined
 }
@@ -76,136 +82,196 @@ export function getProcessNameBox(grid: SpaceTimeGrid, name: string, process: nu
   return { center: grid.isTimeDownwards ? [x, y - 12] : [x - w - 5, y], half: [w, LABEL_HEIGHT_PT / 2 + 1] }
 }
 
+/** Each function that lays out a part also tells `placer` to keep the labels off that part. */
+interface Drawing extends Pick<DiagramMarks, 'styleEvent' | 'styleMessage' | 'eventBox'> {
+  readonly diagram: SpaceTimeCase
+  readonly grid: SpaceTimeGrid
+  readonly isPrint: boolean
+  readonly budget: LayoutBudget
+  readonly placer: ReturnType<typeof createLabelPlacer>
+}
+
 export function drawSpaceTimeDiagram(
   diagram: SpaceTimeCase,
   grid: SpaceTimeGrid,
   layout: FigureLayoutMode,
-  { styleEvent, styleMessage, cuts = [], eventBox, belowMessages = [], belowEvents = [] }: DiagramMarks,
+  { cuts = [], belowMessages = [], belowEvents = [], ...marks }: DiagramMarks,
 ): Figure {
-  const { rows, events, messages } = getEventGraph(diagram)
-  const isPrint = layout === 'print'
   const budget = { steps: MAX_LAYOUT_STEPS }
   const placer = createLabelPlacer(grid, budget)
+  const drawing = { ...marks, diagram, grid, isPrint: layout === 'print', budget, placer }
 
-  const processShapes = diagram.processes.flatMap(({ name, checkpoints }, process): FigureShape[] => {
+  const processLines = drawProcessLines(drawing)
+  const events = layOutEvents(drawing)
+  const arrows = layOutArrows(drawing, events)
+  const cutLines = cuts.map((cut) => layOutCut(drawing, cut))
+  const names = placeNames(drawing, events, arrows, cutLines)
+  const notes = placeNotes(drawing, events, arrows)
+
+  // The keyboard focus follows the time axis.
+  const inTimeOrder = events.toSorted((a, b) => a.event.column - b.event.column)
+  const shapes = [
+    ...processLines,
+    ...belowMessages,
+    ...cutLines.map(drawCutLine),
+    ...arrows.map((arrow) => drawArrow(drawing, arrow)),
+    ...belowEvents,
+    ...inTimeOrder.flatMap((event) => drawEvent(drawing, event)),
+    ...names,
+    ...notes,
+  ]
+  const notice = 'The diagram is large, so arrows and labels may cover each other.'
+  return { width: grid.width, height: grid.height, shapes, ...(budget.steps < 0 && { notice }) }
+}
+
+function drawProcessLines({ diagram, grid, isPrint, placer }: Drawing): FigureShape[] {
+  const { rows } = getEventGraph(diagram)
+  return diagram.processes.flatMap(({ name, checkpoints }, process): FigureShape[] => {
     const points = [grid.place(DIAGRAM_START_COLUMN, process), grid.place(grid.endColumn, process)]
     const nameBox = getProcessNameBox(grid, name, process)
     const bars = checkpoints.map((count) =>
       getProcessLineBox(grid, grid.place((rows[process]?.[count - 1]?.column ?? 0) + 0.5, process), 1.5, 6),
     )
+
     placer.avoidLine(points, true)
     for (const box of [nameBox, ...bars]) placer.avoidBox(box)
+
     return [
       { type: 'line', points, hasArrow: true, ...(!isPrint && { tone: 'muted' }) },
       { type: 'text', at: nameBox.center, text: name, size: PROCESS_NAME_SIZE_PT, isBold: !isPrint },
       ...bars.map((box) => ({ ...toRectShape(box), fill: 'ink' as const })),
     ]
   })
+}
 
-  const marks = events.map((event) => {
+interface PlacedEvent {
+  readonly event: DiagramEvent
+  readonly style: EventMarkStyle
+  readonly name: string
+  readonly hasNameInside: boolean
+  readonly outline: DiagramEventOutline
+  /** The side of the process line that its labels prefer. */
+  readonly side: number
+}
+
+function layOutEvents({ diagram, grid, isPrint, placer, styleEvent, eventBox }: Drawing): PlacedEvent[] {
+  const { rows, events } = getEventGraph(diagram)
+  const fitsInside = (name: string) => name !== '' && estimateTextWidthPt(name) < 2 * grid.eventRadius - 2
+
+  return events.map((event) => {
     const style = styleEvent?.(event) ?? {}
     const name = style.name ?? (event.inline ? '' : event.name)
-    const hasNameInside = !isPrint && !eventBox && name !== '' && estimateTextWidthPt(name) < 2 * grid.eventRadius - 2
+    const hasNameInside = !isPrint && !eventBox && fitsInside(name)
+
     const radius = isPrint || hasNameInside ? grid.eventRadius : 4.5
     const center = grid.place(event.column, event.process)
     const outline: DiagramEventOutline = { center, half: eventBox?.half ?? [radius, radius], isRound: !eventBox }
     placer.avoidBox(outline)
-    return { event, style, name, hasNameInside, outline, side: 2 * event.process > rows.length - 1 ? 1 : -1 }
-  })
-  const outlines = new Map<DiagramEvent | undefined, DiagramEventOutline>(
-    marks.map(({ event, outline }) => [event, outline]),
-  )
-  const allOutlines = [...outlines.values()]
 
-  const arrows = messages.map((message) => {
+    const isInSecondHalf = 2 * event.process > rows.length - 1
+    return { event, style, name, hasNameInside, outline, side: isInSecondHalf ? 1 : -1 }
+  })
+}
+
+interface PlacedArrow {
+  readonly message: DiagramMessage
+  readonly route: ArrowRoute
+  readonly style: MarkStyle
+}
+
+function layOutArrows(drawing: Drawing, events: readonly PlacedEvent[]): PlacedArrow[] {
+  const { diagram, grid, budget, placer, styleMessage } = drawing
+  const outlines = new Map<DiagramEvent | undefined, DiagramEventOutline>(
+    events.map(({ event, outline }) => [event, outline]),
+  )
+  const obstacles = [...outlines.values()]
+
+  return getEventGraph(diagram).messages.map((message) => {
     const { send, receive } = message
     const loose = grid.place(send.column + 0.6, send.process, send.process > 0 ? -24 : 24)
     const nowhere: DiagramEventOutline = { center: loose, half: [0, 0], isRound: true }
     const from = outlines.get(send) ?? nowhere
     const to = outlines.get(receive) ?? nowhere
-    const route = routeArrow(from, to, allOutlines, send.process === receive?.process, budget)
+
+    const route = routeArrow(from, to, obstacles, send.process === receive?.process, budget)
     placer.avoidLine(route.points, true)
     return { message, route, style: styleMessage?.(message) ?? {} }
   })
+}
 
-  const cutLines = cuts.map((cut) => {
-    const reach = grid.isTimeDownwards ? 18 : 21
-    const points = cut.columns.flatMap((column, process) => [
-      grid.place(column, process, -reach),
-      grid.place(column, process, reach),
-    ])
-    placer.avoidLine(points)
-    return { ...cut, points }
-  })
-  const nameCut = ({ name, points, tone }: (typeof cutLines)[number]) =>
-    name
-      ? placer.placeAtEvent(
-          { text: name, ...toShapeStyle({ tone }) },
-          { center: points.at(-1) ?? [0, 0], half: [0, 0] },
-          1,
-        )
-      : []
+interface PlacedCut extends DiagramCutLine {
+  readonly points: readonly FigurePoint[]
+}
 
-  const names = [
-    ...marks.flatMap(({ name, hasNameInside, outline, side }) =>
-      name === '' || hasNameInside ? [] : placer.placeAtEvent({ text: name }, outline, side),
-    ),
-    ...cutLines.flatMap(nameCut),
-    ...arrows.flatMap(({ message, route, style }) => {
-      const text = style.name ?? (isMarkerMessage(message) ? '' : message.label)
-      return text ? placer.placeAtArrow({ text, ...toShapeStyle({ tone: style.tone }) }, route) : []
-    }),
-  ]
-  const notes = [
-    ...marks.flatMap(({ style: { note }, outline, side }) => (note ? placer.placeAtEvent(note, outline, side) : [])),
+function layOutCut({ grid, placer }: Drawing, cut: DiagramCutLine): PlacedCut {
+  const reach = grid.isTimeDownwards ? 18 : 21
+  const points = cut.columns.flatMap((column, process) => [
+    grid.place(column, process, -reach),
+    grid.place(column, process, reach),
+  ])
+  placer.avoidLine(points)
+  return { ...cut, points }
+}
+
+function placeNames(
+  { placer }: Drawing,
+  events: readonly PlacedEvent[],
+  arrows: readonly PlacedArrow[],
+  cuts: readonly PlacedCut[],
+): FigureShape[] {
+  const names: FigureShape[] = []
+  for (const { name, hasNameInside, outline, side } of events)
+    if (name !== '' && !hasNameInside) names.push(placer.placeAtEvent({ text: name }, outline, side))
+
+  for (const { name, points, tone } of cuts) {
+    const end: CenteredBox = { center: points.at(-1) ?? [0, 0], half: [0, 0] }
+    if (name) names.push(placer.placeAtEvent({ text: name, ...toShapeStyle({ tone }) }, end, 1))
+  }
+
+  for (const { message, route, style } of arrows) {
+    const text = style.name ?? (isMarkerMessage(message) ? '' : message.label)
+    if (text) names.push(placer.placeAtArrow({ text, ...toShapeStyle({ tone: style.tone }) }, route))
+  }
+  return names
+}
+
+function placeNotes({ placer }: Drawing, events: readonly PlacedEvent[], arrows: readonly PlacedArrow[]) {
+  return [
+    ...events.flatMap(({ style: { note }, outline, side }) => (note ? placer.placeAtEvent(note, outline, side) : [])),
     ...arrows.flatMap(({ style: { note }, route }) => (note ? placer.placeAtArrow(note, route) : [])),
   ]
+}
 
-  // The keyboard focus follows the time axis.
-  const eventShapes = marks
-    .toSorted((a, b) => a.event.column - b.event.column)
-    .flatMap(({ event, style, name, hasNameInside, outline: { center, half } }): FigureShape[] => {
-      if (eventBox) return eventBox.draw(event, center)
-      const { isSolid = false, isDashed, target, tone } = style
-      const fill = isSolid || !hasNameInside ? 'ink' : 'paper'
-      const shapes: FigureShape[] = [
-        { type: 'circle', center, radius: half[0], fill, ...toShapeStyle(style), ...(isDashed && { isDashed }) },
-      ]
-      if (hasNameInside)
-        shapes.push({
-          type: 'text',
-          at: center,
-          text: name,
-          isInverted: isSolid,
-          ...toShapeStyle({ tone, isBold: true }),
-        })
-      if (target && !isPrint)
-        shapes.push({ type: 'circle', center, radius: grid.isTimeDownwards ? 15 : 11, fill: 'invisible', target })
-      return shapes
-    })
+const drawCutLine = ({ points, tone }: PlacedCut): FigureShape => ({
+  type: 'line',
+  points,
+  isDashed: true,
+  ...toShapeStyle({ tone, isBold: true }),
+})
 
+const drawArrow = ({ isPrint }: Drawing, { message, route, style }: PlacedArrow): FigureShape => ({
+  type: 'line',
+  points: route.points,
+  hasArrow: true,
+  isDashed: isMarkerMessage(message),
+  ...toShapeStyle(style),
+  ...(style.target && !isPrint && { target: style.target }),
+})
+
+function drawEvent({ grid, isPrint, eventBox }: Drawing, placed: PlacedEvent): FigureShape[] {
+  const { event, style, name, hasNameInside } = placed
+  const { center, half } = placed.outline
+  if (eventBox) return eventBox.draw(event, center)
+
+  const { isSolid = false, isDashed, target, tone } = style
+  const fill = isSolid || !hasNameInside ? 'ink' : 'paper'
   const shapes: FigureShape[] = [
-    ...processShapes,
-    ...belowMessages,
-    ...cutLines.map(({ points, tone }): FigureShape => ({
-      type: 'line',
-      points,
-      isDashed: true,
-      ...toShapeStyle({ tone, isBold: true }),
-    })),
-    ...arrows.map(({ message, route: { points }, style }): FigureShape => ({
-      type: 'line',
-      points,
-      hasArrow: true,
-      isDashed: isMarkerMessage(message),
-      ...toShapeStyle(style),
-      ...(style.target && !isPrint && { target: style.target }),
-    })),
-    ...belowEvents,
-    ...eventShapes,
-    ...names,
-    ...notes,
+    { type: 'circle', center, radius: half[0], fill, ...toShapeStyle(style), ...(isDashed && { isDashed }) },
   ]
-  const notice = 'The diagram is large, so arrows and labels may cover each other.'
-  return { width: grid.width, height: grid.height, shapes, ...(budget.steps < 0 && { notice }) }
+
+  if (hasNameInside)
+    shapes.push({ type: 'text', at: center, text: name, isInverted: isSolid, ...toShapeStyle({ tone, isBold: true }) })
+  if (target && !isPrint)
+    shapes.push({ type: 'circle', center, radius: grid.isTimeDownwards ? 15 : 11, fill: 'invisible', target })
+  return shapes
 }

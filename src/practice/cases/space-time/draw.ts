@@ -14,7 +14,7 @@ import {
   countCutEventsPerProcess,
   getEventGraph,
 } from './model.ts'
-import type { DiagramEvent, SpaceTimeCase } from './model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './model.ts'
 import {
   drawSpaceTimeDiagram,
   getProcessLineBox,
@@ -22,7 +22,7 @@ import {
   DIAGRAM_START_COLUMN,
   toRectShape,
 } from './draw-diagram.ts'
-import type { DiagramCutLine } from './draw-diagram.ts'
+import type { DiagramCutLine, EventMarkStyle, MarkStyle } from './draw-diagram.ts'
 import { growBox, routeArrow, type DiagramEventOutline } from './geometry.ts'
 import { createSpaceTimeGrid, getDiagramCutColumns, type SpaceTimeGrid } from './grid.ts'
 import { serializeSpaceTimeCase } from './serialize.ts'
@@ -147,80 +147,112 @@ export function drawSpaceTimeCase(
 ): Figure {
   // Every cut crosses every process, so a short text can ask for very many shapes.
   if (diagram.cuts.length * diagram.processes.length > MAX_FIGURE_SIZE) return OMITTED_FIGURE
+
   const isEditable = layout !== 'print'
   const grid = createSpaceTimeGrid(diagram, layout, { isEditable })
   const fields = solution?.fields
   const screenView = isEditable ? view : {}
-  const { event: selected, compared, path, message: selectedMessage } = getDiagramSelection(diagram, screenView)
-  const relations = new Map(
-    RELATIONS.flatMap((relation) =>
-      ((selected && fields?.[relation][selected.name]) ?? []).map((name) => [name, relation] as const),
-    ),
-  )
-  const toneOf = (event: DiagramEvent | undefined): FigureTone | undefined =>
-    event && (event === selected ? 'selected' : relations.get(event.name))
-  const steps = new Map((fields && path ? path : []).map((event, i) => [event, path?.[i - 1]]))
-  /** Returns the tone of a message or a process step that lies in the past or the future of the selected event. */
-  const getLinkTone = (from: DiagramEvent, to: DiagramEvent | undefined): FigureTone | undefined =>
-    RELATIONS.slice(0, 2).find((tone) => [from, to].every((end) => end && (end === selected || toneOf(end) === tone)))
+  const highlights = findHighlights(diagram, fields, screenView)
 
   const cuts = diagram.cuts.map((_, i): DiagramCutLine => ({
     columns: getCutHandleColumns(diagram, grid, screenView, i),
     tone: fields && (fields.cuts[i]?.consistent ? 'right' : 'wrong'),
     name: diagram.cuts.length > 1 ? `C${i + 1}` : undefined,
   }))
-  const answerLine = isEditable && cuts.length === 0 && fields && getSnapshotOrRecoveryLine(diagram, grid, fields)
-  const crossings = fields?.cuts.map(({ counts }) => findCrossingMessages(diagram, counts)) ?? []
-  const orphans = new Set(crossings.flatMap((crossing) => crossing.orphans))
-  const inTransit = new Set(crossings.flatMap((crossing) => crossing.inTransit))
+  const styles = {
+    styleEvent: (event: DiagramEvent) => styleEvent(event, highlights, formatTimestamp(event, fields, view['clock'])),
+    styleMessage: (message: DiagramMessage) => styleMessage(message, highlights),
+  }
+  if (!isEditable) return drawSpaceTimeDiagram(diagram, grid, layout, { cuts, ...styles })
 
-  const segments = getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
-    const { previous } = event
-    const tone = previous && getLinkTone(previous, event)
-    if (!previous || !tone) return []
-    const points = [previous, event].map(({ column, process }) => grid.place(column, process))
-    return [{ type: 'line', points, tone, isBold: steps.get(event) === previous }]
-  })
-
+  const answerLine = fields && cuts.length === 0 ? getSnapshotOrRecoveryLine(diagram, grid, fields) : undefined
   return drawSpaceTimeDiagram(diagram, grid, layout, {
     cuts: answerLine ? [answerLine] : cuts,
-    belowMessages: isEditable ? [...segments, ...drawProcessTargets(diagram, grid, view)] : [],
-    belowEvents: isEditable
-      ? [...drawCutHandles(diagram, grid, view, cuts), ...drawRefusedCycle(diagram, grid, view)]
-      : [],
-    styleEvent(event) {
-      const { name, processName } = event
-      const tone = toneOf(event)
-      const text = view['clock'] === 'vector' ? formatVectorTimestamp(fields?.vector[name]) : `${fields?.lamport[name]}`
-      return {
-        tone,
-        isSolid: event === selected,
-        isDashed: tone === 'concurrent',
-        isBold: event === compared || steps.has(event),
-        note: fields && view['clock'] !== 'none' ? { text, ...(tone && { tone }) } : undefined,
-        target: {
-          id: getEventShapeId(event),
-          label: `Event ${name} on ${processName}`,
-          isPressed: event === selected,
-          isDraggable: true,
-        },
-      }
-    },
-    styleMessage(message) {
-      const { send, receive } = message
-      const isOrphan = orphans.has(message)
-      const isInTransit = inTransit.has(message)
-      const crossing = [isOrphan && 'orphan', isInTransit && 'in transit'].filter(Boolean).join(', ')
-      const crossingTone = isOrphan ? 'wrong' : 'concurrent'
-      const isOnPath = receive !== undefined && steps.get(receive) === send
-      const isPressed = message === selectedMessage
-      const tone = isPressed ? 'selected' : crossing && !selected ? crossingTone : getLinkTone(send, receive)
-      return {
-        tone,
-        isBold: isPressed || isOnPath || (isOrphan && !selected),
-        note: crossing ? { text: crossing, tone: crossingTone } : undefined,
-        target: { id: getMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed },
-      }
-    },
+    belowMessages: [...drawCausalSteps(diagram, grid, highlights), ...drawProcessTargets(diagram, grid, view)],
+    belowEvents: [...drawCutHandles(diagram, grid, view, cuts), ...drawRefusedCycle(diagram, grid, view)],
+    ...styles,
   })
+}
+
+type Fields = SpaceTimeSolution['fields']
+
+/** Finds the events and messages that the selection and the solution highlight. */
+function findHighlights(diagram: SpaceTimeCase, fields: Fields | undefined, view: WorksheetViewState) {
+  const { event: selected, compared, path = [], message: selectedMessage } = getDiagramSelection(diagram, view)
+
+  const relations = new Map<string, FigureTone>()
+  if (selected && fields)
+    for (const relation of RELATIONS)
+      for (const name of fields[relation][selected.name] ?? []) relations.set(name, relation)
+
+  const crossings = fields?.cuts.map(({ counts }) => findCrossingMessages(diagram, counts)) ?? []
+  return {
+    selected,
+    compared,
+    selectedMessage,
+    /** The relation of each event to the selected one, by name. */
+    relations,
+    /** Maps each event on the path between the two selected events to the event before it. */
+    pathPredecessors: new Map(fields ? path.map((event, i) => [event, path[i - 1]]) : []),
+    orphans: new Set(crossings.flatMap(({ orphans }) => orphans)),
+    inTransit: new Set(crossings.flatMap(({ inTransit }) => inTransit)),
+  }
+}
+type Highlights = ReturnType<typeof findHighlights>
+
+/** Returns the tone of a message or a process step that lies in the past or the future of the selected event. */
+function getLinkTone({ selected, relations }: Highlights, from: DiagramEvent, to: DiagramEvent | undefined) {
+  if (!to) return undefined
+
+  const liesIn = (tone: FigureTone) => [from, to].every((end) => end === selected || relations.get(end.name) === tone)
+  return (['past', 'future'] as const).find(liesIn)
+}
+
+/** Colours the parts of the process lines that lead to the selected event or away from it. */
+function drawCausalSteps(diagram: SpaceTimeCase, grid: SpaceTimeGrid, highlights: Highlights): FigureShape[] {
+  return getEventGraph(diagram).events.flatMap((event): FigureShape[] => {
+    const { previous } = event
+    const tone = previous && getLinkTone(highlights, previous, event)
+    if (!previous || !tone) return []
+
+    const points = [previous, event].map(({ column, process }) => grid.place(column, process))
+    return [{ type: 'line', points, tone, isBold: highlights.pathPredecessors.get(event) === previous }]
+  })
+}
+
+function formatTimestamp({ name }: DiagramEvent, fields: Fields | undefined, clock?: string): string | undefined {
+  if (!fields || clock === 'none') return undefined
+  return clock === 'vector' ? formatVectorTimestamp(fields.vector[name]) : `${fields.lamport[name]}`
+}
+
+function styleEvent(event: DiagramEvent, highlights: Highlights, timestamp: string | undefined): EventMarkStyle {
+  const { selected, compared, relations, pathPredecessors } = highlights
+  const isPressed = event === selected
+  const tone = isPressed ? 'selected' : relations.get(event.name)
+  const label = `Event ${event.name} on ${event.processName}`
+
+  return {
+    tone,
+    isSolid: isPressed,
+    isDashed: tone === 'concurrent',
+    isBold: event === compared || pathPredecessors.has(event),
+    note: timestamp === undefined ? undefined : { text: timestamp, ...(tone && { tone }) },
+    target: { id: getEventShapeId(event), label, isPressed, isDraggable: true },
+  }
+}
+
+function styleMessage(message: DiagramMessage, highlights: Highlights): MarkStyle {
+  const { send, receive } = message
+  const isPressed = message === highlights.selectedMessage
+  const target = { id: getMessageShapeId(message), label: `Message ${formatDiagramMessage(message)}`, isPressed }
+
+  const isOrphan = highlights.orphans.has(message)
+  const crossing = [isOrphan && 'orphan', highlights.inTransit.has(message) && 'in transit'].filter(Boolean).join(', ')
+  const note = crossing ? ({ text: crossing, tone: isOrphan ? 'wrong' : 'concurrent' } as const) : undefined
+
+  if (isPressed) return { tone: 'selected', isBold: true, note, target }
+  if (!highlights.selected) return { tone: note?.tone, isBold: isOrphan, note, target }
+
+  const isOnPath = receive !== undefined && highlights.pathPredecessors.get(receive) === send
+  return { tone: getLinkTone(highlights, send, receive), isBold: isOnPath, note, target }
 }

@@ -9,6 +9,7 @@ import {
   getEventGraph,
   isDiagramConvention,
   type DiagramEvent,
+  type DiagramMessage,
   type SpaceTimeCase,
 } from './model.ts'
 import { getCutHandleColumns, hashSpaceTimeCase } from './draw.ts'
@@ -131,34 +132,53 @@ function applyCutGesture(context: EditContext, gesture: FigureGesture, index: nu
 }
 
 function applyGesture(context: EditContext, gesture: FigureGesture): WorksheetEdit {
-  const { diagram, view, graph, draft, commit, replace, locate } = context
   const [part, first = '', second = ''] = gesture.target.split(' ')
-  if (part === 'line') {
-    const process = Number(first)
-    const row = graph.rows[process]
-    if (!row) return {}
-    if (gesture.type === 'drag')
-      return dragFromSpot(context, { process, column: locate(gesture.from).column }, gesture.to)
-    if (gesture.type !== 'tap') return {}
-    const column = gesture.at ? locate(gesture.at).column : (row.at(-1)?.column ?? 0) + 1
-    return commit(findOrAddDiagramEvent(draft, { process, column })[0])
-  }
-  if (gesture.type === 'tap') {
-    const selection = { selected: gesture.target, compared: view['selected'] ?? '' }
-    return { view: { ...view, ...(view['selected'] === gesture.target ? NO_SELECTION : selection) } }
-  }
+  if (part === 'line') return applyLineGesture(context, gesture, Number(first))
+  if (gesture.type === 'tap') return toggleSelection(context, gesture.target)
   if (part === 'cut') return applyCutGesture(context, gesture, Number(first), Number(second))
-  const { event, message } = getDiagramSelection(diagram, { selected: gesture.target })
+
+  const { event, message } = getDiagramSelection(context.diagram, { selected: gesture.target })
   if (gesture.type === 'drag') return event ? dragFromSpot(context, event, gesture.to) : {}
   if (gesture.type === 'nudge') return event ? nudgeEvent(context, event, gesture.dx || gesture.dy) : {}
 
-  if (event) return replace(removeDiagramEvent(diagram, event.name), NO_SELECTION)
-  if (message) {
-    const written = diagram.messages.find(({ to }) => to === message.receive?.name)
-    if (!written || written.isInline) return replace(removeDiagramEvent(diagram, written?.to ?? first), NO_SELECTION)
-    return replace({ ...diagram, messages: diagram.messages.filter((other) => other !== written) }, NO_SELECTION)
-  }
-  const process = part === 'process' && diagram.processes[Number(first)]
+  if (event) return deleteEvent(context, event.name)
+  if (message) return deleteMessage(context, message)
+  return part === 'process' ? deleteProcess(context, Number(first)) : {}
+}
+
+/** A drag from a process line adds a message, and a tap adds an event. */
+function applyLineGesture(context: EditContext, gesture: FigureGesture, process: number): WorksheetEdit {
+  const { graph, draft, commit, locate } = context
+  const row = graph.rows[process]
+  if (!row) return {}
+  if (gesture.type === 'drag')
+    return dragFromSpot(context, { process, column: locate(gesture.from).column }, gesture.to)
+  if (gesture.type !== 'tap') return {}
+
+  const column = gesture.at ? locate(gesture.at).column : (row.at(-1)?.column ?? 0) + 1
+  return commit(findOrAddDiagramEvent(draft, { process, column })[0])
+}
+
+function toggleSelection({ view }: EditContext, target: string): WorksheetEdit {
+  const previous = view['selected'] ?? ''
+  const selection = view['selected'] === target ? NO_SELECTION : { selected: target, compared: previous }
+  return { view: { ...view, ...selection } }
+}
+
+const deleteEvent = ({ diagram, replace }: EditContext, name: string): WorksheetEdit =>
+  replace(removeDiagramEvent(diagram, name), NO_SELECTION)
+
+/** A message that is written as part of an event goes with that event. */
+function deleteMessage(context: EditContext, { send, receive }: DiagramMessage): WorksheetEdit {
+  const { diagram, replace } = context
+  const written = diagram.messages.find(({ to }) => to === receive?.name)
+  if (!written || written.isInline) return deleteEvent(context, written?.to ?? send.name)
+
+  return replace({ ...diagram, messages: diagram.messages.filter((other) => other !== written) }, NO_SELECTION)
+}
+
+function deleteProcess({ diagram, view, replace }: EditContext, index: number): WorksheetEdit {
+  const process = diagram.processes[index]
   if (!process) return {}
   if (diagram.processes.length === 1) return { view, message: 'A diagram needs at least one process.' }
   return replace(removeDiagramProcess(diagram, process), NO_SELECTION)

@@ -122,50 +122,20 @@ export function toLogicalClocksScenario(
   diagram: SpaceTimeCase,
   { title, clock, caption, conclusion }: { title: string; clock: string; caption: string; conclusion?: string },
 ): Scenario {
-  const { rows, events, causalOrder, messages } = getEventGraph(diagram)
-  const keepsNames = events.every(({ name }) => RUN_NAME.test(name))
-  const names = new Map(events.map(({ name }, i) => [name, keepsNames ? name : `e${i + 1}`]))
-  const lanes = diagram.processes.map((process) =>
-    [undefined, ...process.events]
-      .flatMap((event, count) =>
-        [names.get(event?.name ?? '') ?? [], process.checkpoints.includes(count) ? '*' : []].flat(),
-      )
-      .join(' '),
-  )
-  // A process tells its messages apart by name.
-  const keepsLabels =
-    messages.every(({ label = '' }) => RUN_NAME.test(label)) &&
-    new Set(messages.map(({ label, receive }) => `${label} ${receive?.process}`)).size === messages.length
-  const arrows = messages.map(
-    ({ send, receive, label }) =>
-      `${names.get(send.name)}>${names.get(receive?.name ?? '')}${keepsLabels ? `:${label}` : ''}`,
-  )
-
-  // The protocol gives each event and each checkpoint the first free column.
-  const depths = new Map<DiagramEvent | undefined, number>()
-  for (const event of causalOrder)
-    depths.set(event, 1 + Math.max(depths.get(event.previous) ?? 0, depths.get(event.incoming?.send) ?? 0))
+  const naming = chooseRunNames(diagram)
   const checkpoints = diagram.processes.flatMap((process) => process.checkpoints).length
-  const lastMs = (Math.max(0, ...depths.values()) + checkpoints + 1) * COLUMN_MS
+  // The protocol gives each event and each checkpoint the first free column.
+  const lastMs = (measureLongestChain(diagram) + checkpoints + 1) * COLUMN_MS
+  const cut = findStageCut(diagram)?.flatMap((name) => naming.names.get(name) ?? [])
+  const say = [caption, ...describeRenaming(diagram, naming)].join(' ')
 
-  // The stage cannot start with a cut that leaves out all events of a process.
-  const counts = diagram.cuts[0] && countCutEventsPerProcess(diagram, diagram.cuts[0])
-  const cut =
-    counts?.every((count, p) => count > 0 || rows[p]?.length === 0) && getCutFrontier(diagram.processes, counts)
-  const say = [
-    caption,
-    ...(keepsNames ? [] : ['The run numbers the events e1, e2, …, process by process.']),
-    ...(keepsLabels || messages.every(({ label }) => !label)
-      ? []
-      : ['The run numbers the messages instead of using their labels.']),
-  ].join(' ')
   return {
     ...RUN_DEFAULTS,
     title,
     question: 'Which events happened before which?',
     protocol: 'logical-clocks',
     knobs: {
-      diagram: [...lanes, arrows.join(' ')].join('; '),
+      diagram: formatDiagramKnob(diagram, naming),
       clock,
       ...(getConvention(diagram, 'ticks') === 'no-receives' && clock !== 'none' && { receiveTicks: false }),
       ...(checkpoints > 0 && { checkpointing: 'uncoordinated' }),
@@ -175,9 +145,70 @@ export function toLogicalClocksScenario(
     network: { delayMs: [COLUMN_MS, COLUMN_MS] },
     endMs: lastMs + COLUMN_MS,
     pace: 70,
-    stage: { diagram: true, ...(cut && { cut: cut.flatMap((name) => names.get(name) ?? []) }) },
+    stage: { diagram: true, ...(cut && { cut }) },
     beats: [{ atMs: 0, say }, ...(conclusion ? [{ atMs: lastMs, say: conclusion }] : [])],
   }
+}
+
+interface RunNaming {
+  /** Maps each event's name to its name in the run. */
+  readonly names: ReadonlyMap<string, string>
+  readonly keepsNames: boolean
+  readonly keepsLabels: boolean
+}
+
+function chooseRunNames(diagram: SpaceTimeCase): RunNaming {
+  const { events, messages } = getEventGraph(diagram)
+  const keepsNames = events.every(({ name }) => RUN_NAME.test(name))
+  const names = new Map(events.map(({ name }, i) => [name, keepsNames ? name : `e${i + 1}`]))
+
+  // A process tells its messages apart by name.
+  const distinctLabels = new Set(messages.map(({ label, receive }) => `${label} ${receive?.process}`))
+  const keepsLabels =
+    distinctLabels.size === messages.length && messages.every(({ label = '' }) => RUN_NAME.test(label))
+  return { names, keepsNames, keepsLabels }
+}
+
+function describeRenaming(diagram: SpaceTimeCase, { keepsNames, keepsLabels }: RunNaming): string[] {
+  const hasLabels = getEventGraph(diagram).messages.some(({ label }) => label)
+  const sentences: string[] = []
+  if (!keepsNames) sentences.push('The run numbers the events e1, e2, …, process by process.')
+  if (hasLabels && !keepsLabels) sentences.push('The run numbers the messages instead of using their labels.')
+  return sentences
+}
+
+/** Lists each process's events and then the messages, as in `a * b; c; a>c:m`. A star is a checkpoint. */
+function formatDiagramKnob(diagram: SpaceTimeCase, { names, keepsLabels }: RunNaming): string {
+  const lanes = diagram.processes.map(({ events, checkpoints }) => {
+    const checkpointAfter = (count: number) => (checkpoints.includes(count) ? ['*'] : [])
+    const items = events.flatMap(({ name }, i) => [names.get(name), ...checkpointAfter(i + 1)])
+    return [...checkpointAfter(0), ...items].join(' ')
+  })
+
+  const arrows = getEventGraph(diagram).messages.map(({ send, receive, label }) => {
+    const arrow = `${names.get(send.name)}>${names.get(receive?.name ?? '')}`
+    return keepsLabels ? `${arrow}:${label}` : arrow
+  })
+  return [...lanes, arrows.join(' ')].join('; ')
+}
+
+/** Returns the number of events in the longest causal chain. */
+function measureLongestChain(diagram: SpaceTimeCase): number {
+  const depths = new Map<DiagramEvent | undefined, number>()
+  for (const event of getEventGraph(diagram).causalOrder)
+    depths.set(event, 1 + Math.max(depths.get(event.previous) ?? 0, depths.get(event.incoming?.send) ?? 0))
+  return Math.max(0, ...depths.values())
+}
+
+/** Returns the frontier of the first cut. The stage cannot start with a cut that leaves out all events of a process. */
+function findStageCut(diagram: SpaceTimeCase) {
+  const [cut] = diagram.cuts
+  if (!cut) return undefined
+
+  const { rows } = getEventGraph(diagram)
+  const counts = countCutEventsPerProcess(diagram, cut)
+  const reachesEveryProcess = counts.every((count, process) => count > 0 || rows[process]?.length === 0)
+  return reachesEveryProcess ? getCutFrontier(diagram.processes, counts) : undefined
 }
 
 export function toSpaceTimeScenario(
