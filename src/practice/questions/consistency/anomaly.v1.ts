@@ -2,20 +2,12 @@ import { joinWithAnd } from '#lib/format-text.ts'
 import { drawScheduleColumns, layOutTxnSchedule } from '#practice/cases/schedule/draw.ts'
 import { formatTxnName, serializeTxnSchedule, type TxnScheduleOperation } from '#practice/cases/schedule/notation.ts'
 import { getOperationTimeMs, toIsolationScenario } from '#practice/cases/schedule/scenario.ts'
-import { formatTxnOrder } from '#practice/cases/schedule/descriptions.ts'
-import {
-  findReadsFrom,
-  findScheduleConflicts,
-  getCommitOrAbortByTxn,
-  sortTxnsTopologically,
-  toTxnScheduleSteps,
-  withoutAbortedTxns,
-  type TxnScheduleStep,
-} from '#practice/cases/schedule/conflicts.ts'
+import { findReadsFrom, toTxnScheduleSteps, type TxnScheduleStep } from '#practice/cases/schedule/conflicts.ts'
 import { getListAnswer, getSingleValueAnswer, isSameAnswer, toggleAnswerOption } from '../answers.ts'
 import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { createOptionField, scoreVerdict } from '../marking-scheme.ts'
 import type { AnswerField, QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
+import { findPairAnomaly, type AnomalyId, type Finding } from './pair-anomaly.ts'
 
 /**
  * Two transactions on x and y. At exam size, one of them also reads z, which a third one writes. Every read and
@@ -26,27 +18,13 @@ interface AnomalyQuestion {
   readonly operations: readonly TxnScheduleOperation[]
 }
 
-const ANOMALY_LABELS = {
+const ANOMALY_LABELS: Record<AnomalyId, string> = {
   'dirty-read': 'Dirty read',
   'non-repeatable-read': 'Non-repeatable read',
   'read-skew': 'Read skew',
   'lost-update': 'Lost update',
   'write-skew': 'Write skew',
   none: 'No anomaly',
-}
-
-type AnomalyId = keyof typeof ANOMALY_LABELS
-
-interface Finding {
-  readonly anomaly: AnomalyId
-  readonly reads: readonly TxnScheduleStep[]
-  /** Another right choice of reads. */
-  readonly otherReads?: readonly TxnScheduleStep[]
-  /** Without an anomaly, the equivalent serial order of the committed transactions. */
-  readonly serialOrder?: readonly number[]
-  /** The step after which the finding is visible. */
-  readonly last: TxnScheduleStep
-  readonly reason: string
 }
 
 /** The finding for the items that one field of the answer asks about. */
@@ -102,74 +80,6 @@ function generateSchedule(random: SequentialRng, trap: string, size: QuestionSiz
     return { action, txn, item, value: String((initial[item] ?? 0) + writer), line }
   })
   return { initial, operations }
-}
-
-const toName = ({ txn }: TxnScheduleStep) => formatTxnName(txn)
-const toFact = (step: TxnScheduleStep) => `${step.item} = ${step.value} (step ${step.position})`
-
-/** Takes the steps of two transactions. Returns `undefined` unless they have exactly one finding, with one clear choice of reads. */
-function findPairAnomaly(steps: readonly TxnScheduleStep[]): Finding | undefined {
-  const ends = getCommitOrAbortByTxn(steps)
-  const conflicts = findScheduleConflicts(steps)
-  const isUncommitted = (write: TxnScheduleStep, at: TxnScheduleStep) => at.time < (ends.get(write.txn)?.time ?? 0)
-  const overwrites = conflicts.filter(({ first, second }) => first.action === 'w' && second.action === 'w')
-  // A database would make the second writer wait.
-  if (overwrites.some(({ first, second }) => isUncommitted(first, second))) return undefined
-  const seen = findReadsFrom(steps).flatMap(({ read, write }) => (write ? [{ read, write }] : []))
-  const missed = conflicts.flatMap(({ first: read, second: write }) => (read.action === 'r' ? [{ read, write }] : []))
-  const [fresh] = seen
-  const [old, otherOld] = missed
-  const abort = steps.find(({ action }) => action === 'a')
-
-  if (fresh && seen.some(({ read, write }) => isUncommitted(write, read))) {
-    const { read, write } = fresh
-    if (!abort || abort.txn !== write.txn || seen.length > 1) return undefined
-    if (steps.some((step) => step !== read && step.action === 'r' && step.txn === read.txn && step.item === read.item))
-      return undefined
-    const reason = `${toName(read)} reads ${toFact(read)}, which ${toName(write)} has written but not committed. ${toName(write)} then aborts, so ${toName(read)} has used a value that was never committed.`
-    return { anomaly: 'dirty-read', reads: [read], last: abort, reason }
-  }
-  const { order, cycle } = sortTxnsTopologically(
-    [...ends.keys()].toSorted((a, b) => a - b),
-    findScheduleConflicts(withoutAbortedTxns(steps)),
-  )
-  const last = steps.at(-1)
-  if (!old || !last) return undefined
-  const before = `${toName(old.read)} reads ${toFact(old.read)}`
-  if (cycle.length === 0) {
-    const continues = steps.some(({ txn, item, time }) => txn === old.read.txn && item !== '' && time > old.write.time)
-    if (!continues || (abort && abort.txn !== old.write.txn)) return undefined
-    const reason = abort
-      ? `${toName(abort)} aborts, but ${toName(old.read)} reads none of its writes. The result is the same as if ${toName(abort)} had never run.`
-      : `${before} before ${toName(old.write)} overwrites it, but the serial order ${formatTxnOrder(order)} gives the same reads and the same final values.`
-    return { anomaly: 'none', reads: [], serialOrder: order.filter((txn) => txn !== abort?.txn), last, reason }
-  }
-  if (fresh) {
-    if (seen.length > 1 || otherOld || overwrites.length > 0 || old.read.txn !== fresh.read.txn) return undefined
-    const reader = toName(old.read)
-    const writer = toName(old.write)
-    const reads = [old.read, fresh.read]
-    if (old.read.item === fresh.read.item) {
-      const reason = `${before}. ${writer} changes ${old.read.item} and commits. Then ${reader} reads the same item again and gets ${toFact(fresh.read)}.`
-      return { anomaly: 'non-repeatable-read', reads, last: fresh.read, reason }
-    }
-    const reason = `${before} from before ${writer}’s writes, and ${toFact(fresh.read)} from after them. These two values never belonged to the same committed state.`
-    return { anomaly: 'read-skew', reads, last: fresh.read, reason }
-  }
-  const [lost] = overwrites
-  if (lost) {
-    const { first, second } = lost
-    const read = missed.find(({ write }) => write === first)?.read
-    if (!read || overwrites.length > 1 || missed.some(({ write }) => write.item !== first.item)) return undefined
-    const reason = `${toName(read)} reads ${toFact(read)}. ${toName(first)} writes ${toFact(first)} and commits. ${toName(second)} has not seen that write and replaces it with ${toFact(second)}.`
-    const both = otherOld && { otherReads: [old.read, otherOld.read] }
-    return { anomaly: 'lost-update', reads: [read], ...both, last: second, reason }
-  }
-  if (!otherOld || missed.length > 2) return undefined
-  // In write skew, each write can depend on the read that misses the other write.
-  if (old.read.time > otherOld.write.time || otherOld.read.time > old.write.time) return undefined
-  const reason = `${before} and misses ${toName(old.write)}’s write of ${old.read.item}. ${toName(otherOld.read)} reads ${toFact(otherOld.read)} and misses ${toName(otherOld.write)}’s write of ${otherOld.read.item}. They write different items and both commit, but in a serial order one would see the other’s write.`
-  return { anomaly: 'write-skew', reads: [old.read, otherOld.read], last, reason }
 }
 
 /** The writer of z has just one conflict, so it is on no cycle, and z can be judged apart from x and y. */

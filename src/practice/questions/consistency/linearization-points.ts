@@ -116,45 +116,72 @@ function drawValueStrip(history: HistoryCase, layout: HistoryLayout, points: rea
   return [...segments, title]
 }
 
-export function drawLinearizationPoints(
-  history: HistoryCase,
-  answer: QuestionAnswer,
-  { layout: figureLayout, isChecked }: { layout: FigureLayoutMode; isChecked: boolean },
-): Figure {
-  const layout = layOutHistory(history, figureLayout)
-  const solution = isChecked ? solveHistory(history) : undefined
-  const validOrder = solution?.fields.linearizations?.list[0]
-  const showsOwn = isChecked ? getSingleValueAnswer(answer, 'verdict') === 'yes' : figureLayout !== 'print'
-  const own = showsOwn ? getAnsweredPoints(history, answer) : undefined
-  const points = own ?? (validOrder && assignLinearizationPoints(history, validOrder))
-  const order = points ? sortByPoints(history, points) : []
-  const wrong = isChecked && own ? findMisorderedOps(history, order, true).map(({ index }) => index) : []
-  const isWrong = (index: number) => (own ? wrong : (solution?.evidence.culprits ?? [])).includes(index)
+interface DrawOptions {
+  readonly layout: FigureLayoutMode
+  readonly isChecked: boolean
+}
+
+interface ShownPoints {
+  readonly points: readonly number[] | undefined
+  /** The indexes of the operations that are marked as wrong. */
+  readonly wrong: readonly number[]
+  /** A valid order, if the student's is wrong. */
+  readonly correction?: readonly string[] | undefined
+  readonly getTone?: (index: number) => 'right' | 'wrong' | undefined
+}
+
+export function drawLinearizationPoints(history: HistoryCase, answer: QuestionAnswer, options: DrawOptions): Figure {
+  const layout = layOutHistory(history, options.layout)
+  const shown = choosePoints(history, answer, options)
+  const { points, wrong, correction } = shown
+  const operations = drawHistoryOperations(history, layout, (index) => (wrong.includes(index) ? 'wrong' : undefined))
 
   const stripAcross = (layout.isVertical ? layout.width : layout.height) + STRIP_PT / 2 + 2
-  const placed = layout.bars.flatMap((bar, i) => (points ? [{ bar, time: points[i] ?? 0 }] : []))
+  const stripEnd = stripAcross + STRIP_PT / 2 + 2
+  const width = layout.isVertical ? stripEnd : layout.width
+  const height = layout.isVertical ? layout.height : stripEnd
+  if (!points) {
+    const shapes = [...drawTimeGrid(layout), ...operations]
+    return { width, height: options.layout === 'print' ? layout.height : height, shapes }
+  }
+
+  const order = sortByPoints(history, points)
+  const placed = layout.bars.map((bar, i) => ({ bar, time: points[i] ?? 0, rank: order.indexOf(bar.name.text) + 1 }))
   const guides = placed.flatMap(({ bar, time }) =>
     drawHistoryGridLine(layout, layout.toAlong(time), bar.across, stripAcross - STRIP_PT / 2),
   )
-  const ranks = placed.flatMap(({ bar, time }, i) => {
-    const rank = order.indexOf(bar.name.text) + 1
-    const tone = isChecked ? (isWrong(i) ? 'wrong' : wrong.length === 0 ? 'right' : undefined) : undefined
+  const badges = placed.flatMap(({ bar, time, rank }, i) => {
+    const badge = drawOrderNumberBadge(layout, layout.toAlong(time), bar.across, rank, shown.getTone?.(i))
+    if (options.isChecked) return badge
+
     const label = `Linearization point of ${bar.name.text}, ${bar.call.text}: time ${time}, number ${rank} in the order`
-    return [
-      ...drawOrderNumberBadge(layout, layout.toAlong(time), bar.across, rank, tone),
-      ...(isChecked ? [] : [toHistoryClickTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]),
-    ]
+    return [...badge, toHistoryClickTarget(layout, bar, { id: bar.name.text, label, isDraggable: true })]
   })
-  const height = layout.isVertical ? layout.height : stripAcross + STRIP_PT / 2 + 2
-  const figure = {
-    width: layout.isVertical ? stripAcross + STRIP_PT / 2 + 2 : layout.width,
-    height: figureLayout === 'print' && !points ? layout.height : height,
-    shapes: [
-      ...(points ? guides : drawTimeGrid(layout)),
-      ...drawHistoryOperations(history, layout, (index) => (isWrong(index) ? 'wrong' : undefined)),
-      ...(points ? drawValueStrip(history, layout, points, stripAcross) : []),
-      ...ranks,
-    ],
+
+  const strip = drawValueStrip(history, layout, points, stripAcross)
+  const figure = { width, height, shapes: [...guides, ...operations, ...strip, ...badges] }
+  return correction ? addOrderCaption(figure, correction) : figure
+}
+
+/** Shows the student's points. A checked answer without points gets those of the solution, or else its culprits. */
+function choosePoints(history: HistoryCase, answer: QuestionAnswer, { layout, isChecked }: DrawOptions): ShownPoints {
+  if (!isChecked) return { points: layout === 'print' ? undefined : getAnsweredPoints(history, answer), wrong: [] }
+
+  const { fields, evidence } = solveHistory(history)
+  const validOrder = fields.linearizations?.list[0]
+  const own = getSingleValueAnswer(answer, 'verdict') === 'yes' ? getAnsweredPoints(history, answer) : undefined
+  if (!own) {
+    const points = validOrder && assignLinearizationPoints(history, validOrder)
+    return { points, wrong: evidence.culprits ?? [], getTone: () => 'right' }
   }
-  return validOrder && wrong.length > 0 ? addOrderCaption(figure, validOrder) : figure
+
+  const wrong = findMisorderedOps(history, sortByPoints(history, own), true).map(({ index }) => index)
+  if (wrong.length === 0) return { points: own, wrong, getTone: () => 'right' }
+
+  return {
+    points: own,
+    wrong,
+    correction: validOrder,
+    getTone: (index) => (wrong.includes(index) ? 'wrong' : undefined),
+  }
 }
