@@ -16,7 +16,8 @@ export function listChanges(before: NodeState, after: NodeState): readonly strin
 
 /** Returns the names of the fields that a step has changed, in the order of `listChanges`. */
 export function listChangedFields(before: NodeState, after: NodeState): readonly string[] {
-  const [old, current] = [getFields(before), getFields(after)]
+  const old = getFields(before)
+  const current = getFields(after)
   const names = new Set([...current.keys(), ...old.keys()])
   return [...names].filter((name) => !isSame(old.get(name), current.get(name)))
 }

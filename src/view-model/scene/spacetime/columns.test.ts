@@ -45,10 +45,10 @@ test('under manual delivery, a timeout and the next arrival at its node have the
 })
 
 test('a partition starts to the right of an earlier crash in its column', async () => {
-  const script = [
+  const script: Scenario['script'] = [
     { atMs: 48, do: 'crash', node: 'n1' },
     { atMs: 53, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
-  ] as const
+  ]
   const { columns } = buildTestDiagram(await simulate('paxos', { script }))
   const coords = {
     columns,
