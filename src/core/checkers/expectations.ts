@@ -70,35 +70,36 @@ function checkMany(expectation: ScenarioExpectation, results: readonly RunVerdic
     return { expectation, met: false, isUndecided: true, why: `${name}: undecided. ${lacking.why}` }
 
   const fraction = checked.filter(({ met }) => met).length / results.length
-  const share = {
+  const shareResult = {
     expectation,
     met: isWithin(fraction, minFraction, maxFraction),
     why: `as expected in ${percent(fraction)} of ${countWithNoun(results.length, 'run')}`,
   }
-  if (mean && !('check' in expectation)) return checkMean(name, mean, results, share)
+  if (mean && !('check' in expectation)) return checkMean(name, mean, results, shareResult)
 
-  const exception = share.met ? undefined : checked.find(({ met }) => !met)
+  const exception = shareResult.met ? undefined : checked.find(({ met }) => !met)
   const example = exception ? `; for example, ${exception.why}` : ''
   const required = `required: ${percent(minFraction)} to ${percent(maxFraction)}`
-  return { ...share, why: `${name}: ${share.why}, ${required}${example}` }
+  return { ...shareResult, why: `${name}: ${shareResult.why}, ${required}${example}` }
 }
 
 const findVerdictWithoutData = (id: string, results: readonly RunVerdictsAndMetrics[]): Verdict | undefined =>
   results.flatMap(({ verdicts }) => verdicts).find(({ check, lacksData }) => lacksData && check === id)
 
-/** Checks a metric's mean. The metric must also have a value in every run, and be as expected in the `share` of runs. */
+/** Checks a metric's mean. The metric must also have a value in every run, and be as expected in enough of the runs. */
 function checkMean(
   metric: string,
   [min, max]: readonly [number, number],
   results: readonly RunVerdictsAndMetrics[],
-  share: ExpectationResult,
+  shareResult: ExpectationResult,
 ): ExpectationResult {
   const values = results.map(({ measures }) => measures[metric]).filter((value) => typeof value === 'number')
   const average = sum(values) / values.length
   const why = `${metric}: expected mean: ${rangeText(min, max)}; actual: ${average}`
 
-  if (values.length < results.length || !share.met) return { ...share, met: false, why: `${why}; ${share.why}` }
-  return { ...share, met: isWithin(average, min, max), why }
+  if (values.length < results.length || !shareResult.met)
+    return { ...shareResult, met: false, why: `${why}; ${shareResult.why}` }
+  return { ...shareResult, met: isWithin(average, min, max), why }
 }
 
 const isWithin = (value: number, min = -Infinity, max = Infinity): boolean => value >= min && value <= max

@@ -66,7 +66,7 @@ export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<Histor
     const mayBeInitial = initial === 'any' || toComparablePrimitive(initial.value) === value
     if (candidates.length === 0 && !mayBeInitial) return
 
-    const evidence = findNewerVersions(candidates, session)
+    const evidence = findStaleReadEvidence(candidates, session)
     if (evidence) {
       missed.set(call, evidence)
       return
@@ -98,7 +98,7 @@ export function findSessionStaleReads(object: PerKeyHistory): ReadonlyMap<Histor
  * Returns the session's calls that had a newer version than all the `candidates` that a read may have returned. A
  * candidate is undefined if its write has not started yet.
  */
-function findNewerVersions(
+function findStaleReadEvidence(
   candidates: readonly (Version | undefined)[],
   { lastWrite, seen }: Session,
 ): StaleReadEvidence | undefined {

@@ -152,6 +152,7 @@ function FooterAction({ offLines, openLine }: FooterActionProps) {
   const slug = player.run().plan.scenario.sandbox
   const hasRuleOff = offLines.length > 0
 
+  // The keys keep the focus from passing from one button to the other.
   if (hasRuleOff || !slug) {
     const openRule = offLines.find((line) => line === openLine)?.rule
     return (

@@ -144,8 +144,15 @@ function deriveOverwrites(graph: ConstraintGraph, operations: readonly Operation
       .map((other): Rival => ({ reader, source, other })),
   )
 
-  const applyToAll = (rule: typeof putAfterReader) => rivals.map((rival) => rule(graph, rival)).includes(true)
-  while (applyToAll(putAfterReader) || applyToAll(putBeforeSource)) continue
+  /** Applies a rule to every rival, and returns true if that has added an edge. */
+  function applyToAll(rule: typeof putAfterReader): boolean {
+    let hasAdded = false
+    for (const rival of rivals) if (rule(graph, rival)) hasAdded = true
+    return hasAdded
+  }
+
+  let hasChanged = true
+  while (hasChanged) hasChanged = applyToAll(putAfterReader) || applyToAll(putBeforeSource)
 }
 
 /** A reading, and another write of its key. */

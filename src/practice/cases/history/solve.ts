@@ -328,6 +328,7 @@ export function solveHistory(history: HistoryCase): HistorySolution {
       pramViews: views?.pramViews,
       causalViews: views?.causalViews,
     },
+    // A search that has given up returns null. One that does not apply is undefined.
     hasGivenUp: [orders, timed?.orders, views?.causal].includes(null) || culprits?.isComplete === false,
   }
 }

@@ -75,9 +75,12 @@ function useTimelineLayout(isComparing: boolean) {
   const isTimelineOpen = useUiStore((ui) => ui.isTimelineOpen)
 
   if (view === 'lanes') return { view, isWide, hasLanes: isTimelineOpen && (isWide || !isComparing) }
+
   // Narrow screens show every view but the lanes over the stage.
-  if (isWide && !isExpanded) return { view, isWide, hasLanes: false, inlineView: view }
-  // A fault tool needs the graph.
+  const isInline = isWide && !isExpanded
+  if (isInline) return { view, isWide, hasLanes: false, inlineView: view }
+
+  // An expanded view leaves the bar to the lanes, and gives way to a fault tool, which needs the graph.
   return { view, isWide, hasLanes: isWide, expandedView: hasTool ? undefined : view }
 }
 

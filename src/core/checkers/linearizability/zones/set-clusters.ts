@@ -103,16 +103,13 @@ function findLevels(
   return { byRead, byElement, highest: level }
 }
 
+type SetAssignment = Required<Pick<ClusterAssignment, 'ends' | 'clusters' | 'ranks' | 'isRedundant'>>
+
 /** Ranks each add before the first reads that contain its element. Omits the pending adds that no read needs. */
 function assignAdds(
   adds: ReadonlyMap<number, readonly number[]>,
   { byElement, highest }: Levels,
-  {
-    ends,
-    clusters,
-    ranks,
-    isRedundant,
-  }: Required<Pick<ClusterAssignment, 'ends' | 'clusters' | 'ranks' | 'isRedundant'>>,
+  { ends, clusters, ranks, isRedundant }: SetAssignment,
 ): void {
   for (const [id, duplicates] of adds) {
     const level = byElement.get(id)

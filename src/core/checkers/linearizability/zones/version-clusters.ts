@@ -55,7 +55,8 @@ export function buildVersionClusters(
     isOrdered: new Uint8Array(versions.writer.length),
   }
 
-  const conflict = findLongestReads(grouping) ?? assignObservedUpdates(grouping) ?? assignOtherCalls(grouping)
+  // Each step builds on the previous one, and returns a conflict if it finds one.
+  const conflict = recordLongestReads(grouping) ?? assignObservedUpdates(grouping) ?? assignOtherCalls(grouping)
   if (conflict) return toNonLinearizableCalls(conflict, grouping)
 
   const { starts, ends, clusters, ranks } = grouping
@@ -72,7 +73,7 @@ export function buildVersionClusters(
   }
 }
 
-function findLongestReads({
+function recordLongestReads({
   calls,
   ends,
   versions,
