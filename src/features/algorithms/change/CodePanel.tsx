@@ -92,17 +92,17 @@ function Editor({ code }: { code: Code }) {
   const checkError = useCheckError()
   const problem = isDraft ? applyProblem : runProblem
 
-  const apply = async () => {
-    if (!isDraft) return
+  const apply = async (typed: string) => {
+    if (typed === running) return
     try {
-      await applyCode(workspace, text)
-      moveDraft(id, getCodeId(workspace.player.run().plan.scenario), text)
+      await applyCode(workspace, typed)
+      moveDraft(id, getCodeId(workspace.player.run().plan.scenario), typed)
     } catch (error) {
       if (isAbortError(error)) return
-      useRejectedCode.setState({ text, problem: toCodeProblem(error, workspace.player.run().plan) })
+      useRejectedCode.setState({ text: typed, problem: toCodeProblem(error, workspace.player.run().plan) })
     }
   }
-  const { host, editor } = useCodeMirror({ opened, original, problem, onChange, onApply: () => void apply() })
+  const { host, editor } = useCodeMirror({ opened, original, problem, onChange, onApply: (typed) => void apply(typed) })
 
   return (
     <>
@@ -120,7 +120,7 @@ function Editor({ code }: { code: Code }) {
         <Button onClick={() => editor.current?.run(openSearchPanel)}>Find</Button>
         {isDraft && <Button onClick={() => editor.current?.replace(running)}>Discard edits</Button>}
         {!isDraft && original === undefined && <Button onClick={() => openExplore()}>Explore</Button>}
-        <Button variant="filled" className="ms-auto" disabled={!isDraft} onClick={() => void apply()}>
+        <Button variant="filled" className="ms-auto" disabled={!isDraft} onClick={() => void apply(text)}>
           Apply and run
         </Button>
       </div>
@@ -134,7 +134,8 @@ interface CodeMirrorOptions {
   readonly original: string | undefined
   readonly problem: CodeProblem | undefined
   readonly onChange: (text: string) => void
-  readonly onApply: () => void
+  /** Gets the editor's text, which React may not have rendered yet. */
+  readonly onApply: (text: string) => void
 }
 
 function useCodeMirror(options: CodeMirrorOptions) {
@@ -142,8 +143,8 @@ function useCodeMirror(options: CodeMirrorOptions) {
   const editor = useRef<CodeEditorHandle>(undefined)
   const { opened, original } = options
   const onChange = useStableCallback(options.onChange)
-  const onApply = useStableCallback(() => {
-    options.onApply()
+  const onApply = useStableCallback(({ state }: EditorView) => {
+    options.onApply(state.doc.toString())
     return true
   })
 
