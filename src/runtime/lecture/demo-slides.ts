@@ -17,87 +17,53 @@ export interface ResultTimes {
 
 type Stops = readonly LocatedPausePoint[]
 
-/** A demo, and the stretch of it that one part of a lecture shows. */
-interface DemoPart {
-  readonly run: Run
-  readonly results: readonly ResultTimes[]
-  /** All stops of the run. The part ends before the one at `endIndex`. */
-  readonly stops: Stops
-  readonly endIndex: number
-  readonly isInPart: (at: Micros) => boolean
-  readonly lastActionAt: Micros
-  /** The last time that the part can show. A sandbox has no end, so it closes when its last action has taken effect. */
-  readonly closesAt: Micros
-}
-
 /** Adds a slide for each result, and moves the answer to each of the user's questions behind the next fault's results. */
 export function addDemoSlides(
   slides: readonly Slide[],
   run: Run,
   results: readonly ResultTimes[],
-  lecturePart: LecturePart,
+  { from = 1, to = Infinity }: LecturePart,
 ): readonly Slide[] {
-  const part = locatePart(lecturePart, run, results)
-  const times = findResultTimes(part)
-
-  const moved = slides.map((slide) => moveAnswer(slide, part))
-  const reveals = moved.filter((slide) => slide.kind === 'reveal')
-  const others = moved.filter((slide) => slide.kind !== 'reveal')
-
-  // An answer follows a slide that shows the same moment without it.
-  const { stops } = part
-  for (const { at } of reveals) times.add(at)
-  for (const { moment } of stops) times.delete(moment.at)
-
-  const added = [...times].map((at): Slide => ({ kind: 'result', at, isFixed: false }))
-  return [...others, ...added, ...reveals].toSorted((a, b) => getSlideTime(a, stops) - getSlideTime(b, stops))
-}
-
-function locatePart({ from = 1, to = Infinity }: LecturePart, run: Run, results: readonly ResultTimes[]): DemoPart {
   const { plan, timeline } = run
   const stops = getReachedPausePoints(timeline)
   const startsAt = from === 1 ? 0 : (stops[from - 1]?.moment.at ?? 0)
   const endsAt = stops[to]?.moment.at ?? (isEndlessRun(plan) ? timeline.limitAt : plan.endsAt)
   const isInPart = (at: Micros) => at > startsAt && at < endsAt
 
-  const lastActionAt = Math.max(msToMicros(plan.script.at(-1)?.atMs ?? 0), stops.at(-1)?.moment.at ?? 0)
-  const closesAt = isEndlessRun(plan) ? Math.min(findQuietTime(run, lastActionAt), endsAt - 1) : endsAt - 1
-  return { run, results, stops, endIndex: to, isInPart, lastActionAt, closesAt }
-}
-
-function findResultTimes({ run, results, stops, endIndex, isInPart, lastActionAt, closesAt }: DemoPart): Set<Micros> {
   const times = new Set(results.flatMap((result) => placeResults(result, stops)).filter(isInPart))
-
   // A fault without a result gets a slide at its last moment, unless the next one follows at once.
   for (const { times: own, since, until } of results) {
-    const isLasting = until - since > getQuietPeriodUs(run.plan)
+    const isLasting = until - since > getQuietPeriodUs(plan)
     if (own.length === 0 && isLasting && isInPart(until)) times.add(until - 1)
   }
 
-  const endsSandbox = isEndlessRun(run.plan) && !stops[endIndex]
-  if (endsSandbox && Math.max(...times) <= lastActionAt) times.add(closesAt)
-  return times
-}
+  const lastActionAt = Math.max(msToMicros(plan.script.at(-1)?.atMs ?? 0), stops.at(-1)?.moment.at ?? 0)
+  const closesAt = Math.min(isEndlessRun(plan) ? findQuietTime(run, lastActionAt) : Infinity, endsAt - 1)
+  // A sandbox has no end, so it closes when its last action has taken effect.
+  if (isEndlessRun(plan) && !stops[to] && Math.max(...times) <= lastActionAt) times.add(closesAt)
 
-/** Turns the answer to one of the user's questions into a later slide. Leaves any other slide as it is. */
-function moveAnswer(slide: Slide, part: DemoPart): Slide {
-  if (slide.kind !== 'answer' || slide.isFixed) return slide
+  const findRevealTime = (askedAt: Micros): Micros => {
+    const result = results.find((candidate) => candidate.times.some((at) => at >= askedAt))
+    const resultAt = result && placeResults(result, stops).findLast(isInPart)
+    const caption = stops.slice(0, to).find(({ stop, moment }) => stop.ask === undefined && moment.at > askedAt)
+    return resultAt ?? caption?.moment.at ?? Math.max(closesAt, askedAt)
+  }
 
-  const question = part.stops[slide.stopIndex]
-  if (!question || !isDemoQuestion(part.run.plan, question.stop)) return slide
+  const moved = slides.map((slide): Slide => {
+    if (slide.kind !== 'answer' || slide.isFixed) return slide
+    const question = stops[slide.stopIndex]
+    if (!question || !isDemoQuestion(plan, question.stop)) return slide
+    return { kind: 'reveal', at: findRevealTime(question.moment.at), questionIndex: slide.stopIndex, isFixed: false }
+  })
 
-  const at = findRevealTime(question.moment.at, part)
-  return { kind: 'reveal', at, questionIndex: slide.stopIndex, isFixed: false }
-}
+  // An answer follows a slide that shows the same moment without it.
+  const reveals = moved.filter((slide) => slide.kind === 'reveal')
+  for (const { at } of reveals) times.add(at)
+  for (const { moment } of stops) times.delete(moment.at)
 
-/** An answer waits for the next results, or else for the next caption, or else for the end of the part. */
-function findRevealTime(askedAt: Micros, { results, stops, endIndex, isInPart, closesAt }: DemoPart): Micros {
-  const result = results.find(({ times }) => times.some((at) => at >= askedAt))
-  const resultAt = result && placeResults(result, stops).findLast(isInPart)
-  if (resultAt !== undefined) return resultAt
-
-  const caption = stops.slice(0, endIndex).find(({ stop, moment }) => stop.ask === undefined && moment.at > askedAt)
-  return caption ? caption.moment.at : Math.max(closesAt, askedAt)
+  const added = [...times].map((at): Slide => ({ kind: 'result', at, isFixed: false }))
+  const others = moved.filter(({ kind }) => kind !== 'reveal')
+  return [...others, ...added, ...reveals].toSorted((a, b) => getSlideTime(a, stops) - getSlideTime(b, stops))
 }
 
 /** Returns the times of the results' slides. A result waits for a question that it could answer, and follows a stop. */

@@ -165,48 +165,28 @@ function recheckNilReads(history: OperationHistory): LinearizabilityVerdict | un
 /** Rechecks a violation that may be due to a guessed model or initial value, or a timeout logged as a failure. */
 function reviewViolation(history: OperationHistory, result: LazyViolation, options: Options): LinearizabilityVerdict {
   const { isInitialAssumed = false, isModelAssumed = false } = options
-  const asOtherModel = isModelAssumed ? recheckGuessedModel(history, result, options) : undefined
-  if (asOtherModel) return asOtherModel
-
+  // A queue need not be FIFO: Knossos has a model for each kind.
+  if (isModelAssumed && history.model === 'fifo-queue') {
+    const unordered = checkObjects({ ...history, model: 'unordered-queue' }, options)
+    if (!unordered.holds) return unordered
+    const why = `${result.describe()} The history is linearizable if the queue does not have to be FIFO.`
+    return { holds: null, why, holdsAs: 'unordered-queue' }
+  }
+  // A file need not say whether an element that is added twice is kept twice.
+  if (isModelAssumed && history.model === 'set' && hasRepeatedAdd(history.calls)) {
+    const why = `${result.describe()} The history is linearizable if the object is a multiset, which keeps every copy.`
+    if (checkObjects({ ...history, model: 'multiset' }, options).holds) return { holds: null, why, holdsAs: 'multiset' }
+  }
   const blame = lazy(() => explainByMisrecordedFailure(history, result))
   const refuted = { ...result, describe: () => blame() ?? result.describe() }
   const reviewed = isInitialAssumed ? recheckGuessedInitialValue(history, refuted) : refuted
   if (reviewed.holds !== false) return blame() ? { ...reviewed, why: `${blame()} ${reviewed.why}` } : reviewed
-
-  return isModelAssumed ? withEventualModelNote(reviewed, history) : reviewed
-}
-
-/** Checks the history as a similar data type that the file could also mean. Undefined if `result` stands. */
-function recheckGuessedModel(
-  history: OperationHistory,
-  result: LazyViolation,
-  options: Options,
-): LinearizabilityVerdict | undefined {
-  // A queue need not be FIFO: Knossos has a model for each kind.
-  if (history.model === 'fifo-queue') {
-    const unordered = checkObjects({ ...history, model: 'unordered-queue' }, options)
-    if (!unordered.holds) return unordered
-
-    const why = `${result.describe()} The history is linearizable if the queue does not have to be FIFO.`
-    return { holds: null, why, holdsAs: 'unordered-queue' }
+  const model = isModelAssumed ? eventualModels[history.model] : undefined
+  if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return reviewed
+  return {
+    ...appendToViolationMessage(reviewed, `The history is valid under Maelstrom’s weaker rule for ${model}.`),
+    holdsAs: model,
   }
-
-  // A file need not say whether an element that is added twice is kept twice.
-  if (history.model === 'set' && hasRepeatedAdd(history.calls)) {
-    const why = `${result.describe()} The history is linearizable if the object is a multiset, which keeps every copy.`
-    if (checkObjects({ ...history, model: 'multiset' }, options).holds) return { holds: null, why, holdsAs: 'multiset' }
-  }
-
-  return undefined
-}
-
-/** Adds a note if the history is valid as the eventually consistent workload that has the same operations. */
-function withEventualModelNote(violation: LazyViolation, history: OperationHistory): LinearizabilityVerdict {
-  const model = eventualModels[history.model]
-  if (!model || !checkMaelstromWorkload({ ...history, model })?.holds) return violation
-
-  const note = `The history is valid under Maelstrom’s weaker rule for ${model}.`
-  return { ...appendToViolationMessage(violation, note), holdsAs: model }
 }
 
 /** Maps a data type to the eventually consistent Maelstrom workload that has the same operations. */
