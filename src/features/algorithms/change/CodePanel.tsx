@@ -62,8 +62,8 @@ export function CodePanel() {
 
 /** Returns the editor's text, and the text that it was opened with. Other code reopens it only if the text differs. */
 function useEditorText(code: Code) {
-  const draft = getDraftItem(code.id)
-  const read = () => draft.read() ?? code.running
+  const player = usePlayer()
+  const read = () => getDraftItem(code.id).read() ?? code.running
   const [text, setText] = useState(read)
   const [opened, setOpened] = useState({ text })
 
@@ -76,7 +76,9 @@ function useEditorText(code: Code) {
 
   const onChange = (typed: string) => {
     setText(typed)
-    draft.write(typed === code.running ? undefined : typed)
+    // Just after Apply, the run already has the new code, which the editor is still loading.
+    const id = getCodeId(player.run().plan.scenario)
+    getDraftItem(id).write(id === code.id && typed === code.running ? undefined : typed)
   }
   return { text, opened, onChange }
 }

@@ -3,6 +3,7 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { joinWithAnd, plural } from '#lib/format-text.ts'
+import { UNBOUNDED_TIMEOUTS } from '#runtime/explore/report/assumptions.ts'
 import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
 import { describeLinks } from '#runtime/explore/cases/user-case.ts'
 import { countServers } from '#runtime/tasks/steps.ts'
@@ -45,13 +46,18 @@ function useDifferences(plan: RunPlan) {
   })
 }
 
+/** A search that stopped early may not have read a clock yet. The search for outcomes has, but it checks no liveness. */
+function chooseConditions({ counterexample, conditions }: GuaranteeReport, ofOutcomes: readonly string[] | undefined) {
+  if (!counterexample || !ofOutcomes) return conditions
+  return conditions.includes(UNBOUNDED_TIMEOUTS) ? [...ofOutcomes, UNBOUNDED_TIMEOUTS] : ofOutcomes
+}
+
 /** Says what the search has kept, changed or left out. */
 export function Conditions({ explored, report }: { explored: Case; report: GuaranteeReport | undefined }) {
   const { plan, requests, problem } = explored
   const { hasOtherRules, differences } = useDifferences(plan)
   const outcomes = useExploration((state) => state.outcomes.report)
-  // A search that stopped early may not have read a clock yet.
-  const conditions = (report?.counterexample && outcomes?.conditions) ?? report?.conditions ?? []
+  const conditions = report ? chooseConditions(report, outcomes?.conditions) : []
   const off = listRulesOff(plan)
   const sentences = [
     differences,

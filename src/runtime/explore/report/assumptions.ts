@@ -143,12 +143,13 @@ const FAIRNESS =
   'every running timer eventually fires, unless it is stopped or restarted.'
 
 /** An answer must show this beside its bounds, because a counterexample may have more timeouts than they allow. */
+export const UNBOUNDED_TIMEOUTS =
+  'The bound on timeouts does not apply to liveness: a timer can fire at any moment, any number of times.'
+
 export function listLivenessConditions({ model }: LivenessFacts): readonly string[] {
   const { freeTimers = [] } = model.problem.spec
   const isUnbounded = model.nodes.startedTimers.some((name) => canTimeOut(model, name) && freeTimers.includes(name))
-  if (!isUnbounded) return []
-
-  return ['The bound on timeouts does not apply to liveness: a timer can fire at any moment, any number of times.']
+  return isUnbounded ? [UNBOUNDED_TIMEOUTS] : []
 }
 
 /** Returns the sentences on how a search has decided liveness. */
