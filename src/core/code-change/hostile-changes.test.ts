@@ -55,7 +55,7 @@ test.each<[string, RegExp]>([
   ['this.matchIndex = [-1e15]', /`this.matchIndex\[0\]`/],
   ['this.log = { ...this.log, length: 1e9 }', /`this.log.length`/],
   ['this.log = { ...this.log, length: 500 }', /counts its items/],
-  ['this.log = toChunkedList(new Array(3))', /`this.log.tail\[0\]`/],
+  ['this.log = toChunkedList(new Array(3).fill(undefined))', /`this.log.tail\[0\]`/],
   ['this.log = { ...this.log, snapshot: { lastIncludedIndex: 1e15 } }', /compaction is off/],
   ['this.members = Array(1000).fill("n1")', /at most 128/],
   ['this.sendToOthers({ ...this.buildEntries(0), leaderCommit: 1e15 })', /`message.leaderCommit`/],
@@ -76,7 +76,7 @@ test.each<[string, RegExp]>([
 test.each<[string, RegExp]>([
   ['this.becomeLeader()', /stack overflow|too long/],
   ['const all = []; for (;;) all.push("x".repeat(1e6) + all.length)', /memory|too long/],
-  ['this.votes = new Array(1e9)', /too long|memory/],
+  ['this.votes = new Array(1e9)', /empty slots/],
   ['const x = []; x.push(x); this.votes = x', /contain itself/],
   ['void /(a+)+$/.test("a".repeat(99) + "b")', /too long/],
   ['for (let i = 0; i < 3000; i++) this.broadcastEntries()', /too long/],
