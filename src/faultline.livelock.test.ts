@@ -55,7 +55,7 @@ describe('the search for fair cycles', () => {
       why: expect.stringMatching(/^n3 waits forever/),
       evidence: { nodes: ['n3'] },
     })
-    expect(assumptions.join(' ')).toMatch(/assumes fairness.*bound on timeouts does not apply/)
+    expect(assumptions.join(' ')).toMatch(/bound on timeouts does not apply.*assumes fairness/)
     expect(simulate(protocol, scenario).skipped).toEqual([])
   })
 
