@@ -22,6 +22,7 @@ import { checkMaelstromWorkload } from '../maelstrom/check.ts'
 import { checkKafkaHistory } from '../maelstrom/kafka/check.ts'
 import type { MaelstromCheckResult } from '../maelstrom/result.ts'
 import { describeCompletionTime } from './call-text.ts'
+import { allowMissingWrites, withUnknownOutcome } from './missing-writes.ts'
 
 export type HistoryCheckResult = LinearizabilityResult | IsolationResult | MaelstromCheckResult
 
@@ -51,7 +52,7 @@ export function decideHistoryConsistency(history: OperationHistory, options: Opt
   if ('rule' in verdict) return { ...verdict, ...undecided, operations: [] }
 
   const confirmed = history.excerpt.hasUnknownCalls ? undefined : decideWithoutEarlierState(history, options)
-  if (confirmed?.holds !== false)
+  if (confirmed?.holds !== false || mayComeFromMissingWrite(confirmed, history, options))
     return 'anomalies' in verdict ? { ...undecided, anomalies: [], rulesOut: [] } : undecided
 
   return 'why' in confirmed
@@ -60,7 +61,14 @@ export function decideHistoryConsistency(history: OperationHistory, options: Opt
 }
 
 const EXCERPT_ASSUMPTION =
-  'This assumes that each earlier operation had ended before any operation of this excerpt began.'
+  'This assumes that no earlier operation timed out or is still open at the end of this excerpt.'
+
+function mayComeFromMissingWrite(violation: HistoryVerdict, history: OperationHistory, options: Options): boolean {
+  if (!('culprit' in violation)) return false
+
+  const lenient = decideByModel(allowMissingWrites(history), options)
+  return !('culprit' in lenient) || lenient.culprit !== violation.culprit
+}
 
 /** Checks an excerpt, except for the responses that may show a state from before it. */
 function decideWithoutEarlierState(history: OperationHistory, options: Options): HistoryVerdict {
@@ -70,9 +78,7 @@ function decideWithoutEarlierState(history: OperationHistory, options: Options):
   const earlier = new Set(history.calls.filter((call) => call.start < 0 && isUncertain(call)).map(({ id }) => id))
 
   if (isLinearizabilityModel(history.model)) {
-    const calls = history.calls.map((call): HistoryCall =>
-      earlier.has(call.id) ? { ...call, outcome: 'unknown', output: null, end: Infinity } : call,
-    )
+    const calls = history.calls.map((call) => (earlier.has(call.id) ? withUnknownOutcome(call) : call))
     return decideByModel({ ...history, calls }, options)
   }
 
