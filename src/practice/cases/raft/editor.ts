@@ -165,6 +165,7 @@ export const caseEditor: WorksheetEditor<RaftCase, RaftSolution> = {
   notationHelp: [
     ['S1: 1 1 2', 'A server and the term of each entry, from index 1.'],
     ['S1: (m1,1) x=3@2', 'Entries with their commands. The terms are 1 and 2.'],
+    ['S1 (leader, term 3): 1 2', 'A server with its role and its current term.'],
     ['servers 5', 'The size of the cluster, if some logs are unknown. By default, the rows are the whole cluster.'],
     ['S2: 1 _ 2', 'A log with a missing entry.'],
     ['down S1 S2', 'Crashed servers, which neither start an election nor vote.'],

@@ -43,9 +43,13 @@ function explainClusterSize(parsed: RaftCase): WorksheetAnswer {
     unknown > 0
       ? `${countWithNoun(unknown, 'server')} without a row may have any log.`
       : `The rows are taken as the whole cluster. If it has more servers, write a line such as 'servers ${Math.max(5, size + 1 + (size % 2))}'.`
+  const hasDetails = parsed.servers.some(({ role, currentTerm }) => role !== undefined || currentTerm !== undefined)
+  const details = hasDetails
+    ? ` The answers do not use the roles, and take from the current terms only that no term is above ${getRaftTermLimit(parsed)}. A candidate is assumed to retry until its term is the highest.`
+    : ''
   return {
     statement: `The answers assume a cluster of ${countWithNoun(size, 'server')}`,
-    reason: `${rows} Any server may have been the leader of any term, whatever its name.`,
+    reason: `${rows} Any server may have been the leader of any term, whatever its name.${details}`,
   }
 }
 

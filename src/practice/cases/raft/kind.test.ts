@@ -21,9 +21,27 @@ it.each([
   ['raft\nS1:\nS1: 1', 3, 'duplicate'],
   ['raft\nterm 1\nS1: 2', 2, 'range'],
   ['raft\nS1:\nTerm: 1\nterm 2', 4, 'duplicate'],
+  ['raft\nS1 (term 1): 2', 2, 'range'],
+  ['raft\nS1 (term 4): 2\nterm 3', 3, 'range'],
+  ['raft\nS1 (crashed): 2', 2, 'syntax'],
+  ['raft\nS1 (leader, follower): 2', 2, 'duplicate'],
   ['raft\ndown constructor\nS1:', 2, 'unknown-name'],
 ])('reports the error in %j', (text, line, code) => {
   expect(() => parse(text)).toThrow(expect.objectContaining({ line, code }))
+})
+
+it('reads a role and a current term in the label of a row, and says how the answers use them', () => {
+  const parsed = parse('raft\nNode 1(leader): [1, 2, 2]\nNode 2 (Follower, currentTerm = 7): [1]')
+  expect(parsed.servers).toMatchObject([
+    { name: 'Node1', role: 'leader', log: [1, 2, 2] },
+    { name: 'Node2', role: 'follower', currentTerm: 7, log: [1] },
+  ])
+  expect(JSON.stringify(caseKind.explain(parsed, caseKind.solve(parsed), {}))).toContain('no term is above 7')
+})
+
+it('takes the highest term from the current terms if every server has one', () => {
+  const rows = ['1 2', '1 2', '1 2', '1 3', '1'].map((log, at) => `S${at + 1} (term 3): ${log}`)
+  expect(caseKind.solve(parse(['raft', ...rows].join('\n'))).fields.violation).toBe('no-history')
 })
 
 it('rejects a cluster that would take minutes to explain', () => {

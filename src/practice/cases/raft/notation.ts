@@ -8,8 +8,9 @@ import {
 } from '../notation.ts'
 import { findSetting, formatSetting } from '../settings.ts'
 import { formatRaftLogTerms, MISSING_RAFT_ENTRY, type RaftLogTerms } from './logs.ts'
+import { formatRowLabel, MAX_TERM, parseServerDetails, splitRowLabel, type ServerDetails } from './row-label.ts'
 
-export interface RaftCaseServer {
+export interface RaftCaseServer extends ServerDetails {
   readonly name: string
   readonly log: RaftLogTerms
   readonly isDown?: boolean
@@ -26,9 +27,9 @@ export interface RaftCase {
 const MAX_LOG_LENGTH = 20
 /** The votes grow with the square of the number of servers, and their explanation with its cube. */
 const MAX_SERVERS = 500
-const MAX_TERM = 1e15
 
-export const parseRaftNotationLine = (line: NotationLine) => parseNotationLine(line, ['down', 'term', 'servers'])
+export const parseRaftNotationLine = (line: NotationLine) =>
+  parseNotationLine(splitRowLabel(line).row, ['down', 'term', 'servers'])
 
 export const getClusterSize = ({ servers, size }: RaftCase): number => size ?? servers.length
 
@@ -37,8 +38,16 @@ export const countUnknownLogs = (parsed: RaftCase): number => getClusterSize(par
 export const getHighestEntryTerm = ({ servers }: RaftCase): number =>
   servers.reduce((highest, { log }) => Math.max(highest, ...log), 0)
 
+const listCurrentTerms = ({ servers }: RaftCase): number[] => servers.flatMap(({ currentTerm }) => currentTerm ?? [])
+
 /** Returns the highest term to consider. The default allows two more leaders that only replicated older entries. */
-export const getRaftTermLimit = (parsed: RaftCase): number => parsed.term ?? getHighestEntryTerm(parsed) + 2
+export function getRaftTermLimit(parsed: RaftCase): number {
+  if (parsed.term !== undefined) return parsed.term
+
+  const currentTerms = listCurrentTerms(parsed)
+  const areAllKnown = currentTerms.length === getClusterSize(parsed)
+  return Math.max(...currentTerms, areAllKnown ? 0 : getHighestEntryTerm(parsed) + 2)
+}
 
 /** A command starts with a letter, so it is not a term. But `t2` or `term 2` could be one. */
 const COMMAND = String.raw`(?!t(?:erm)? ?[=:]? ?\d)\p{L}(?:<-|->|[^()<>[\],;@]){0,40}`
@@ -85,8 +94,17 @@ function readLog(line: NotationLine, list: string, commands: Map<string, string>
   throw new NotationError(line.number, 'range', message, 'Leave out the first entries if all logs have them.')
 }
 
+function readServer(line: NotationLine, name: string, log: RaftLogTerms): RaftCaseServer {
+  const details = parseServerDetails(line)
+  const highest = Math.max(0, ...log)
+  if (details.currentTerm === undefined || details.currentTerm >= highest) return { name, log, ...details }
+
+  const message = `${name} has an entry of term ${highest}, so its current term cannot be lower.`
+  throw new NotationError(line.number, 'range', message, `Use at least term ${highest}.`)
+}
+
 export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
-  const logs = new Map<string, RaftLogTerms>()
+  const logs = new Map<string, RaftCaseServer>()
   const down = new Map<string, number>()
   const commands = new Map<string, string>()
   for (const line of lines) {
@@ -109,7 +127,7 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
         )
       if (logs.size === MAX_SERVERS)
         throw new NotationError(number, 'range', 'The cluster is too large.', `Use at most ${MAX_SERVERS} servers.`)
-      logs.set(statement.name, readLog(line, statement.rest, commands))
+      logs.set(statement.name, readServer(line, statement.name, readLog(line, statement.rest, commands)))
     } else if (statement.keyword === 'down') {
       for (const name of splitListItems(statement.rest)) down.set(name, down.get(name) ?? number)
     }
@@ -120,7 +138,7 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
     if (!logs.has(name))
       throw new NotationError(line, 'unknown-name', `There is no server ${name}.`, 'Add its log, or correct the name.')
   }
-  const servers = Array.from(logs, ([name, log]) => ({ name, log, isDown: down.has(name) }))
+  const servers = Array.from(logs, ([name, server]) => ({ ...server, isDown: down.has(name) }))
   const readAtLeast = (keyword: string, subject: string, min: number, max: number, problem: string) => {
     const setting = findSetting(lines, keyword)
     if (!setting) return undefined
@@ -128,10 +146,12 @@ export function parseRaftCase({ kindLine, lines }: NotationSource): RaftCase {
     if (value < min) throw new NotationError(setting.line.number, 'range', problem, `Use at least ${min}.`)
     return value
   }
-  const highest = getHighestEntryTerm({ servers })
+  const entryTerm = getHighestEntryTerm({ servers })
+  const highest = Math.max(entryTerm, ...listCurrentTerms({ servers }))
+  const whyHigher = highest > entryTerm ? `A server is in term ${highest}.` : `A log has an entry of term ${highest}.`
   return {
     servers,
-    term: readAtLeast('term', 'The highest term', highest, MAX_TERM, `A log has an entry of term ${highest}.`),
+    term: readAtLeast('term', 'The highest term', highest, MAX_TERM, whyHigher),
     size: readAtLeast('servers', 'The number of servers', logs.size, MAX_SERVERS, 'There are more logs than servers.'),
   }
 }
@@ -143,8 +163,8 @@ export function getServerNames({ servers }: RaftCase, size: number): string[] {
   return [...names]
 }
 
-export const serializeServerLog = ({ name, log }: RaftCaseServer): string =>
-  `${name}: ${formatRaftLogTerms(log)}`.trim()
+export const serializeServerLog = (server: RaftCaseServer): string =>
+  `${formatRowLabel(server)}: ${formatRaftLogTerms(server.log)}`.trim()
 
 export function serializeRaftCase({ servers, term, size }: RaftCase): string {
   const down = servers.flatMap(({ name, isDown }) => (isDown ? [name] : []))
