@@ -47,6 +47,15 @@ test.each([
   expect(searchSite(query, index).isApproximate).toBe(isApproximate)
 })
 
+test.each([
+  ['proof of work probability', /bitcoin|double-spending|nakamoto/],
+  ['generation number', /file-systems/],
+  ['spanner without commit wait', /scenarios\/truetime-and-commit-wait/],
+])('“%s” shows %s among the first three results', (query, path) => {
+  const shown = groupSearchHits(searchSite(query, index).hits).flatMap(({ hits }) => hits)
+  expect(shown.slice(0, 3).map((hit) => hit.path)).toContainEqual(expect.stringMatching(path))
+})
+
 test('a part of a hyphenated term finds nothing by itself', () => {
   expect(findPaths('non-quantum Chord')).not.toContain('/scenarios/non-repeatable-reads/')
 })

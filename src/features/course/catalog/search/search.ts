@@ -45,6 +45,8 @@ export interface SiteSearchResults {
 
 const MAX_APPROXIMATE = 6
 
+const MIN_PAGES_FOR_TERM = 3
+
 /** A shorter unfinished word would match the text of most pages. */
 const MIN_PREFIX_LENGTH = 4
 
@@ -159,9 +161,10 @@ function findText({ text }: SiteIndex, query: string, tolerance?: 'prefix'): rea
   const joined = isCompound ? text.search(query.replace(/[ _-]/, '')) : []
   const matches = [...text.search(query, tolerance), ...joined]
 
-  // The words of a name such as `min.insync.replicas` mean nothing separately.
+  // The words of a name such as `min.insync.replicas`, or of a term that several pages use, mean nothing separately.
   const phrases = matches.filter(isPhrase)
-  if (phrases.length > 0 && !query.includes(' ')) return phrases
+  const isName = phrases.length > 0 && !query.includes(' ')
+  if (isName || phrases.length >= MIN_PAGES_FOR_TERM) return phrases
 
   const close = [...phrases, ...matches.filter(({ scope }) => scope === 'sentence')]
   return close.length >= MAX_APPROXIMATE ? close : [...close, ...matches.filter(({ scope }) => scope === 'passage')]

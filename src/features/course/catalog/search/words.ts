@@ -1,7 +1,7 @@
 import { stemmer } from 'stemmer'
 
 const STOP_WORDS = new Set(
-  'a about an and are between do does for how in is of on or s the to versus vs what why with'.split(' '),
+  'a about an and are between do does for how in is of on or s the to versus vs what why with without'.split(' '),
 )
 
 const SPELLINGS = new Map([
@@ -46,9 +46,13 @@ const GENERIC_WORDS = new Set(
   toSearchWords('algorithm protocol problem theorem result explain explained example work difference proof'),
 )
 
+/** Technical terms in which such words have a meaning. */
+const TERMS = ['proof of work', 'proof of stake']
+
 export function toQueryWords(query: string): readonly string[] {
   const words = toSearchWords(query)
-  const specific = words.filter((word) => !GENERIC_WORDS.has(word))
+  const termWords = TERMS.filter((term) => containsPhrase(words, term)).flatMap(toSearchWords)
+  const specific = words.filter((word) => !GENERIC_WORDS.has(word) || termWords.includes(word))
   return specific.length > 0 ? specific : words
 }
 
