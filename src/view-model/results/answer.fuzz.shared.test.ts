@@ -36,6 +36,7 @@ const pinnedSequences: readonly { slug: string; seed: number; bug: string }[] = 
   { slug: 'chandy-lamport', seed: 301, bug: 'a request that had timed out was called delayed' },
   { slug: 'replicated-two-phase-commit', seed: 503, bug: '“Tolerated” hid the election of a wiped leader' },
   { slug: 'isis', seed: 201, bug: 'the oracle blamed a heal for the wait that a remark names' },
+  { slug: 'viewstamped-replication', seed: 1798983820, bug: 'the oracle took the primary of an old view for a rival' },
 ]
 
 const sequences = selectedSandboxSlugs.flatMap((slug) => [

@@ -47,13 +47,19 @@ function getTakeovers(side: Observation, since = side.from): readonly Takeover[]
     if (start.at < since || isInterruption(start, side)) return []
 
     const former = findFormer(start, tenures.slice(0, index))
-    if (!former) return []
+    if (!former || isObsolete(start, former)) return []
 
     // A module may hold an election although nothing has failed.
     if (former.start.node === start.node && offers(side.source.plan.protocol, 'derivedDisplay')) return []
 
     return isComeback(start, former, side) || isBrief(tenure, former, side) ? [] : { start, former }
   })
+}
+
+/** Returns true if a slow server only now becomes the leader of an epoch that the current leader has replaced. */
+function isObsolete({ epoch, at }: RoleChange, { start, end }: Tenure): boolean {
+  const formerStillLeads = !end || end.at > at
+  return formerStillLeads && epoch !== undefined && epoch < (start.epoch ?? 0)
 }
 
 /** Returns true if the former leader leads again after a crash or a pause, and still has its data. */

@@ -1,7 +1,7 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
-import { getRoleChanges } from '#core/engine/run/role-history.ts'
+import { getRoleChanges, type RoleChange } from '#core/engine/run/role-history.ts'
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import type { Run } from '#runtime/run.ts'
@@ -262,13 +262,13 @@ function checkSameResponses(result: Result, evidence: Evidence): string | undefi
   return changed && `The request ${changed.op.id} ends differently without the edit`
 }
 
-/** Returns the servers that become the leader in a period, in order. */
-function listNewLeaders({ timeline, plan }: Run, since: Micros, until: Micros): readonly string[] {
+/** Returns the changes by which servers become the leader in a period, in order. */
+function listNewLeaders({ timeline, plan }: Run, since: Micros, until: Micros): readonly RoleChange[] {
   const changes = plan.protocol.leaderTitle === null ? [] : getRoleChanges(timeline, timeline.momentAt(until))
-  return changes.flatMap(({ node, kind, up, at }, index) => {
-    if (at <= since || kind !== 'leader' || up !== 'up') return []
+  return changes.filter(({ node, kind, up, at }, index) => {
+    if (at <= since || kind !== 'leader' || up !== 'up') return false
     const before = changes.slice(0, index).findLast((change) => change.node === node)
-    return before?.up === 'up' && before.kind !== 'leader' ? node : []
+    return before?.up === 'up' && before.kind !== 'leader'
   })
 }
 
@@ -287,10 +287,12 @@ function checkLeaders(result: Result, evidence: Evidence): string | undefined {
   return listNewLeaders(runWithout(), from, shownUntil).length === 0 ? 'The leader changes' : undefined
 }
 
+/** A slow server that only now becomes the leader of an older epoch is no rival. */
 function isRivalOf({ subject, since }: Result, { timeline }: Run) {
   const changes = getRoleChanges(timeline, timeline.momentAt(since))
-  const getGroup = (id: string | undefined) => changes.findLast(({ node }) => node === id)?.group
-  return (id: string) => !subject.nodes.includes(id) && getGroup(id) === getGroup(subject.nodes[0])
+  const leader = changes.findLast(({ node }) => node === subject.nodes[0])
+  return ({ node, group, epoch = Infinity }: RoleChange) =>
+    !subject.nodes.includes(node) && group === leader?.group && epoch >= (leader?.epoch ?? 0)
 }
 
 function checkEvents({ subject, since }: Result, { run }: Evidence): string | undefined {
