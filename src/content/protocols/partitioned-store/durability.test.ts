@@ -18,8 +18,17 @@ const afterOutage = (knobs: Scenario['knobs'], overrides: Partial<Scenario> = {}
   runVoltTestScenario({ knobs: knobs ?? {}, workload: threeSales, script: [...outage], ...overrides })
 
 describe('after all hosts crash', () => {
-  test('no host serves if nothing was saved to disk', () => {
-    expect(afterOutage({}).states()).toEqual(['joining', 'joining'])
+  test.each([{}, { snapshotEveryMs: 60_000 }])('the database starts empty if nothing was saved with %o', (knobs) => {
+    const run = afterOutage(knobs, { workload: [...threeSales, voltSeatBookingTestOp(2600, 'Dev')] })
+    expect(run.states()).toEqual(['serving 2', 'serving 2'])
+    expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Dev', '1·Dev'])
+  })
+
+  test('a shard that is on no disk starts empty, beside those that are restored', () => {
+    const script: Intervention[] = [{ atMs: 1450, do: 'wipe', node: 'n2' }, ...outage]
+    const run = afterOutage({ commandLog: 'sync', kSafety: 0, partitions: 2 }, { script })
+    expect(run.states()).toEqual(['serving 2', 'serving 2'])
+    expect(run.notes('startsPartlyEmpty')).toHaveLength(2)
   })
 
   test('the last snapshot is restored', () => {

@@ -1,7 +1,7 @@
 import { bootNode, countWithNoun, setup, type Micros, type NodeId, type NodeState, type StateOf } from '#kit'
 import { areSameHosts, assignPartitions, coversAllPartitions, createHostId, createReplica } from './database.ts'
 import { filterPartitions, formatHosts, isSurvivingSideOfSplit, toNodeId } from './database.ts'
-import type { Disk, HostId, Membership } from './database.ts'
+import type { Catalog, HostId, Membership } from './database.ts'
 import { Executor, getHostedPartitions, getProgress, isPartitionLeader } from './execution.ts'
 import { spec, type Message, type On } from './spec.ts'
 
@@ -61,15 +61,23 @@ class Host extends Executor {
   }
 
   formCluster() {
-    const { stock, splitBy } = this.config
-    const catalog = { homes: assignPartitions(this.members, this.config), stock, ...(splitBy !== 'key' && { splitBy }) }
+    const catalog = this.createCatalog()
     this.id = createHostId(this.self, 0)
     this.cluster = { epoch: 1, hosts: this.members.map((member) => createHostId(member, 0)), catalog }
-    this.replicas = Object.fromEntries(getHostedPartitions(this).map((partition) => [partition, createReplica(stock)]))
+    this.replicas = this.createReplicas(getHostedPartitions(this))
     this.disk = null
     this.resetContactTimes(this.members)
     this.saveMembership()
     this.sendHeartbeats()
+  }
+
+  private createCatalog(): Catalog {
+    const { stock, splitBy } = this.config
+    return { homes: assignPartitions(this.members, this.config), stock, ...(splitBy !== 'key' && { splitBy }) }
+  }
+
+  private createReplicas(partitions: readonly number[]) {
+    return Object.fromEntries(partitions.map((partition) => [partition, createReplica(this.cluster.catalog.stock)]))
   }
 
   // Heartbeats and failure detection
@@ -204,6 +212,7 @@ class Host extends Executor {
   /** Switches to a newly agreed membership. From now on, the host ignores hosts outside `cluster`. */
   private enterEpoch(cluster: Membership) {
     this.explainEpoch(cluster)
+    this.createUnsavedPartitions()
     this.cluster = cluster
     this.proposal = null
     this.firstProposal = []
@@ -219,10 +228,18 @@ class Host extends Executor {
   }
 
   private explainEpoch({ epoch, hosts: { length: hosts } }: Membership) {
-    if (isDiskRestart(this.cluster)) this.note('startsFromDisks', { hosts, epoch })
+    if (isDiskRestart(this.cluster)) this.explainRestart({ hosts, epoch })
     else if (!this.isMember()) this.note('isTakenIn', { hosts, epoch })
     else if (hosts === 1) this.note('goesOnAlone', { epoch })
     else this.note('goesOn', { hosts, epoch })
+  }
+
+  private explainRestart(values: { hosts: number; epoch: number }) {
+    const { savedIn = {}, catalog } = this.cluster
+    const unsaved = catalog.homes.length - Object.keys(savedIn).length
+    if (unsaved === 0) this.note('startsFromDisks', values)
+    else if (unsaved === catalog.homes.length) this.note('startsEmpty', values, 'surprising')
+    else this.note('startsPartlyEmpty', { shards: countWithNoun(unsaved, 'shard') }, 'surprising')
   }
 
   // Rejoining
@@ -307,7 +324,8 @@ class Host extends Executor {
   }
 
   // After a total failure, the database restarts from disk once all hosts are back. Each partition is restored from the
-  // hosts of the latest epoch that had it, because earlier epochs may hold calls that never committed.
+  // hosts of the latest epoch that had it, because earlier epochs may hold calls that never committed. A partition that
+  // is on no disk starts empty.
 
   /** Remembers that another host is also waiting to join, in order to detect that all hosts have restarted. */
   recordJoinRequest({ from, message }: On<'join'>) {
@@ -318,14 +336,13 @@ class Host extends Executor {
     return member === this.self ? this.createJoinRequest() : this.joinRequests[member]
   }
 
-  /** Returns true if all hosts are back after a total failure and this host is the first member with data on disk. */
+  /** Once all hosts are back, the first one with data on disk restarts the database, or else the first of all. */
   canRestartCluster() {
-    return (
-      this.proposal === null &&
-      this.disk !== null &&
-      this.members.every((member) => this.getJoinRequest(member) !== undefined) &&
-      this.members.find((member) => this.getJoinRequest(member)?.saved) === this.self
-    )
+    const areAllBack = this.members.every((member) => this.getJoinRequest(member) !== undefined)
+    if (!areAllBack || this.proposal !== null) return false
+
+    const starter = this.members.find((member) => this.getJoinRequest(member)?.saved) ?? this.members[0]
+    return starter === this.self
   }
 
   restartCluster() {
@@ -334,10 +351,19 @@ class Host extends Executor {
     const savedIn: Record<number, number> = {}
     for (const [partition, epoch] of disks.flatMap((disk) => Object.entries(disk.savedIn)))
       savedIn[Number(partition)] = Math.max(savedIn[Number(partition)] ?? 0, epoch)
-    const lastEpoch = Math.max(...disks.map(({ epoch }) => epoch))
-    this.adoptCluster({ epoch: lastEpoch, hosts: [], catalog: (this.disk as Disk).catalog, savedIn })
+    const lastEpoch = Math.max(1, ...disks.map(({ epoch }) => epoch))
+
+    this.adoptCluster({ epoch: lastEpoch, hosts: [], catalog: this.disk?.catalog ?? this.createCatalog(), savedIn })
     this.resetContactTimes(this.members)
     this.propose(joins.map(({ host }) => host))
+  }
+
+  private createUnsavedPartitions() {
+    const { savedIn } = this.cluster
+    if (!savedIn) return
+
+    const unsaved = getHostedPartitions(this).filter((partition) => !(partition in savedIn))
+    this.replicas = { ...this.replicas, ...this.createReplicas(unsaved) }
   }
 }
 

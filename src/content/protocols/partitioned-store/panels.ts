@@ -75,7 +75,7 @@ to change the membership                          @ line:propose
   shut down if only a minority remains, or half without the lowest ID   @ note:stopsAsSmaller | note:stopsAsHalf show:minority rule:partition-detection
   shut down if a shard has no replica left        @ note:stopsIncomplete
   propose the new members to each other           @ send:heartbeat
-once all proposed members agree                   @ note:goesOn | note:goesOnAlone | note:isTakenIn | note:startsFromDisks
+once all proposed members agree                   @ note:goesOn | note:goesOnAlone | note:isTakenIn | note:startsFromDisks | note:startsEmpty | note:startsPartlyEmpty
   start the next epoch with them                  @ show:newEpoch
 shut down if told to, or if no replica has a shard’s latest data   @ note:isToldToStop | note:stopsEmpty
 while shut down or joining, reject calls          @ do:rejectCall in:stopped | do:rejectCall in:joining

@@ -146,7 +146,7 @@ const getWritingGroup = (node: NodeState<State>) => isServing(node) && node.cont
  */
 export const protocol = defineProtocol(spec, machine, {
   id: 'partitioned-store',
-  version: 3,
+  version: 4,
   title: 'Sharded in-memory database (VoltDB)',
   positionFields: ['stock'],
   idLabels: { states: { leading: 'leader of shard 1', following: 'member' } },

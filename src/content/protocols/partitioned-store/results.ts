@@ -437,6 +437,11 @@ function explainRecovered({ fact, at }: Statement, context: Context) {
   if (stopped.length > 0)
     return `${fact}, but ${names(...stopped)} ${plural(stopped.length, 'stays', 'stay')} shut down and must restart to rejoin`
 
+  const [restart] = getNotesUntil(at, context, 'startsEmpty', 'startsPartlyEmpty')
+  if (restart?.note === 'startsEmpty')
+    return `${fact}, but the database has restarted empty, because no disk had its data`
+  if (restart) return `${fact}, but the database has restarted without the data of ${restart.values['shards']}`
+
   const [joined] = getNotesUntil(at, context, 'isTakenIn')
   return (
     joined && {

@@ -233,6 +233,9 @@ export const spec = defineSpec({
     replays: '{node}’s command log contains {calls} made after the snapshot, so {node} replays the log in order.',
     startsFromDisks:
       'All servers have restarted, so {node} continues in epoch {epoch} as one of {hosts} servers, with the data recovered from disk.',
+    startsEmpty: 'All servers have restarted, and no disk has any data, so {node} continues with an empty database.',
+    startsPartlyEmpty:
+      'All servers have restarted, so {node} continues with the data from the disks. The data of {shards} is on no disk and is lost.',
 
     comesBack: '{node} kept its data only in memory, so it restarts empty and asks to rejoin the cluster.',
     discards: 'An operator resets {node}, which discards all its data and asks to rejoin the cluster.',

@@ -1,3 +1,4 @@
+import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
 import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
@@ -37,5 +38,12 @@ export const pseudocodeRuns: PseudocodeTestRuns = {
     },
     { knobs: { kSafety: 0 }, script: [{ atMs: 100, do: 'crash', node: 'n2' }] },
     { nodes: 2, script: [{ atMs: 100, do: 'op', op: 'rejoin', node: 'n2' }] },
+    // The database restarts with nothing on its disks, and then without one shard.
+    { nodes: 1, script: [{ atMs: 100, do: 'op', op: 'rejoin', node: 'n1' }] },
+    {
+      nodes: 2,
+      knobs: { kSafety: 0, commandLog: 'sync' },
+      script: [{ atMs: 100, do: 'op', op: 'rejoin', node: 'n2' }, ...crashAndRestart(100, 'n1', 200)],
+    },
   ],
 }

@@ -8,22 +8,24 @@ export const getWaivedChecks: WaivedChecksGetter = (scenario, replay) => [
     ? ['acked-writes-survive']
     : []),
   // After a restart from disk, a row that was saved on no disk is free again.
-  ...(mayLoseCalls(scenario) && hasRestartedFromDisk(replay()) ? ['one-database', 'no-dirty-reads'] : []),
+  ...(hasRestartedWithoutCalls(scenario, replay) ? ['one-database', 'no-dirty-reads'] : []),
   // A fast read may return uncommitted rows, which a fault can lose.
   ...(scenario.knobs?.['reads'] !== 'safe' && scenario.script.some((intervention) => intervention.do !== 'op')
     ? ['no-dirty-reads']
     : []),
 ]
 
-const hasRestartedFromDisk = (run: TestRun): boolean => run.notes('startsFromDisks').length > 0
+function hasRestartedWithoutCalls(scenario: Scenario, replay: () => TestRun): boolean {
+  if (!mayLoseCalls(scenario)) return false
+  return replay().notes('startsFromDisks', 'startsEmpty', 'startsPartlyEmpty').length > 0
+}
 
 /** Returns whether a restart from disk may lose calls: no synchronous log, a skipped fsync or an erased disk. */
 function mayLoseCalls(scenario: Scenario): boolean {
   const { knobs, script } = scenario
-  const { commandLog = 'off', snapshotEveryMs = 0 } = knobs ?? {}
+  const { commandLog = 'off' } = knobs ?? {}
   const hasFault = (...kinds: readonly string[]) => script.some((intervention) => kinds.includes(intervention.do))
   const isReset = scenarioUsesOperation(scenario, 'rejoin')
   const isLogged = commandLog === 'sync' && !hasFault('wipe', 'noFsync') && !isReset
-  const hasDisk = commandLog !== 'off' || snapshotEveryMs !== 0
-  return hasDisk && !isLogged && hasFault('crash', 'wipe', 'diskFull')
+  return !isLogged && (isReset || hasFault('crash', 'wipe', 'diskFull'))
 }
