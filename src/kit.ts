@@ -317,7 +317,7 @@ export { explainRuleOff, explainUnsafeStep, findReadAt, type UnsafeSteps } from 
 
 // Lists and text
 export { findCycle, findCycleThroughEdge } from '#lib/cycles.ts'
-export { countWithNoun, formatFlatValue, joinWithAnd, plural } from '#lib/format-text.ts'
+export { countWithNoun, formatAll, formatFlatValue, joinWithAnd, plural } from '#lib/format-text.ts'
 export { isSameJsonValue } from '#lib/json-equality.ts'
 export { groupBy, isSameList, partitionPoint, sum } from '#lib/lists.ts'
 export { createWeakCache, memoizeWeak } from '#lib/memoize.ts'

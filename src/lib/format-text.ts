@@ -9,6 +9,9 @@ export const plural = (count: number, one: string, other: string): string => (co
 export const countWithNoun = (count: number, noun: string, nouns = `${noun}s`): string =>
   `${count} ${plural(count, noun, nouns)}`
 
+/** Formats a complete count as `both` or `all 3`. */
+export const formatAll = (count: number): string => (count === 2 ? 'both' : `all ${count}`)
+
 /** Substitutes placeholders such as `{node}`. One without a value is left in place, so that the bug is visible. */
 export const fillTemplate = (text: string, values: Readonly<Record<string, string | number>>): string =>
   text.replaceAll(/\{(\w+)\}/g, (placeholder, key: string) => String(values[key] ?? placeholder))

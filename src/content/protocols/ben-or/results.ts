@@ -4,6 +4,7 @@ import {
   findDecisionResult,
   findMissing,
   findNoteAtCopy,
+  formatAll,
   getField,
   isClockFault,
   listObstacles,
@@ -72,7 +73,7 @@ function explainAgreement(at: Micros, context: Context): string {
 
   const ignored = findNoteAtCopy(context, 'ignoresMessage')
   if (ignored && ignored.at <= at) return 'a node counts only one message from each sender in a phase'
-  if (quorum === length) return `the messages of all ${length} nodes still arrive in each phase`
+  if (quorum === length) return `the messages of ${formatAll(length)} nodes still arrive in each phase`
   return `each phase waits for only n − f = ${quorum} of ${length} messages, whichever arrive first`
 }
 

@@ -21,6 +21,7 @@ import {
   listObstacles,
   majorityOf,
   measureLateness,
+  formatAll,
   plural,
   type DelayedMessage,
   type Finding,
@@ -334,7 +335,7 @@ function describeHold(node: Node, entry: Entry, at: Micros, context: Context): s
     case 'later':
       return `${holds} until every other node has sent an equal or later timestamp`
     case 'agreed':
-      if (entry.origin === node.id) return `${holds} until all ${length} nodes have proposed a priority`
+      if (entry.origin === node.id) return `${holds} until ${formatAll(length)} nodes have proposed a priority`
       return `${holds} until ${names(entry.origin)} sends the agreed priority`
     default: {
       const earlier = findPredecessor(node, entry, at, context)

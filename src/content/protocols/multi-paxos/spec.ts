@@ -198,7 +198,7 @@ export const spec = defineSpec({
     fillsGap: 'Slot {slot} is a gap, so {node} proposes a no-op for it in ballot {ballot}.',
     windowFull: 'Slot {open} is not chosen yet and α is {alpha}, so {node} cannot propose slot {slot} yet.',
     accepts: '{node} accepts {value} for slot {slot} in ballot {ballot}.',
-    chosen: '{count} of {members} acceptors have accepted {value} for slot {slot}, so it is chosen.',
+    chosen: '{node} learns that {count} of {members} acceptors have accepted {value} for slot {slot}, so it is chosen.',
 
     // Learning and executing
     learns: '{node} learns from {from} what is chosen in {slots}.',

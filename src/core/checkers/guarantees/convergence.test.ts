@@ -18,7 +18,7 @@ describe('replicas-converge', () => {
   it('holds if all running servers have the same copies, committed or not', () => {
     const run = runWithLogs(['w1', 'w2'], ['w1', 'w2'])
     run.setCopies(20, 'n2', ['w1', fakeReplicaEntry('w2', 'stored')])
-    expect(getVerdict(run)).toMatchObject({ holds: true, why: 'All 2 running servers store the same data.' })
+    expect(getVerdict(run)).toMatchObject({ holds: true, why: 'Both running servers store the same data.' })
   })
 
   it('does not count a paused server as running', () => {

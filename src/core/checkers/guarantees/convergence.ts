@@ -1,5 +1,5 @@
 import { offers } from '#core/engine/capabilities.ts'
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
+import { capitalize, countWithNoun, formatAll, joinWithAnd } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
@@ -105,7 +105,7 @@ function describeAgreement(running: readonly Replica[], noun: string): string {
   if (running.length === 1)
     return `Only ${only.node.id} is running${noun === 'server' ? '' : ' correctly'}, so there are no replicas to compare.`
   return allSame(running)
-    ? `All ${running.length} running ${noun}s store the same data.`
+    ? `${capitalize(formatAll(running.length))} running ${noun}s store the same data.`
     : `Each of the ${running.length} running ${noun}s stores all the data that it is responsible for.`
 }
 

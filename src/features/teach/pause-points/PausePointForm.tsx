@@ -15,7 +15,6 @@ import {
 } from './draft.ts'
 import { TextArea, textFieldClass, FieldErrorMessage } from '#ui/components/TextArea.tsx'
 import { type ListedPausePoint, hasSameAnchor } from './placement.ts'
-import { getRunLetter } from '#runtime/player/edits.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { PausePoint } from '#core/engine/scenario/schema.ts'
 
@@ -178,13 +177,13 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
     <fieldset aria-describedby={error === undefined ? undefined : `${id}-problem`} className="flex flex-col gap-2">
       <legend className="sr-only">Answers</legend>
       {fields.map((answer, index) => {
-        const letter = getRunLetter(index)
+        const number = index + 1
         return (
-          <div key={letter} className="flex items-center gap-2">
+          <div key={number} className="flex items-center gap-2">
             <input
-              aria-label={`Answer ${letter}`}
+              aria-label={`Answer ${number}`}
               aria-invalid={error !== undefined && (index < 2 || answer !== '')}
-              placeholder={`Answer ${letter}`}
+              placeholder={`Answer ${number}`}
               autoComplete="off"
               className={`${textFieldClass} h-11 min-w-0 flex-1`}
               value={answer}
@@ -194,7 +193,7 @@ function AnswerFields({ draft, error, onChange }: AnswerFieldsProps) {
               <input
                 type="radio"
                 name={`${id}-right`}
-                aria-label={`Mark answer ${letter} as correct`}
+                aria-label={`Mark answer ${number} as correct`}
                 className="size-5"
                 checked={draft.right === index}
                 onChange={() => onChange({ right: index })}

@@ -91,9 +91,11 @@ export function limitRequestStream(problem: Problem): Pick<Problem, 'maxRequests
 
 export const getRequester = ({ client, node }: Request): NodeId => client ?? node ?? ''
 
-/** Returns a text such as `write x 1`. */
-export const describeRequest = ({ op, key, value }: Request): string =>
-  [op, key, value].flatMap((part) => (part === undefined ? [] : formatFlatValue(part))).join(' ')
+/** Returns a text such as `write x = 1`. */
+export function describeRequest({ op, key, value }: Request): string {
+  const operands = [key, value].filter((operand) => operand !== undefined).map(formatFlatValue)
+  return `${op} ${operands.join(op === 'write' ? ' = ' : ' ')}`.trimEnd()
+}
 
 /** Throws a `ScenarioError` if the scenario is invalid, or an `UnsupportedMomentError`. */
 export function createOpening(problem: Problem): Opening {

@@ -86,7 +86,7 @@ describe('guarantees', () => {
 
   test.each([
     ['paxos', { workload: [] }, {}, /little to check/],
-    ['raft-3', {}, { timeouts: 0 }, /No execution completes the request “write x 1” by c1. No timeout is allowed/],
+    ['raft-3', {}, { timeouts: 0 }, /No execution completes the request “write x = 1” by c1. No timeout is allowed/],
     ['raft-3', { workload: [], rulesOff: ['vote-is-durable'] }, { timeouts: 1 }, /^A rule is off/],
     ['central-mutex', { workload: [{ node: 'n0', op: 'request' }] }, {}, /No execution completes the request/],
   ])('warns if “holds” says little: %s with %j', async (id, changes, bounds, warning) => {
