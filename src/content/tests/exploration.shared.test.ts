@@ -40,6 +40,11 @@ const describeBounds = ({ bounds }: Problem): string =>
 const listRules = ({ scenario, protocol }: Problem): string[] =>
   getApplicableRules(createRunPlan(scenario, protocol)).map(({ id }) => id)
 
+const pinnedSeeds: Readonly<Record<string, readonly number[]>> = {
+  // A duplicate lost its place on a FIFO link, which no explored execution does.
+  'two-phase-commit': [1798984805],
+}
+
 describe.each(cases)('%s', (slug, problem) => {
   /** Two tests read the graph of the whole case. */
   let wholeGraph: StateGraph | undefined
@@ -86,8 +91,10 @@ describe.each(cases)('%s', (slug, problem) => {
       expect(names, describeBounds(small)).toEqual(expect.arrayContaining(isComparable ? [...kept] : []))
       if (small === withoutTimeouts || small === base) kept = names
 
-      const seeds = small === problem ? SEEDS : graph.report.isComplete ? SEEDS / 5 : 0
-      for (let seed = FIRST_SEED; seed < FIRST_SEED + seeds; seed++) {
+      if (!graph.report.isComplete && small !== problem) continue
+
+      const length = small === problem ? SEEDS : SEEDS / 5
+      for (const seed of [...Array.from({ length }, (_, i) => FIRST_SEED + i), ...(pinnedSeeds[slug] ?? [])]) {
         const { scenario: run, outcome } = runRandomExecution(small, seed)
         const where = `seed ${seed} with ${describeBounds(small)}`
         expect(names, where).toContain(outcome)

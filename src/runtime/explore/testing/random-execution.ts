@@ -57,10 +57,10 @@ export function runRandomExecution(
       const onLink = isFifo
         ? inFlight.filter(({ messageId }) => messageId.from === from && messageId.to === to)
         : [sent]
-      const [release, drop, duplicate] = (['release', 'drop', 'duplicate'] as const).map((kind) => ({
-        do: kind,
-        ...toMessageRef(sent.messageId),
-      })) as [Untimed<Intervention>, Untimed<Intervention>, Untimed<Intervention>]
+      const message = toMessageRef(sent.messageId)
+      const release = { do: 'release', ...message } as const
+      const drop = { do: 'drop', ...message } as const
+      const duplicate = { do: 'duplicate', ...message, ...(isFifo && { keepsPlace: true }) } as const
       const lost: Choice[] =
         findNode(from).state.up === 'down' && onLink.at(-1) === sent ? [{ entries: [drop], isFault: true }] : []
       if (onLink[0] !== sent || !isActive(findNode(to))) return lost
