@@ -167,7 +167,13 @@ function findText({ text }: SiteIndex, query: string, tolerance?: 'prefix'): rea
   if (isName || phrases.length >= MIN_PAGES_FOR_TERM) return phrases
 
   const close = [...phrases, ...matches.filter(({ scope }) => scope === 'sentence')]
-  return close.length >= MAX_APPROXIMATE ? close : [...close, ...matches.filter(({ scope }) => scope === 'passage')]
+  if (close.length >= MAX_APPROXIMATE) return close
+
+  // A single page is a poor answer if others also have all the words.
+  const near = [...close, ...matches.filter(({ scope }) => scope === 'passage')]
+  return near.length === 1
+    ? [...near, ...matches.filter(({ scope }) => scope === 'page').slice(0, MAX_APPROXIMATE)]
+    : near
 }
 
 const sandboxPaths = algorithmsInCourseOrder.map(getAlgorithmPath)
