@@ -48,26 +48,36 @@ export interface StageFrameDiff {
 /** A message must be in flight for at least this many frames to be seen moving. */
 export const MIN_MESSAGE_FLIGHT_FRAMES = 4
 
-export function diffStageFrames(
-  { at, plan, trace, eventCount, isPlaying, isPreview }: StageFrame,
-  before: StageFrame | undefined,
-): StageFrameDiff {
-  const isLive = before !== undefined && !isPreview && (isPlaying || before.isPlaying || plan !== before.plan)
+export function diffStageFrames(frame: StageFrame, before: StageFrame | undefined): StageFrameDiff {
+  const isLive = before !== undefined && isLiveChange(frame, before)
+  const { deliveries, callers } = collectTraffic(frame, isLive ? before.eventCount : frame.eventCount)
+
+  const elapsedUs = frame.isPlaying && before?.isPlaying ? Math.max(0, frame.at - before.at) : 0
+  const flightUs = getMedianServerDelay(frame.plan)
+  const isTooFast = flightUs > 0 && elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > flightUs
+
+  return { isLive, deliveries, callers, elapsedUs, isTooFast }
+}
+
+function isLiveChange(frame: StageFrame, before: StageFrame): boolean {
+  if (frame.isPreview) return false
+
+  const isEdit = frame.plan !== before.plan
+  return frame.isPlaying || before.isPlaying || isEdit
+}
+
+/** Collects the deliveries and requests among the frame's events, starting at the event `firstId`. */
+function collectTraffic({ plan, trace, eventCount }: StageFrame, firstId: number) {
   const deliveries = new Map<NodeId, readonly string[]>()
   const callers: NodeId[] = []
-  for (let id = isLive ? before.eventCount : eventCount; id < eventCount; id++) {
+
+  for (let id = firstId; id < eventCount; id++) {
     const event = trace[id]
+    if (event?.kind === 'call' && !event.operator) callers.push(event.node)
     if (event?.kind === 'deliver') {
       const { carries = [] } = getMessageLabel(plan.protocol, event.message)
       deliveries.set(event.node, [...(deliveries.get(event.node) ?? []), ...carries])
-    } else if (event?.kind === 'call' && !event.operator) callers.push(event.node)
+    }
   }
-  const elapsedUs = isPlaying && before?.isPlaying ? Math.max(0, at - before.at) : 0
-  return {
-    isLive,
-    deliveries,
-    callers,
-    elapsedUs,
-    isTooFast: elapsedUs * MIN_MESSAGE_FLIGHT_FRAMES > (getMedianServerDelay(plan) || Infinity),
-  }
+  return { deliveries, callers }
 }

@@ -92,12 +92,14 @@ export class NodeLayoutController {
   ): void {
     this.layOutNodes(world, plan, placement)
     const hasMoved = this.adjust(adjustments)
+
     const partition = getEffectivePartition(world, plan)
-    const sides = JSON.stringify(partition)
-    if (!this.baseLayout || (!hasMoved && sides === this.partitionKey)) return
+    const partitionKey = JSON.stringify(partition)
+    const isSamePartition = partitionKey === this.partitionKey
+    if (!this.baseLayout || (!hasMoved && isSamePartition)) return
+
     const isFirst = this.layout === undefined || this.layout.box !== this.baseLayout.box
-    const isSamePartition = sides === this.partitionKey
-    this.partitionKey = sides
+    this.partitionKey = partitionKey
     const layout = applyPartitionToLayout(this.baseLayout, this.layoutNodes, partition.sides, partition.along)
     this.layout = { ...layout, ...clipPartitionToGraph(layout, layout.box, this.zoomedBox ?? layout.box) }
     this.partitionLayer.update(this.layout, isFirst || isSamePartition || !isLive)
@@ -106,24 +108,27 @@ export class NodeLayoutController {
   /** Applies the zoom and the moved nodes if they or the automatic layout changed. Returns whether it did. */
   private adjust(adjustments: Adjustments): boolean {
     const { automaticLayout, stageBox } = this
-    const { zoom, movedNodes = [] } = adjustments
-    const isSame = zoom === this.adjustments?.zoom && adjustments.movedNodes === this.adjustments.movedNodes
+    const { zoom, movedNodes } = adjustments
+    const isSame = zoom === this.adjustments?.zoom && movedNodes === this.adjustments.movedNodes
     if (!automaticLayout || !stageBox || isSame) return false
-    const next =
-      zoom === 1 && movedNodes.length === 0
-        ? automaticLayout
-        : this.load('adjust')?.applyUserAdjustments(automaticLayout, this.layoutNodes, movedNodes, zoom)
+
+    const next = this.getAdjustedLayout(automaticLayout, adjustments)
     if (!next) return false
+
     this.zoomedBox = { ...stageBox, width: stageBox.width * zoom, height: stageBox.height * zoom }
     this.baseLayout = next
     this.adjustments = adjustments
+
     if (this.animateNextLayout) this.moveTo(next.positions)
-    else {
-      this.animator.stop()
-      this.positions = next.positions
-    }
+    else this.jumpTo(next.positions)
     this.animateNextLayout = false
     return true
+  }
+
+  /** Returns `undefined` while the code for adjustments is loading. */
+  private getAdjustedLayout(layout: StageLayout, { zoom, movedNodes = [] }: Adjustments): StageLayout | undefined {
+    if (zoom === 1 && movedNodes.length === 0) return layout
+    return this.load('adjust')?.applyUserAdjustments(layout, this.layoutNodes, movedNodes, zoom)
   }
 
   /** Recomputes the automatic layout if the nodes, their topology or the stage's size changed. */
@@ -175,6 +180,11 @@ export class NodeLayoutController {
     return undefined
   }
 
+  private jumpTo(next: NodePositions): void {
+    this.animator.stop()
+    this.positions = next
+  }
+
   private moveTo(next: NodePositions): void {
     const from = this.positions
     this.animator.run(MOVE_MS, (elapsedMs) => {
@@ -204,15 +214,17 @@ function findLegibleLayout(
 ): StageLayout {
   const { minScale = box.scale } = box
   const layout = layOut(box)
-  const isNamed = nodes.every(
-    ({ id, client, name }) =>
-      client ||
-      layout.sizes.crowded ||
-      nameFitsInNode(name, layout.sizes, textWidth) ||
-      (layout.slots.get(id)?.text.lines ?? 0) > 0,
-  )
-  if (isNamed || box.scale <= minScale) return layout
-  if (box.minRadiusFraction === undefined)
-    return findLegibleLayout({ ...box, minRadiusFraction: MIN_RADIUS_FRACTION }, layOut, nodes)
-  return findLegibleLayout({ ...box, scale: Math.max(box.scale * SHRINK_FACTOR, minScale) }, layOut, nodes)
+  const showsName = ({ id, client, name }: (typeof nodes)[number]) => {
+    if (client || layout.sizes.crowded) return true
+    const linesBeside = layout.slots.get(id)?.text.lines ?? 0
+    return nameFitsInNode(name, layout.sizes, textWidth) || linesBeside > 0
+  }
+  if (nodes.every(showsName) || box.scale <= minScale) return layout
+
+  // The discs shrink first, and then the text.
+  const tighter =
+    box.minRadiusFraction === undefined
+      ? { ...box, minRadiusFraction: MIN_RADIUS_FRACTION }
+      : { ...box, scale: Math.max(box.scale * SHRINK_FACTOR, minScale) }
+  return findLegibleLayout(tighter, layOut, nodes)
 }

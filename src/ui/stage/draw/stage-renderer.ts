@@ -239,25 +239,16 @@ export class StageRenderer {
     this.paint()
   }
 
-  /** Repaints the current frame. `diff` is given only for a new frame. */
+  /** Repaints the current frame. Each step avoids the areas of the earlier ones. `diff` is given only for a new frame. */
   paint(diff?: StageFrameDiff): void {
     const { frame, highlight } = this
     const { layout, positions, zoomedBox } = this.layoutController
     if (!frame || !layout || !zoomedBox) return
+
     const { sizes } = layout
     if (sizes !== this.sizes) this.applySizes(sizes)
-    const scene = buildStageScene({
-      ...frame,
-      hidesRows: this.hidesRows || Boolean(frame.figure?.hidesRows),
-      hidesClocks: frame.figure?.hidesClocks,
-      hidesData: frame.figure?.hidesData,
-      hidesLinks: frame.figure?.hidesLinks,
-      focus: this.focus,
-      marks: highlight.marks,
-      layout,
-      positions,
-      motion: !this.isMotionReduced(),
-    })
+    const scene = this.buildScene(frame, layout)
+
     const nodeAreas = this.nodes.draw(scene.nodes, layout, diff)
     const graph = { box: layout.box, zoom: this.layoutZoom }
     const cracks = listCracks(layout)
@@ -267,20 +258,40 @@ export class StageRenderer {
       ...layout.regionLabels.map(({ rect }) => rect),
       ...nodeAreas,
     ]
+
     const plateAreas = this.highlightLayer?.getHeldAreas(highlight, layout) ?? []
     occupied.push(...this.nodes.drawLabels(layout, [...occupied, ...plateAreas], scene.links), ...getCrackAreas(layout))
     occupied.push(...this.drawHighlight(scene, frame, layout, occupied))
-    occupied.push(
-      ...(this.faultEffects?.draw(scene, frame, this.layoutController, diff?.isLive ?? false, occupied) ?? []),
-    )
+
+    const isLive = diff?.isLive ?? false
+    occupied.push(...(this.faultEffects?.draw(scene, frame, this.layoutController, isLive, occupied) ?? []))
     this.regions.draw(layout, this.focus)
     occupied.push(...this.receipts.draw(scene, occupied, layout))
+
     // Links and messages are frozen until the crack has crossed the stage.
     const isCrackDone = !this.partition.isSpreading
-    if (isCrackDone) occupied.push(...this.drawPartitionLabel(scene, layout, occupied))
-    if (isCrackDone) occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
+    if (isCrackDone) {
+      occupied.push(...this.drawPartitionLabel(scene, layout, occupied))
+      occupied.push(...this.links.draw(scene, positions, layout, this.focus, occupied))
+    }
     for (const draw of this.drawHooks) occupied.push(...draw(scene.nodes, layout, occupied, frame))
     if (isCrackDone) this.drawTraffic(scene, layout, occupied, diff)
+  }
+
+  private buildScene(frame: StageFrame, layout: StageLayout): StageScene {
+    const { figure } = frame
+    return buildStageScene({
+      ...frame,
+      hidesRows: this.hidesRows || Boolean(figure?.hidesRows),
+      hidesClocks: figure?.hidesClocks,
+      hidesData: figure?.hidesData,
+      hidesLinks: figure?.hidesLinks,
+      focus: this.focus,
+      marks: this.highlight.marks,
+      layout,
+      positions: this.layoutController.positions,
+      motion: !this.isMotionReduced(),
+    })
   }
 
   private drawHighlight(
@@ -312,25 +323,36 @@ export class StageRenderer {
     diff?: StageFrameDiff,
   ): void {
     const { sizes } = layout
+    const { packets: queued = [], areas = [] } = this.placeWaitingMessages(scene, layout, reserved) ?? {}
+    const { markers, occupied } = placeUndeliveredMarkers(scene.markers, [...reserved, ...areas], layout, textWidth)
+
+    const isQueued = (packet: ScenePacket) => queued.some(({ model }) => model === packet.model)
+    const moving = scene.packets.filter((packet) => this.isSlowEnoughToSee(packet) && !isQueued(packet))
+    const single = this.drawMessageDots?.(moving, sizes) ?? moving
+
     const isFalling = (key: string) => (diff?.isLive ?? false) && scene.markers.some((marker) => marker.key === key)
-    const isVisible = ({ model }: ScenePacket) =>
-      model.arrivesAt - model.sentAt >= MIN_MESSAGE_FLIGHT_FRAMES * this.elapsedUs
+    this.packets.draw([...this.labelPackets(single, layout, occupied), ...queued], sizes, isFalling)
+    this.waitingMessages?.decorate(queued, this.packets, sizes)
+
+    const { positions } = this.layoutController
+    if (diff?.isTooFast) this.requestCounter.add(diff.callers, scene.links, positions, sizes)
+    else if (diff) this.requestCounter.reset()
+    this.undelivered.draw(markers, sizes)
+  }
+
+  private placeWaitingMessages({ packets }: StageScene, layout: StageLayout, reserved: readonly OccupiedStageArea[]) {
     // Waiting messages may cover each other while they move, so a paused stage shows them in place.
     const movesAt = this.isMotionReduced() || !this.frame?.isPlaying ? undefined : this.frame.at
-    const { packets: queued = [], areas = [] } =
-      this.waitingMessages?.place(scene.packets, reserved, layout, movesAt) ?? {}
-    const { markers, occupied } = placeUndeliveredMarkers(scene.markers, [...reserved, ...areas], layout, textWidth)
-    const visible = scene.packets.filter(
-      (packet) => isVisible(packet) && queued.every(({ model }) => model !== packet.model),
-    )
-    const single = this.drawMessageDots?.(visible, sizes) ?? visible
-    const packets = placePacketLabels(single, occupied, layout, textWidth, !this.frame?.isPlaying)
-    const numbered = this.isMotionReduced() ? placePacketOrderNumbers(packets, occupied, layout, textWidth) : packets
-    this.packets.draw([...numbered, ...queued], sizes, isFalling)
-    this.waitingMessages?.decorate(queued, this.packets, sizes)
-    const { positions } = this.layoutController
-    if (diff) this.requestCounter.draw(diff.isTooFast ? diff.callers : undefined, scene.links, positions, sizes)
-    this.undelivered.draw(markers, sizes)
+    return this.waitingMessages?.place(packets, reserved, layout, movesAt)
+  }
+
+  private isSlowEnoughToSee({ model }: ScenePacket): boolean {
+    return model.arrivesAt - model.sentAt >= MIN_MESSAGE_FLIGHT_FRAMES * this.elapsedUs
+  }
+
+  private labelPackets(packets: readonly ScenePacket[], layout: StageLayout, occupied: readonly OccupiedStageArea[]) {
+    const labeled = placePacketLabels(packets, occupied, layout, textWidth, !this.frame?.isPlaying)
+    return this.isMotionReduced() ? placePacketOrderNumbers(labeled, occupied, layout, textWidth) : labeled
   }
 
   /** Passes the sizes to CSS, so that stroke widths scale with the discs. */

@@ -15,6 +15,8 @@ interface Votes {
   readonly needed: number
 }
 
+const NO_VOTES: Votes = { count: 0, needed: 0 }
+
 /** Parses a candidate's badge (`2/3`: two of three needed votes). Returns `undefined` if no dots should be drawn. */
 export function parseVoteBadge({ kind, badge }: NodeViewModel, { crowded }: StageElementSizes): Votes | undefined {
   const [, count, needed] = /^(\d+)\/(\d+)$/.exec(badge) ?? []
@@ -28,8 +30,7 @@ export class ElectionAnimation {
   private readonly crown: CachedSvgElement<'path'>
   private readonly animator: Animator
   private isLeader = false
-  private needed = 0
-  private filled = 0
+  private votes = NO_VOTES
   private sizes: StageElementSizes | undefined
 
   constructor(group: CachedSvgElement, animator: Animator) {
@@ -41,24 +42,27 @@ export class ElectionAnimation {
   /** Draws the server's votes and leader crown. Animates changes only if `isLive`, which is false after a seek. */
   draw(model: NodeViewModel, sizes: StageElementSizes, isLive: boolean): void {
     const isLeader = model.kind === 'leader'
-    const votes = parseVoteBadge(model, sizes)
     const isElected = isLeader && !this.isLeader
-    const needed = votes?.needed ?? (isElected ? this.needed : 0)
-    const target = votes?.count ?? needed
-    const isSame = isLeader === this.isLeader && needed === this.needed && target === this.filled
-    if (isLive && isSame && sizes === this.sizes) return
+    const votes = parseVoteBadge(model, sizes) ?? (isElected ? completeVotes(this.votes) : NO_VOTES)
+
+    const isSame = isLeader === this.isLeader && areSameVotes(votes, this.votes) && sizes === this.sizes
+    if (isLive && isSame) return
+
+    const alreadyFilled = isLive ? Math.min(this.votes.count, votes.count) : votes.count
     this.sizes = sizes
-    const from = isLive ? Math.min(this.filled, target) : target
-    Object.assign(this, { isLeader, needed: isLeader ? 0 : needed, filled: isLeader ? 0 : target })
-    const votedMs = (target - from) * VOTE_MS
+    this.isLeader = isLeader
+    this.votes = isLeader ? NO_VOTES : votes
+
+    const votedMs = (votes.count - alreadyFilled) * VOTE_MS
     const durationMs = votedMs + (isElected ? LANDING_MS : 0)
     const paint = (elapsedMs: number): void => {
       const landed = isLeader ? easedProgress(elapsedMs, votedMs, durationMs) : 0
-      const count = from + Math.min(target - from, Math.floor(elapsedMs / VOTE_MS) + 1)
-      this.drawVotes(landed < 1 ? needed : 0, count, sizes)
+      const filled = Math.min(votes.count, alreadyFilled + Math.floor(elapsedMs / VOTE_MS) + 1)
+      this.drawVotes(landed < 1 ? votes.needed : 0, filled, sizes)
       this.drawCrown(landed, sizes)
     }
     if (isLive && durationMs > 0) return this.animator.run(durationMs, paint)
+
     this.animator.stop()
     paint(Infinity)
   }
@@ -79,3 +83,8 @@ export class ElectionAnimation {
     this.crown.set('transform', `translate(0,${roundToTenth(y)}) scale(${Math.round(scale * 100) / 100})`)
   }
 }
+
+/** A new leader no longer shows its votes, but it has received all that it needed. */
+const completeVotes = ({ needed }: Votes): Votes => ({ count: needed, needed })
+
+const areSameVotes = (a: Votes, b: Votes): boolean => a.count === b.count && a.needed === b.needed

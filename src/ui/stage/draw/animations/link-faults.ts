@@ -38,28 +38,27 @@ export class LinkFaultAnimations {
     isLive: boolean,
   ): void {
     if (links === this.links) return
-    const intact = getIntactKeys(this.links)
-    const up = getUpNodeIds(this.nodes)
+
+    const wasIntact = getIntactKeys(this.links)
+    const wasUp = getUpNodeIds(this.nodes)
     this.links = links
     this.nodes = nodes
     if (!isLive) return
-    const isKilled = (id: NodeId) => up.has(id) && !getUpNodeIds(nodes).has(id)
-    const strands = links
-      .filter(({ idle }) => !idle)
-      .flatMap(({ key, a, b, state }): readonly Strand[] => {
-        const from = positions.get(a)
-        const to = positions.get(b)
-        if (!from || !to) return []
-        if (state !== 'whole' && intact.has(key)) {
-          const fraction = findPartitionCrossing(from, to, cracks) ?? 0.5
-          return [
-            { from, to, extent: fraction, isCut: true },
-            { from: to, to: from, extent: 1 - fraction, isCut: true },
-          ]
-        }
-        return isKilled(a) || isKilled(b) ? [{ from, to, extent: 1, isCut: false }] : []
-      })
-    if (strands.length === 0) return
+
+    const isKilled = (id: NodeId) => wasUp.has(id) && !getUpNodeIds(nodes).has(id)
+    const getStrands = ({ key, a, b, state }: LinkViewModel): readonly Strand[] => {
+      const from = positions.get(a)
+      const to = positions.get(b)
+      if (!from || !to) return []
+      if (state !== 'whole' && wasIntact.has(key)) return splitAtCrack(from, to, cracks)
+      return isKilled(a) || isKilled(b) ? [{ from, to, extent: 1, isCut: false }] : []
+    }
+
+    const strands = links.filter(({ idle }) => !idle).flatMap(getStrands)
+    if (strands.length > 0) this.swing(strands)
+  }
+
+  private swing(strands: readonly Strand[]): void {
     const paint = (elapsedMs: number): void => {
       this.shape.show(true).set('d', strands.map((strand) => getSwingPath(strand, elapsedMs)).join(''))
       this.shape.set('opacity', Math.round(Math.exp(-elapsedMs / 320) * 100) / 100)
@@ -69,10 +68,19 @@ export class LinkFaultAnimations {
 }
 
 const getIntactKeys = (links: readonly LinkViewModel[]): ReadonlySet<string> =>
-  new Set(links.flatMap(({ key, state }) => (state === 'whole' ? key : [])))
+  new Set(links.filter(({ state }) => state === 'whole').map(({ key }) => key))
 
 const getUpNodeIds = (nodes: readonly NodeViewModel[]): ReadonlySet<NodeId> =>
-  new Set(nodes.flatMap(({ id, up }) => (up === 'down' ? [] : id)))
+  new Set(nodes.filter(({ up }) => up !== 'down').map(({ id }) => id))
+
+/** A link that no partition crosses breaks in the middle. */
+function splitAtCrack(from: Point, to: Point, cracks: readonly PartitionZigzagLine[]): readonly Strand[] {
+  const fraction = findPartitionCrossing(from, to, cracks) ?? 0.5
+  return [
+    { from, to, extent: fraction, isCut: true },
+    { from: to, to: from, extent: 1 - fraction, isCut: true },
+  ]
+}
 
 /** Returns the SVG path of a link that vibrates like a plucked string. A cut link also retracts toward its node. */
 function getSwingPath({ from, to, extent, isCut }: Strand, elapsedMs: number): string {

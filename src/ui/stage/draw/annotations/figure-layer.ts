@@ -23,14 +23,7 @@ export class FigureLayer {
     this.label = texts.set('role', 'img')
     this.drawShapes = createJoin(shapes, 'path', updateShape)
     this.drawCards = createJoin(texts.add('g', 'figure-cards'), 'path', updateShape)
-    this.drawTexts = createJoin(
-      texts.add('g', 'figure-words'),
-      'text',
-      (svg, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark) => {
-        svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)
-        svg.setAll({ 'text-anchor': anchor, 'font-weight': isBold ? 700 : 500 })
-      },
-    )
+    this.drawTexts = createJoin(texts.add('g', 'figure-words'), 'text', updateText)
   }
 
   /** Returns the areas that the texts and cards cover. */
@@ -44,18 +37,31 @@ export class FigureLayer {
     const inputs = [figure, box, sizes, positions, obstacles, highlight, focus, figure?.isAnimated && at]
     if (inputs.every((input, i) => input === this.inputs[i])) return this.areas
     this.inputs = inputs
-    const isDimmed = ({ key }: Mark) => focus !== undefined && key !== undefined && !focus.marks?.includes(key)
+
     const marks = drawLegibleMarks(figure, { ...canvas, textWidth }).map((mark) =>
-      isDimmed(mark) ? { ...mark, isDimmed: true } : mark,
+      isOutsideFocus(mark, focus) ? { ...mark, isDimmed: true } : mark,
     )
-    const texts = marks.filter((mark) => 'text' in mark)
     this.label.show(figure !== undefined).set('aria-label', figure?.description ?? '')
+    this.drawMarks(marks)
+
+    this.areas = marks.flatMap((mark) => getMarkArea(mark, textWidth) ?? [])
+    return this.areas
+  }
+
+  private drawMarks(marks: readonly Mark[]): void {
     const shapes = marks.filter((mark) => 'path' in mark)
     this.drawShapes(shapes.filter(({ covers }) => !covers))
     this.drawCards(shapes.filter(({ covers }) => covers))
-    this.drawTexts(texts)
-    return (this.areas = marks.flatMap((mark) => getMarkArea(mark, textWidth) ?? []))
+    this.drawTexts(marks.filter((mark) => 'text' in mark))
   }
+}
+
+const isOutsideFocus = ({ key }: Mark, focus: CaptionFocus | undefined): boolean =>
+  focus !== undefined && key !== undefined && !focus.marks?.includes(key)
+
+function updateText(svg: CachedSvgElement, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark): void {
+  svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)
+  svg.setAll({ 'text-anchor': anchor, 'font-weight': isBold ? 700 : 500 })
 }
 
 function updateShape(svg: CachedSvgElement, { path, fill, strokePx = 0, isDashed }: ShapeMark): void {

@@ -140,8 +140,10 @@ class Bubble {
   }
 }
 
-const getFontSize = ({ width, height, scale }: StageViewport): number =>
-  height < SHORT_PX * scale ? SHORT_FONT_PX : width < NARROW_PX * scale ? NARROW_FONT_PX : FONT_PX
+function getFontSize({ width, height, scale }: StageViewport): number {
+  if (height < SHORT_PX * scale) return SHORT_FONT_PX
+  return width < NARROW_PX * scale ? NARROW_FONT_PX : FONT_PX
+}
 
 const padding = (px: number): number => px * 0.5
 const inset = (px: number): number => px * 2.05

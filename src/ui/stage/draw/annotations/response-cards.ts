@@ -69,7 +69,7 @@ function placeCards(
 ): ReadonlyMap<NodeId, PlacedCard> {
   const positions = nodes.map(({ model: { id, client }, x, y }) => ({ id, client, x, y }))
   const servers = positions.filter(({ client }) => !client)
-  const serverLinks = links.flatMap(({ model, a, b }) => (model.client ? [] : [[a, b] as const]))
+  const serverLinks = links.filter(({ model }) => !model.client).map(({ a, b }) => [a, b] as const)
   const taken = [...occupied]
   const placed = new Map<NodeId, PlacedCard>()
   for (const response of responses) {
@@ -95,35 +95,44 @@ const LINE_COST = 0.3
 const MAX_CHARS = 70
 
 /** Returns the possible card layouts, from the most complete to the smallest. None truncates the text. */
-function getCardShapes(
-  { text: request, detail, isOk }: LastClientResponse,
-  { small, minFontPx }: StageElementSizes,
-): readonly CardShape[] {
-  // Some platforms round each character's width up to whole pixels.
-  const measure = (line: string): number => line.length * Math.ceil(textWidth('0', small, 'mono'))
-  // Keep a key on the same line as its value.
-  const joined = request.replaceAll(' = ', '\u00a0=\u00a0')
-  const wrap = (text: string, width: number) =>
-    (measure(text) <= width * small ? [text] : text.split(/(?<=,) (?=\p{L}+ )/u)).flatMap((clause) =>
-      wrapText(clause, (line) => measure(line) <= width * small, Infinity),
-    )
-  const wrappings = (request.length > MAX_CHARS ? [] : [joined, request])
-    .flatMap((text) => WIDTHS_EM.map((width) => wrap(text, width)))
-    .filter((lines) => lines.length <= MAX_LINES[minFontPx ? 'onSlide' : 'usual'])
+function getCardShapes({ text, detail, isOk }: LastClientResponse, sizes: StageElementSizes): readonly CardShape[] {
+  const { small } = sizes
   const shape = (lines: readonly string[], below: string): CardShape => ({
     lines,
     detail: below,
-    cost:
-      LINE_COST * lines.length +
-      (below === detail ? 0 : 1) +
-      (lines.length === 0 ? 1.5 : 0) +
-      (lines.some((line) => /^[=→]|[=→]$/.test(line)) ? 1 : 0),
-    x: Math.max(textWidth(below, small), ...lines.map(measure)) + 2 * PADDING_EM.x * small,
+    cost: getCardCost(lines, below === detail),
+    x: Math.max(textWidth(below, small), ...lines.map((line) => measureLine(line, small))) + 2 * PADDING_EM.x * small,
     y: ((lines.length + (below === '' ? 0 : 1)) * LABEL_LINE_HEIGHT_EM + 2 * PADDING_EM.y) * small,
   })
+
+  const wrappings = listWrappings(text, sizes)
   const shortForms = isOk ? wrappings.map((lines) => shape(lines, '')) : [shape([], detail)]
   return [...wrappings.map((lines) => shape(lines, detail)), ...shortForms]
 }
+
+function getCardCost(lines: readonly string[], showsDetail: boolean): number {
+  const omittedDetail = showsDetail ? 0 : 1
+  const omittedRequest = lines.length === 0 ? 1.5 : 0
+  const breakAtOperator = lines.some((line) => /^[=→]|[=→]$/.test(line)) ? 1 : 0
+  return LINE_COST * lines.length + omittedDetail + omittedRequest + breakAtOperator
+}
+
+/** Returns the ways to break a request into lines, first those that keep each key on the line of its value. */
+function listWrappings(request: string, { small, minFontPx }: StageElementSizes): readonly (readonly string[])[] {
+  if (request.length > MAX_CHARS) return []
+
+  const wrap = (text: string, widthEm: number) => {
+    const fits = (line: string) => measureLine(line, small) <= widthEm * small
+    const clauses = fits(text) ? [text] : text.split(/(?<=,) (?=\p{L}+ )/u)
+    return clauses.flatMap((clause) => wrapText(clause, fits, Infinity))
+  }
+  return [request.replaceAll(' = ', '\u00a0=\u00a0'), request]
+    .flatMap((text) => WIDTHS_EM.map((widthEm) => wrap(text, widthEm)))
+    .filter((lines) => lines.length <= MAX_LINES[minFontPx ? 'onSlide' : 'usual'])
+}
+
+/** Some platforms round each character's width up to whole pixels. */
+const measureLine = (line: string, px: number): number => line.length * Math.ceil(textWidth('0', px, 'mono'))
 
 class ResponseCard {
   private readonly group = new CachedSvgElement('g', 'reply').set('role', 'img')

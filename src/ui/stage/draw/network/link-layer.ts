@@ -34,27 +34,36 @@ export class LinkLayer {
 
   /** Draws the links, with their fault labels outside the `occupied` areas. Returns the areas of the labels. */
   draw(
-    { links, bends }: StageScene,
+    scene: StageScene,
     positions: NodePositions,
     layout: StageLayout,
     focus?: CaptionFocus,
     occupied: readonly OccupiedStageArea[] = [],
   ): readonly OccupiedStageArea[] {
-    if (links !== this.links || positions !== this.positions || focus !== this.focus) {
-      this.focus = focus
-      this.links = links
-      this.positions = positions
-      this.renderers.join(links, (renderer, link) => {
-        const a = positions.get(link.a)
-        const b = positions.get(link.b)
-        if (!a || !b) return
-        renderer.place(a, b, bends[links.indexOf(link)] ?? NO_BEND)
-        renderer.draw(link, layout, this.showsIdle, isOutsideSpotlight(focus, link.a, link.b))
-      })
-    }
+    const isUpToDate = scene.links === this.links && positions === this.positions && focus === this.focus
+    if (!isUpToDate) this.drawLines(scene, positions, layout, focus)
+    return this.drawLabels(layout, occupied)
+  }
+
+  private drawLines({ links, bends }: StageScene, positions: NodePositions, layout: StageLayout, focus?: CaptionFocus) {
+    this.focus = focus
+    this.links = links
+    this.positions = positions
+
+    this.renderers.join(links, (renderer, link) => {
+      const a = positions.get(link.a)
+      const b = positions.get(link.b)
+      if (!a || !b) return
+      renderer.place(a, b, bends[links.indexOf(link)] ?? NO_BEND)
+      renderer.draw(link, layout, this.showsIdle, isOutsideSpotlight(focus, link.a, link.b))
+    })
+  }
+
+  private drawLabels(layout: StageLayout, occupied: readonly OccupiedStageArea[]): readonly OccupiedStageArea[] {
     const labelRects: OccupiedStageArea[] = []
     for (const renderer of this.renderers.views.values()) {
-      const rect = renderer.drawLabel(layout, renderer.model.faultLabel === '' ? [] : [...occupied, ...labelRects])
+      const hasLabel = renderer.model.faultLabel !== ''
+      const rect = renderer.drawLabel(layout, hasLabel ? [...occupied, ...labelRects] : [])
       if (rect) labelRects.push(rect)
     }
     return labelRects
@@ -136,7 +145,6 @@ export class LinkRenderer {
   }
 
   draw(link: LinkViewModel, layout: StageLayout, showsIdle: boolean, isDimmed: boolean): void {
-    const { a, b } = this
     this.model = link
     this.group.show(showsIdle || !link.idle)
     this.group.setAll({
@@ -150,16 +158,26 @@ export class LinkRenderer {
       'data-dimmed': String(isDimmed),
     })
     this.innerLine.show(link.lineStyle === 'narrow')
-    const fraction = getFaultIconPosition(link, a, b, layout)
-    const middle = this.pointAt(fraction)
-    const { unit, radius } = layout.sizes
+    this.drawArrowheads(layout)
+    this.drawFaultIcon(layout)
+  }
+
+  private drawArrowheads({ sizes: { unit, radius } }: StageLayout): void {
+    const { a, b, model } = this
+    const length = Math.max(16 * unit, 8)
+    const gap = radius + 4 * unit
     const toArrowhead = (id: NodeId) =>
-      getArrowheadPath(id === link.b ? a : b, id === link.b ? b : a, Math.max(16 * unit, 8), radius + 4 * unit)
-    this.arrowheads.show(link.arrowsTo.length > 0).set('d', link.arrowsTo.map(toArrowhead).join(' '))
-    const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + 90
-    const hasIcon = link.state !== 'whole' && link.state !== 'severed'
-    this.icon.show(hasIcon).set('data-state', link.state)
-    this.icon.moveTo(middle.x, middle.y, ` rotate(${roundToTenth(angle)}) scale(${unit})`)
+      id === model.b ? getArrowheadPath(a, b, length, gap) : getArrowheadPath(b, a, length, gap)
+    this.arrowheads.show(model.arrowsTo.length > 0).set('d', model.arrowsTo.map(toArrowhead).join(' '))
+  }
+
+  private drawFaultIcon(layout: StageLayout): void {
+    const { a, b, model } = this
+    const { x, y } = this.pointAt(getFaultIconPosition(model, a, b, layout))
+    const degrees = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI + 90
+    const hasIcon = model.state !== 'whole' && model.state !== 'severed'
+    this.icon.show(hasIcon).set('data-state', model.state)
+    this.icon.moveTo(x, y, ` rotate(${roundToTenth(degrees)}) scale(${layout.sizes.unit})`)
   }
 
   drawLabel(layout: StageLayout, occupied: readonly OccupiedStageArea[]): OccupiedStageArea | undefined {

@@ -1,5 +1,5 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
+import { lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
@@ -16,27 +16,36 @@ export class RequestCountLayer {
     this.layer = layer
   }
 
-  /** Adds to each client's request count. `callers` has one entry per new request; `undefined` resets them all. */
-  draw(
-    callers: readonly NodeId[] | undefined,
+  reset(): void {
+    for (const label of this.labels.values()) label.reset()
+  }
+
+  /** Adds to each client's request count. `callers` has one entry per new request. */
+  add(
+    callers: readonly NodeId[],
     links: readonly LinkViewModel[],
     positions: NodePositions,
     sizes: StageElementSizes,
   ): void {
-    if (!callers) {
-      for (const label of this.labels.values()) label.reset()
-      return
-    }
     for (const client of new Set(callers)) {
       const label = this.labels.get(client) ?? new CounterLabel(this.layer)
       this.labels.set(client, label)
-      const link = links.find((other) => other.client && !other.idle && (other.a === client || other.b === client))
-      const from = positions.get(link?.a ?? '')
-      const to = positions.get(link?.b ?? '')
       label.count += callers.filter((id) => id === client).length
-      if (from && to) label.draw(lerpPoint(from, to, 0.5), sizes)
+
+      const middle = findLinkMiddle(client, links, positions)
+      if (middle) label.draw(middle, sizes)
     }
   }
+}
+
+/** Returns the middle of the link that a client is using. */
+function findLinkMiddle(id: NodeId, links: readonly LinkViewModel[], positions: NodePositions): Point | undefined {
+  const link = links.find(({ a, b, client, idle }) => client && !idle && (a === id || b === id))
+  if (!link) return undefined
+
+  const from = positions.get(link.a)
+  const to = positions.get(link.b)
+  return from && to && lerpPoint(from, to, 0.5)
 }
 
 class CounterLabel {
@@ -55,7 +64,7 @@ class CounterLabel {
     this.group.show(false)
   }
 
-  draw({ x, y }: { readonly x: number; readonly y: number }, { pill }: StageElementSizes): void {
+  draw({ x, y }: Point, { pill }: StageElementSizes): void {
     const text = `× ${this.count}`
     const width = textWidth(text, pill) + pill * 1.6
     const height = pill * 1.9

@@ -44,31 +44,41 @@ function layOutRow(
   const { y, stretch } = slot
   const inset = as === 'box' ? FRAME_PADDING + 1 : 0
   const maxWidth = (stretch ? stretch.right - stretch.left : slot.width) - 2 * inset
-  const { shown, width } = getShorterForms(groups)
-    .map((form) => fitNewest(form, maxWidth, sizes))
-    .reduce((best, next) => (next.shown.length > best.shown.length ? next : best))
+  const { shown, width } = fitMostItems(groups, maxWidth, sizes)
+  const isTruncated = groups.length > shown.length
+
   const label = as === 'box' ? fitName(name, sizes.small, maxWidth - width - sizes.cell) : ''
   const labelWidth = label === '' ? 0 : textWidth(label, sizes.small)
   const gap = label === '' ? 0 : sizes.cell * 0.7
+
   const totalWidth = width + gap + labelWidth
   const centred = getStoredItemsRect({ ...slot, width: totalWidth }, sizes).left
   const left = stretch ? clamp(centred, stretch.left + inset, stretch.right - inset - totalWidth) : centred
-  const isTruncated = groups.length > shown.length
-  let x = left + (isTruncated ? ellipsisWidth(sizes) : 0)
-  const items = shown.map((item) => {
-    const at = { ...item, x, y }
-    x += item.width + sizes.gap
-    return at
-  })
+
   return {
     key,
     as,
-    items,
+    items: placeInRow(shown, { x: left + (isTruncated ? ellipsisWidth(sizes) : 0), y }, sizes),
     ...(isTruncated && { more: { text: '…', x: left, y, width: ellipsisWidth(sizes) } }),
     ...(as === 'box' && { frame: { x: left, y, width } }),
     ...(label !== '' && { name: { text: label, x: left + width + gap, y, width: labelWidth } }),
   }
 }
+
+function placeInRow(items: readonly SizedItem[], start: Point, { gap }: StageElementSizes): CellsLayout['items'] {
+  let { x } = start
+  return items.map((item) => {
+    const placed = { ...item, x, y: start.y }
+    x += item.width + gap
+    return placed
+  })
+}
+
+/** Uses a shorter form of the cells only if more of them fit that way. */
+const fitMostItems = (groups: readonly StoredItemCell[], maxWidth: number, sizes: StageElementSizes) =>
+  getShorterForms(groups)
+    .map((form) => fitNewest(form, maxWidth, sizes))
+    .reduce((best, next) => (next.shown.length > best.shown.length ? next : best))
 
 /** Returns the cells in ever shorter forms, so that they shrink before any is left out. */
 function getShorterForms(groups: readonly StoredItemCell[]): readonly (readonly StoredItemCell[])[] {

@@ -6,7 +6,7 @@ import type { StoredItemCell, CollectionViewModel } from '#view-model/scene/node
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 import { layOutCells, NodeCollectionRenderer, type CellsLayout } from './collection-renderer.ts'
-import { getFullItemWidth } from './stored-item.ts'
+import { getFullItemWidth, type StoredItemRenderer } from './stored-item.ts'
 
 const SLIDE_MS = 500
 
@@ -102,17 +102,25 @@ export class NodeCollectionsRenderer {
    * slides in along its row, because it would be mostly hidden if it came from the node's centre.
    */
   private slide(before: readonly ItemPosition[], deliveredOps: ReadonlySet<string>, { cell }: StageElementSizes): void {
+    const findOrigin = ({ items, at }: StoredItemRenderer, key: string | undefined): Point | undefined => {
+      const ops = items?.ops ?? []
+      const known = before.filter((item) => ops.some((op) => item.ops.has(op)))
+
+      const isNew = known.length === 0 && ops.length > 0 && ops.every((op) => deliveredOps.has(op))
+      if (isNew) return { ...at, x: at.x + cell }
+
+      const isFromElsewhere = known.every(({ collectionKey }) => collectionKey !== key)
+      return isFromElsewhere ? known[0]?.at : undefined
+    }
+
     const moves = this.renderers.flatMap(({ key, boxes }) =>
       boxes.flatMap((box) => {
-        const { ops = [] } = box.items ?? {}
-        const known = before.filter((item) => ops.some((op) => item.ops.has(op)))
-        const isNew = known.length === 0 && ops.length > 0 && ops.every((op) => deliveredOps.has(op))
-        const isFromElsewhere = known.every(({ collectionKey }) => collectionKey !== key)
-        const from = isNew ? { ...box.at, x: box.at.x + cell } : isFromElsewhere ? known[0]?.at : undefined
+        const from = findOrigin(box, key)
         return from ? [{ box, from, to: box.at }] : []
       }),
     )
     if (moves.length === 0) return
+
     this.animator.run(SLIDE_MS, (elapsedMs) => {
       const progress = easedProgress(elapsedMs, 0, SLIDE_MS)
       for (const { box, from, to } of moves)

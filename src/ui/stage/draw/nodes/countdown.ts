@@ -1,7 +1,7 @@
 import { arc } from 'd3-shape'
 import type { NodeId } from '#core/engine/protocol.ts'
 import { placeCountdown, type CountdownPlacement } from '#view-model/scene/layout/annotations/countdown.ts'
-import { rectAround } from '#view-model/scene/layout/geometry.ts'
+import { rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
 import {
   circularOccupiedArea,
   overlapsOccupiedArea,
@@ -45,35 +45,59 @@ export class CountdownRenderer {
     const { small, crowded } = layout.sizes
     this.group.show(countdown !== undefined && !crowded)
     if (!countdown || crowded) return []
+
+    // The label keeps its place while its digits change.
     const widest = countdown.text.replace(/[\d.]+/, '0.00')
-    const isSame = layout === this.layout && widest === this.widest && countdownNodes === this.countdownNodes
-    if (!this.placement || !isSame) {
-      this.layout = layout
-      this.countdownNodes = countdownNodes
-      this.widest = widest
-      const rim = model.client ? layout.sizes.client : layout.sizes.radius
-      this.placement = placeCountdown(model.id, rim, textWidth(widest, small), layout, countdownNodes)
-    }
-    const { radius, towards, x, y } = this.placement
-    this.group.moveTo(x, y)
-    this.rim.set('r', roundToTenth(radius))
-    const endAngle = (Math.round(countdown.fractionLeft * STEPS) / STEPS) * 2 * Math.PI
-    this.sector.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
-    const center = { x: node.x + x, y: node.y + y }
-    const face = circularOccupiedArea(center, radius)
-    const textOffset = radius + small * 0.4
-    const half = textWidth(widest, small) / 2
-    const labelX = center.x + (towards === 'left' ? -1 : 1) * (textOffset + half)
-    const label = rectAround({ x: labelX, y: center.y }, half, small * 0.6)
+    const placement = this.place(node, widest, layout, countdownNodes)
+    this.drawPie(placement, countdown.fractionLeft)
+
+    const center = { x: node.x + placement.x, y: node.y + placement.y }
+    const face = circularOccupiedArea(center, placement.radius)
+    const label = getLabelRect(center, placement, widest, small)
+
+    const isOfOtherNode = ({ nodeId }: OccupiedStageArea) => nodeId !== undefined && nodeId !== model.id
     const showsLabel =
-      this.placement.showsLabel &&
-      !occupied.some(
-        (area) => area.nodeId !== undefined && area.nodeId !== model.id && overlapsOccupiedArea(label, area),
-      )
+      placement.showsLabel && !occupied.some((area) => isOfOtherNode(area) && overlapsOccupiedArea(label, area))
     this.text.show(showsLabel)
     if (!showsLabel) return [face]
-    this.text.setTextAt(countdown.text, towards === 'left' ? -textOffset : textOffset, small * 0.35, small)
-    this.text.set('text-anchor', towards === 'left' ? 'end' : 'start')
+
+    this.drawLabel(countdown.text, placement, small)
     return [face, label]
   }
+
+  /** Reuses the last placement while its inputs are the same. */
+  private place({ model }: SceneNode, widest: string, layout: StageLayout, countdownNodes: readonly NodeId[]) {
+    const isSame = layout === this.layout && widest === this.widest && countdownNodes === this.countdownNodes
+    if (this.placement && isSame) return this.placement
+
+    this.layout = layout
+    this.countdownNodes = countdownNodes
+    this.widest = widest
+
+    const { client, radius, small } = layout.sizes
+    const rim = model.client ? client : radius
+    this.placement = placeCountdown(model.id, rim, textWidth(widest, small), layout, countdownNodes)
+    return this.placement
+  }
+
+  private drawPie({ x, y, radius }: CountdownPlacement, fractionLeft: number): void {
+    const endAngle = (Math.round(fractionLeft * STEPS) / STEPS) * 2 * Math.PI
+    this.group.moveTo(x, y)
+    this.rim.set('r', roundToTenth(radius))
+    this.sector.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
+  }
+
+  private drawLabel(text: string, { radius, towards }: CountdownPlacement, fontPx: number): void {
+    const offset = getLabelOffset(radius, fontPx)
+    this.text.setTextAt(text, towards === 'left' ? -offset : offset, fontPx * 0.35, fontPx)
+    this.text.set('text-anchor', towards === 'left' ? 'end' : 'start')
+  }
+}
+
+const getLabelOffset = (radius: number, fontPx: number): number => radius + fontPx * 0.4
+
+function getLabelRect(center: Point, { radius, towards }: CountdownPlacement, text: string, fontPx: number): Rect {
+  const halfWidth = textWidth(text, fontPx) / 2
+  const offset = getLabelOffset(radius, fontPx) + halfWidth
+  return rectAround({ x: center.x + (towards === 'left' ? -offset : offset), y: center.y }, halfWidth, fontPx * 0.6)
 }

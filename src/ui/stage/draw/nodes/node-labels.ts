@@ -51,9 +51,9 @@ export function getLabelLines(
   const isDetailOutside =
     sizes.minFontPx && !sizes.crowded && !model.client && !inside.detail && !texts.info.includes(model.detail)
   const detail = ['info', isDetailOutside ? model.detail : ''] as const
-  return [...Object.entries(texts), detail].flatMap(([kind, text]) =>
-    text === '' ? [] : { kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) },
-  )
+  return [...Object.entries(texts), detail]
+    .filter(([, text]) => text !== '')
+    .map(([kind, text]) => ({ kind, text: truncateToWidth(text, small, MAX_LINE_WIDTH_EM * small) }))
 }
 
 function getSideLabel(model: NodeViewModel, inside: NodeTextLayout, sizes: StageElementSizes): string {

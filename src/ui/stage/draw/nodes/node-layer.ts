@@ -322,19 +322,22 @@ class NodeRenderer {
    * cluster, only the name is drawn unless `isDetailed` is set.
    */
   drawLabels(
-    { model, clock, isRinged, x, y }: SceneNode,
+    node: SceneNode,
     layout: StageLayout,
     occupied: readonly OccupiedStageArea[],
     isDetailed: boolean,
     getNeighbors: () => readonly Point[],
   ): OccupiedStageArea | undefined {
+    const { model, clock, x, y } = node
     const { sizes } = layout
     // In a large cluster, labels have fixed slots, so they change only with their node.
     if (sizes.crowded && !this.areLabelsStale) return undefined
+
     const position = layout.positions.get(model.id)
     const slot = this.slots?.text
     if (!position || !slot) return undefined
     this.areLabelsStale = false
+
     const lines = getLabelLines(model, this.shape.text, clock, sizes, sizes.crowded && !isDetailed)
     if (sizes.crowded) {
       const fitting = lines
@@ -344,15 +347,21 @@ class NodeRenderer {
       this.labels.draw(model, { lines: fitting, slot: movedSlot }, sizes, isDetailed)
       return undefined
     }
+
+    const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
+    const extent = this.getExtent(node, sizes)
+    const placed = placeNodeCaption(lines, extent, occupied, layout, textWidth, links, getCrackAreas(layout))
+    this.labels.draw(model, placed, sizes, false)
+    return placed && getTextSlotRect(placed.slot, sizes)
+  }
+
+  /** Returns how far the node reaches from its centre, including its ring, its badge and its stored data. */
+  private getExtent({ model, isRinged, x, y }: SceneNode, sizes: StageElementSizes) {
     const rimWidth = isRinged ? getRingExtent(sizes) + 2 : NODE_RIM_WIDTH * sizes.unit
     const rim = getRadius(model, sizes) + rimWidth
     const above = Math.max(rim, ...[...this.occupancy, ...this.badgeAreas].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1
-    const links = lines.length > 0 ? getLinkAreas({ x, y }, getNeighbors(), sizes) : []
-    const extent = { x, y, beside: rim, above, below }
-    const placed = placeNodeCaption(lines, extent, occupied, layout, textWidth, links, getCrackAreas(layout))
-    this.labels.draw(model, placed, sizes, false)
-    return placed && getTextSlotRect(placed.slot, sizes)
+    return { x, y, beside: rim, above, below }
   }
 }
 
