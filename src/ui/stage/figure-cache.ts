@@ -13,20 +13,35 @@ export function createFigureCache(player: Player, onLoad: () => void): () => Fig
   let requestedId: string | undefined
   let inputs: readonly unknown[] = []
   let figure: Figure | undefined
+
   return () => {
     const run = player.run()
     const id = getFigureId(run.plan)
     if (id === undefined) return undefined
+
     if (id !== requestedId) void loadFigure(run.plan).then(onLoad).finally(markPagePartLoading())
     requestedId = id
-    const { selection } = useUiStore.getState()
-    const selected = selection?.kind === 'node' ? selection.id : undefined
+
+    const selected = getSelectedNode()
     const hidden = getSpoilerHiddenNodes(player).nodes
-    const { moment, at, status } = player.getState()
-    const time = status === 'playing' ? Math.floor(performance.now() / REFRESH_MS) : at
-    const next = [run, player.world(), selected, hidden, player.session().answers, figure?.followsPlayhead && time]
+    const time = figure?.followsPlayhead && getRefreshTime(player)
+    const next = [run, player.world(), selected, hidden, player.session().answers, time]
     if (figure && next.every((input, i) => input === inputs[i])) return figure
+
+    const { moment, at } = player.getState()
     inputs = next
-    return (figure = getFigure(run, moment, at, { selected, hidden, isOutcomeHidden: isOutcomeHidden(player) }))
+    figure = getFigure(run, moment, at, { selected, hidden, isOutcomeHidden: isOutcomeHidden(player) })
+    return figure
   }
+}
+
+function getSelectedNode() {
+  const { selection } = useUiStore.getState()
+  return selection?.kind === 'node' ? selection.id : undefined
+}
+
+/** Changes with every move of a paused playhead, but only every `REFRESH_MS` during playback. */
+function getRefreshTime(player: Player): number {
+  const { at, status } = player.getState()
+  return status === 'playing' ? Math.floor(performance.now() / REFRESH_MS) : at
 }

@@ -32,44 +32,25 @@ export function bindStageToPlayer(
   onError: (error: unknown) => void,
   { keepsGraph = false } = {},
 ): StagePlayerBinding {
-  const guarded =
-    <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
-    (...args: Args): Result | undefined => {
-      try {
-        return fn(...args)
-      } catch (error) {
-        onError(error)
-        return undefined
-      }
-    }
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
   const clock = {
     ...browserFrameClock,
-    request: (step: (now: number) => void) => browserFrameClock.request(guarded(step)),
+    request: (step: (now: number) => void) => browserFrameClock.request(guard(step, onError)),
   }
   const renderer = new StageRenderer(svg, () => reduced.matches, clock)
   const atRisk = new AtRiskWritesCache(player)
   const getFigure = createFigureCache(player, () => redraw())
-
-  let needsWaitingMessages = false
-  let isDisposed = false
-  const loadWaitingMessages = async (): Promise<void> => {
-    needsWaitingMessages = true
-    const { WaitingMessageLayer } = await import('./draw/network/waiting-message-layer.ts').finally(
-      markPagePartLoading(),
-    )
-    if (isDisposed) return
-    renderer.waitingMessages = new WaitingMessageLayer(renderer.conflictLayer, player, redraw)
-    redraw()
-  }
+  const waitingMessages = createWaitingMessageLoader(renderer, player, () => redraw())
 
   const draw = (): void => {
-    if (!needsWaitingMessages && usesManualDelivery(player.run().plan.scenario)) void loadWaitingMessages()
+    waitingMessages.loadIfNeeded()
+
     const { plan } = player.run()
     const hasFigure = !keepsGraph || !isSeparateFigure(plan.scenario.stage?.figure)
     const figure = hasFigure ? getFigure() : undefined
     // The nodes would jump when the figure's layout arrives.
     if (hasFigure && isFigureLoading(plan)) return
+
     const { at, moment, status, isPreview } = player.getState()
     const isPlaying = status === 'playing'
     svg.toggleAttribute('data-resting', !isPlaying)
@@ -84,22 +65,63 @@ export function bindStageToPlayer(
       isPreview,
     })
   }
-  const redraw = guarded(draw)
+  const redraw = guard(draw, onError)
 
   draw()
-  const resize = guarded(renderer.resize.bind(renderer))
-  const refreshAtRisk = guarded(() => atRisk.refresh())
+  const resize = guard(renderer.resize.bind(renderer), onError)
+  const refreshAtRisk = guard(() => atRisk.refresh(), onError)
   const size = observeStageSize(svg, resize)
   const cleanups = [
     player.onFrame(() => isBehindPrerenderedPage(svg) || redraw()),
     player.subscribe(redraw),
     subscribeThrottled(player, refreshAtRisk),
     size.stop,
-    () => (isDisposed = true),
+    waitingMessages.dispose,
     () => renderer.dispose(),
     () => reduced.removeEventListener('change', redraw),
     () => svg.replaceChildren(),
   ]
   reduced.addEventListener('change', redraw)
   return { renderer, measure: size.measure, redraw, dispose: () => cleanups.forEach((cleanup) => cleanup()) }
+}
+
+/** Returns a version of `fn` that passes its errors to `onError`. */
+function guard<Args extends readonly unknown[], Result>(
+  fn: (...args: Args) => Result,
+  onError: (error: unknown) => void,
+) {
+  return (...args: Args): Result | undefined => {
+    try {
+      return fn(...args)
+    } catch (error) {
+      onError(error)
+      return undefined
+    }
+  }
+}
+
+/** Adds the queues of manual delivery to the renderer when a run first needs them. */
+function createWaitingMessageLoader(renderer: StageRenderer, player: Player, redraw: () => void) {
+  let isRequested = false
+  let isDisposed = false
+
+  async function load(): Promise<void> {
+    const { WaitingMessageLayer } = await import('./draw/network/waiting-message-layer.ts').finally(
+      markPagePartLoading(),
+    )
+    if (isDisposed) return
+    renderer.waitingMessages = new WaitingMessageLayer(renderer.conflictLayer, player, redraw)
+    redraw()
+  }
+
+  return {
+    loadIfNeeded: (): void => {
+      if (isRequested || !usesManualDelivery(player.run().plan.scenario)) return
+      isRequested = true
+      void load()
+    },
+    dispose: (): void => {
+      isDisposed = true
+    },
+  }
 }

@@ -4,6 +4,7 @@ import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { countMissedGesture } from '#ui/state/actions/page-mode.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import { buildCutOff, buildPartitionIntervention, isCutOff } from './interventions.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
@@ -36,19 +37,29 @@ function introStrokeToInterventions(
   plan: RunPlan,
 ): readonly UntimedIntervention[] {
   const { points, positions, links } = stroke
-  const ids = plan.nodes.map(({ id }) => id)
-  const circled = [...positions].flatMap(([id, center]) => (isCircled(center, points) ? id : []))
-  if (circled.length > 0) {
-    const servers = plan.nodes.flatMap(({ id, client }) => (client ? [] : id))
-    const inside = servers.filter((id) => circled.includes(id))
-    // A circle around several servers separates them from the remaining server, or else from the client.
-    const id = inside.length > 1 ? ids.find((other) => !circled.includes(other)) : (inside[0] ?? circled[0])
-    if (id === undefined || isCutOff(id, world)) return []
-    return [buildCutOff(id, world) ?? buildPartitionIntervention([id], world)]
-  }
-  return links.some(({ a, b }) => isAlong(points, positions.get(a), positions.get(b)))
-    ? []
-    : drawnLineToInterventions(stroke, world, plan)
+
+  const circled = [...positions].filter(([, center]) => isCircled(center, points)).map(([id]) => id)
+  if (circled.length > 0) return circleToInterventions(circled, world, plan)
+
+  const tracesLink = links.some(({ a, b }) => isAlong(points, positions.get(a), positions.get(b)))
+  return tracesLink ? [] : drawnLineToInterventions(stroke, world, plan)
+}
+
+function circleToInterventions(
+  circled: readonly NodeId[],
+  world: WorldSnapshot,
+  plan: RunPlan,
+): readonly UntimedIntervention[] {
+  const id = findNodeToCutOff(circled, plan)
+  if (id === undefined || isCutOff(id, world)) return []
+  return [buildCutOff(id, world) ?? buildPartitionIntervention([id], world)]
+}
+
+function findNodeToCutOff(circled: readonly NodeId[], { nodes }: RunPlan): NodeId | undefined {
+  const circledServers = nodes.filter(({ id, client }) => !client && circled.includes(id))
+  // A circle around several servers separates them from the remaining server, or else from the client.
+  if (circledServers.length > 1) return nodes.find(({ id }) => !circled.includes(id))?.id
+  return circledServers[0]?.id ?? circled[0]
 }
 
 function angleBetween(a: Point, b: Point, c: Point, d: Point): number {

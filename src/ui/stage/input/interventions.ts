@@ -47,14 +47,22 @@ export const buildLinkHeals = (
 function buildReconnect(links: readonly NetworkLinkEndpoints[], world: WorldSnapshot): UntimedIntervention {
   const sideOf = new Map(world.sides.flatMap((side, i) => side.map((id) => [id, i] as const)))
   const pairs = links.map(([a, b]) => [sideOf.get(a) ?? -1, sideOf.get(b) ?? -1] as const)
-  const touched = new Set(pairs.flatMap(([p, q]) => [`${p} ${q}`, `${q} ${p}`]))
+
+  const joined = new Set(pairs.flatMap(([p, q]) => [`${p} ${q}`, `${q} ${p}`]))
+  // Two groups merge only if the links join each side of one with each side of the other.
+  const areFullyJoined = (first: number[], second: number[]) =>
+    first.every((p) => second.every((q) => joined.has(`${p} ${q}`)))
+
+  // Each group lists the indexes of the sides that have merged.
   let groups = world.sides.map((_, i) => [i])
   for (const pair of pairs) {
     const [first, second] = pair.map((side) => groups.find((group) => group.includes(side)))
-    if (!first || !second || first === second) continue
-    if (!first.every((p) => second.every((q) => touched.has(`${p} ${q}`)))) continue
-    groups = groups.flatMap((group) => (group === second ? [] : [group === first ? [...first, ...second] : group]))
+    if (!first || !second || first === second || !areFullyJoined(first, second)) continue
+    groups = groups
+      .filter((group) => group !== second)
+      .map((group) => (group === first ? [...first, ...second] : group))
   }
+
   const merged = groups.map((group) => group.flatMap((i) => world.sides[i] ?? []))
   return withSides(merged, world)
 }

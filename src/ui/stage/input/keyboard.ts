@@ -15,41 +15,12 @@ export function attachKeyboardInput(
   const controller = new AbortController()
   const { signal } = controller
 
-  function moveFocus(event: KeyboardEvent, element: SVGElement | undefined): void {
-    if (!element) return
+  function onKey(event: KeyboardEvent): void {
+    const action = findKeyAction(event, renderer, handlers)
+    if (!action) return
     event.preventDefault()
     event.stopPropagation()
-    element.focus()
-  }
-
-  function onKey(event: KeyboardEvent): void {
-    const element = document.activeElement
-    const target = element && getElementStageTarget(element)
-    if (!element || !target || event.ctrlKey || event.metaKey || event.altKey) return
-    const groups = renderer.highlighter.getFocusGroups().filter(({ length }) => length > 0)
-    const groupIndex = groups.findIndex((elements) => elements.includes(element as SVGElement))
-    const group = groups[groupIndex]
-    switch (event.key) {
-      case 'Tab':
-        return moveFocus(event, group && groups[groupIndex + (event.shiftKey ? -1 : 1)]?.[0])
-      case 'ArrowDown':
-      case 'ArrowUp': {
-        const step = event.key === 'ArrowDown' ? 1 : -1
-        return moveFocus(event, group?.at((group.indexOf(element as SVGElement) + step) % group.length))
-      }
-      case 'Enter': {
-        event.preventDefault()
-        event.stopPropagation()
-        const center = getElementCenter(element)
-        return handlers.applyTool(target, center) ? undefined : handlers.openMenu(target, center)
-      }
-      case 'Delete':
-      case 'Backspace':
-        if (target.kind === 'node') return
-        event.preventDefault()
-        event.stopPropagation()
-        return handlers.toggleFault(target)
-    }
+    action()
   }
 
   function onFocus(event: FocusEvent): void {
@@ -74,4 +45,51 @@ export function attachKeyboardInput(
   document.addEventListener('focusin', onFocus, { signal })
   document.addEventListener('focusout', onBlur, { signal })
   return () => controller.abort()
+}
+
+function findKeyAction(
+  event: KeyboardEvent,
+  { highlighter }: StageRenderer,
+  handlers: StageGestureHandlers,
+): (() => void) | undefined {
+  const element = document.activeElement
+  const target = element && getElementStageTarget(element)
+  if (!element || !target || event.ctrlKey || event.metaKey || event.altKey) return undefined
+
+  switch (event.key) {
+    case 'Enter':
+      return () => {
+        const center = getElementCenter(element)
+        if (!handlers.applyTool(target, center)) handlers.openMenu(target, center)
+      }
+    case 'Delete':
+    case 'Backspace':
+      return target.kind === 'node' ? undefined : () => handlers.toggleFault(target)
+    default: {
+      const groups = highlighter.getFocusGroups().filter(({ length }) => length > 0)
+      const next = findNextFocus(event, element as SVGElement, groups)
+      return next && (() => next.focus())
+    }
+  }
+}
+
+function findNextFocus(
+  { key, shiftKey }: KeyboardEvent,
+  focused: SVGElement,
+  groups: readonly (readonly SVGElement[])[],
+): SVGElement | undefined {
+  const groupIndex = groups.findIndex((elements) => elements.includes(focused))
+  const group = groups[groupIndex]
+  if (!group) return undefined
+
+  switch (key) {
+    case 'Tab':
+      return groups[groupIndex + (shiftKey ? -1 : 1)]?.[0]
+    case 'ArrowDown':
+      return group.at((group.indexOf(focused) + 1) % group.length)
+    case 'ArrowUp':
+      return group.at(group.indexOf(focused) - 1)
+    default:
+      return undefined
+  }
 }

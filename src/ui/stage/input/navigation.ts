@@ -194,10 +194,7 @@ function createStageZoom(svg: SVGSVGElement, renderer: StageRenderer, onStart: (
       if (event.type === 'wheel') return event.ctrlKey || event.metaKey || !canScrollPage(svg)
       return isZoomed() && (event.button === 1 || (event.button === 0 && event.shiftKey))
     })
-    // D3's default is ten times faster with Ctrl, which suits a trackpad pinch but not a mouse wheel.
-    .wheelDelta(({ deltaY, deltaMode, ctrlKey }: WheelEvent) =>
-      clamp(-deltaY * (deltaMode ? 0.05 : ctrlKey ? 0.02 : 0.003), -0.4, 0.4),
-    )
+    .wheelDelta(getWheelDelta)
     .on('start', onStart)
     .on('zoom', ({ transform }: D3ZoomEvent<SVGSVGElement, unknown>) => renderer.setView(transform, true))
     .on('end', endZoom)
@@ -239,6 +236,13 @@ function createStageZoom(svg: SVGSVGElement, renderer: StageRenderer, onStart: (
   }
 
   return { zooming, isZoomed, zoomBy, panBy, reset, reveal, resize, endZoom }
+}
+
+/** D3's default is ten times faster with Ctrl, which suits a trackpad pinch but not a mouse wheel. */
+function getWheelDelta({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
+  const perPixel = ctrlKey ? 0.02 : 0.003
+  const perUnit = deltaMode === WheelEvent.DOM_DELTA_PIXEL ? perPixel : 0.05
+  return clamp(-deltaY * perUnit, -0.4, 0.4)
 }
 
 /** Returns true if the wheel over `element` would scroll something, including the page around an embedded simulator. */

@@ -1,5 +1,5 @@
 import type { RunPlan } from '#core/engine/plan.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
 import type { UntimedIntervention } from '#runtime/player/player.ts'
 import { simplifyStroke, splitNodesByLine } from '#view-model/scene/layout/partition/drawn-line.ts'
 import { distance, intersectSegments, type Point } from '#view-model/scene/layout/geometry.ts'
@@ -106,26 +106,32 @@ function collectLinks(
 ): Link[] {
   const { points, positions } = stroke
   const visible = new Map(stroke.links.map((link) => [link.key, link]))
-  const links = nodes.flatMap((node, i) =>
-    nodes.slice(i + 1).flatMap((other): Link | [] => {
-      const ends = [node.state.id, other.state.id] as const
-      const [a, b] = ends.map((id) => positions.get(id))
-      const shown = visible.get(unorderedNodePairKey(...ends))
-      const hasClient = node.client || other.client
-      if (!a || !b || !(shown ?? ((isLarge || !hasClient) && areNodesLinked(...ends, plan)))) return []
-      return {
-        ends,
-        lengthPx: distance(a, b),
-        hasClient,
-        isVisible: shown !== undefined,
-        isIntact: shown ? shown.state === 'whole' : !arePartitioned(...ends, { sides }),
-        isCrossed:
-          (shown && stroke.crossed?.has(shown.key)) ??
-          points.some((point, k) => intersectSegments(points[k - 1] ?? point, point, a, b) !== undefined),
-      }
-    }),
-  )
-  return links.toSorted((a, b) => a.lengthPx - b.lengthPx)
+  const crossesStraightLink = (a: Point, b: Point) =>
+    points.some((point, i) => intersectSegments(points[i - 1] ?? point, point, a, b) !== undefined)
+
+  function findLink(node: NodeSnapshot, other: NodeSnapshot): Link | undefined {
+    const ends = [node.state.id, other.state.id] as const
+    const [a, b] = ends.map((id) => positions.get(id))
+    if (!a || !b) return undefined
+
+    const hasClient = node.client || other.client
+    const link = { ends, lengthPx: distance(a, b), hasClient }
+
+    const shown = visible.get(unorderedNodePairKey(...ends))
+    if (shown) {
+      const isCrossed = stroke.crossed?.has(shown.key) ?? crossesStraightLink(a, b)
+      return { ...link, isVisible: true, isIntact: shown.state === 'whole', isCrossed }
+    }
+
+    if ((hasClient && !isLarge) || !areNodesLinked(...ends, plan)) return undefined
+    const isIntact = !arePartitioned(...ends, { sides })
+    return { ...link, isVisible: false, isIntact, isCrossed: crossesStraightLink(a, b) }
+  }
+
+  return nodes
+    .flatMap((node, i) => nodes.slice(i + 1).map((other) => findLink(node, other)))
+    .filter((link) => link !== undefined)
+    .toSorted((a, b) => a.lengthPx - b.lengthPx)
 }
 
 const endsOf = (links: readonly Link[]): readonly NetworkLinkEndpoints[] => links.map(({ ends }) => ends)

@@ -45,12 +45,15 @@ export function attachStageInput(
 function loadNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   const controller = new AbortController()
   const { signal } = controller
-  void import('./navigation.ts')
-    .then(
-      ({ attachStageNavigation }) =>
-        signal.aborted || signal.addEventListener('abort', attachStageNavigation(svg, renderer, player)),
-    )
-    .finally(markPagePartLoading())
+
+  async function attach(): Promise<void> {
+    const { attachStageNavigation } = await import('./navigation.ts')
+    if (signal.aborted) return
+    const detach = attachStageNavigation(svg, renderer, player)
+    signal.addEventListener('abort', detach)
+  }
+
+  void attach().finally(markPagePartLoading())
   return () => controller.abort()
 }
 

@@ -9,7 +9,7 @@ import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
 import { isSameMessageId } from '#view-model/scene/network/packet-model.ts'
 import { replaceNodeIdsWithNames } from '#view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
-import type { MessageWaitReason } from '#core/engine/world.ts'
+import type { MessageWaitReason, WorldSnapshot } from '#core/engine/world.ts'
 
 /** `waiting`: arrived at a paused or busy node. `sent`: the receiver's state is hidden, and so is the outcome. */
 type MessageStatus =
@@ -43,9 +43,9 @@ function formatValue(value: unknown): string {
 }
 
 const listProperties = (message: Message): readonly MessageCardField[] =>
-  Object.entries(message).flatMap(([name, value]: [string, unknown]) =>
-    name === 'type' || value === undefined ? [] : [[name, formatValue(value)] as const],
-  )
+  Object.entries(message)
+    .filter(([name, value]: [string, unknown]) => name !== 'type' && value !== undefined)
+    .map(([name, value]) => [name, formatValue(value)])
 
 const CLIENT_MESSAGE_TYPES: ReadonlySet<string> = new Set(['request', 'response', 'redirect'])
 /** The fields with which a client matches responses to requests, and a server recognizes retries. */
@@ -57,30 +57,6 @@ const listClientProperties = (message: Message): readonly MessageCardField[] =>
     .filter(([name]) => !CLIENT_BOOKKEEPING_FIELDS.has(name))
     .map(([name, value]) => [name === 'op' ? 'operation' : name, value])
 
-function findMessage(
-  timeline: Timeline,
-  moment: RunMoment,
-  id: MessageId,
-): { readonly message: Message; readonly status: MessageStatus } | undefined {
-  const world = timeline.worldAt(moment)
-  const inFlight = world.inFlight.find(({ messageId }) => isSameMessageId(messageId, id))
-  if (inFlight) {
-    const isCut = inFlight.isBlocked ?? isLinkBlocked(id.from, id.to, world)
-    return {
-      message: inFlight.message,
-      status: inFlight.heldAt === undefined ? (isCut ? 'onCutLink' : 'inFlight') : (inFlight.waitsFor ?? 'held'),
-    }
-  }
-  for (let index = timeline.traceCount(moment) - 1; index >= 0; index--) {
-    const event = timeline.trace[index]
-    if (!event || event.at < id.sentAt) break
-    if (!('message' in event) || !isSameMessageId(event.messageId, id)) continue
-    const status = event.kind === 'undelivered' ? event.why : event.kind === 'deliver' ? 'delivered' : 'waiting'
-    return { message: event.message, status }
-  }
-  return undefined
-}
-
 /** Describes a message as it is at `moment`. Returns `undefined` if it has not been sent by then. */
 export function getMessageDetails(
   timeline: Timeline,
@@ -89,17 +65,18 @@ export function getMessageDetails(
   definition: StateTableDefinition | undefined,
   spoilers: ReadonlySet<NodeId>,
 ): MessageDetails | undefined {
-  const { plan } = timeline
-  const found = spoilers.has(id.from) ? undefined : findMessage(timeline, moment, id)
+  if (spoilers.has(id.from)) return undefined
+
+  const world = timeline.worldAt(moment)
+  const found = findInFlight(world, id) ?? findInTrace(timeline, moment, id)
   if (!found) return undefined
+
+  const { plan } = timeline
   const secret = getNodesWithHiddenState(plan) ?? spoilers
   const nameOf = (node: string) => getNodeName(plan, node)
-  const isClientMessage =
-    CLIENT_MESSAGE_TYPES.has(id.type) &&
-    timeline.worldAt(moment).nodes.some(({ client, state }) => client && (state.id === id.from || state.id === id.to))
-  const fields =
-    definition?.messageFields?.(found.message as never) ??
-    (isClientMessage ? listClientProperties : listProperties)(found.message)
+  const listFields = isClientMessage(id, world) ? listClientProperties : listProperties
+  const fields = definition?.messageFields?.(found.message as never) ?? listFields(found.message)
+
   return {
     name: getIdLabel(plan.protocol, 'messages', id.type),
     from: nameOf(id.from),
@@ -109,4 +86,37 @@ export function getMessageDetails(
       .slice(0, MAX_FIELDS)
       .map(([name, value]) => [name, replaceNodeIdsWithNames(truncate(value, MAX_VALUE_LENGTH), nameOf)]),
   }
+}
+
+const isClientMessage = ({ type, from, to }: MessageId, { nodes }: WorldSnapshot): boolean =>
+  CLIENT_MESSAGE_TYPES.has(type) && nodes.some(({ client, state }) => client && (state.id === from || state.id === to))
+
+interface FoundMessage {
+  readonly message: Message
+  readonly status: MessageStatus
+}
+
+function findInFlight(world: WorldSnapshot, id: MessageId): FoundMessage | undefined {
+  const inFlight = world.inFlight.find(({ messageId }) => isSameMessageId(messageId, id))
+  if (!inFlight) return undefined
+
+  const { message, heldAt, waitsFor, isBlocked } = inFlight
+  if (heldAt !== undefined) return { message, status: waitsFor ?? 'held' }
+
+  const isCut = isBlocked ?? isLinkBlocked(id.from, id.to, world)
+  return { message, status: isCut ? 'onCutLink' : 'inFlight' }
+}
+
+/** The last event about a message that is no longer in flight says what happened to it. */
+function findInTrace(timeline: Timeline, moment: RunMoment, id: MessageId): FoundMessage | undefined {
+  for (let index = timeline.traceCount(moment) - 1; index >= 0; index--) {
+    const event = timeline.trace[index]
+    if (!event || event.at < id.sentAt) break
+    if (!('message' in event) || !isSameMessageId(event.messageId, id)) continue
+
+    const { message } = event
+    if (event.kind === 'undelivered') return { message, status: event.why }
+    return { message, status: event.kind === 'deliver' ? 'delivered' : 'waiting' }
+  }
+  return undefined
 }

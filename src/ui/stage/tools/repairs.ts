@@ -15,7 +15,9 @@ export function canHeal(player: Player): boolean {
 
 /** Returns the crashed nodes that the user may restart, except those whose state a question hides. */
 export function listRestartableNodes(player: Player): readonly NodeId[] {
-  const crashed = player.world().nodes.flatMap(({ state }) => (state.up === 'down' ? state.id : []))
+  const crashed = player.world().nodes.filter(({ state }) => state.up === 'down')
   const hidden = getHiddenNodes(player)
-  return crashed.filter((node) => !hidden.has(node) && isOffered(player, { do: 'restart', node }))
+  return crashed
+    .map(({ state }) => state.id)
+    .filter((node) => !hidden.has(node) && isOffered(player, { do: 'restart', node }))
 }

@@ -1,5 +1,4 @@
 import type { Player } from '#runtime/player/player.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
 import { CachedSvgElement } from '../draw/svg/cached-element.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { getElementStageTarget } from '../input/element-targets.ts'
@@ -21,22 +20,16 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
   const mark = (): void => {
     for (const number of numbers) number.node.remove()
     for (const element of marked) element.removeAttribute('data-target')
-    const { tool } = useUiStore.getState()
-    svg.toggleAttribute('data-tool-active', tool !== null)
-    const world = player.world()
-    // During a drag, the tool has its target. Measuring the others would force a layout in each step.
-    const isAiming = tool !== null && !player.getState().isPreview
-    const elements = isAiming ? renderer.highlighter.getFocusGroups().flat() : []
-    const found = elements.flatMap((element): readonly [SVGElement, StageClickTarget][] => {
-      const target = getElementStageTarget(element)
-      return tool && target && canApplyFaultTool(tool, target, world, player.run().plan) ? [[element, target]] : []
-    })
+    svg.toggleAttribute('data-tool-active', useUiStore.getState().tool !== null)
+
     const previous = marked
-    marked = found.map(([element]) => element)
+    const found = findToolTargets(renderer, player)
+    marked = found.map(({ element }) => element)
+
     for (const element of marked) element.setAttribute('data-target', 'true')
     numbers = marked.slice(0, MAX_NUMBERED).map((element, index) => addNumberBadge(element, index + 1, svg))
     for (const element of new Set([...previous, ...marked])) addShownTextToLabel(element)
-    setToolTargets(found.map(([, target]) => target))
+    setToolTargets(found.map(({ target }) => target))
   }
 
   // Update after each paint: the drawn elements lag behind the world while a crack spreads, and activating the tool may
@@ -65,17 +58,35 @@ export function highlightToolTargets(svg: SVGSVGElement, renderer: StageRenderer
   }
 }
 
-/** Adds a number badge at an element's upper right corner, in the middle of a link, or after a region name. */
+function findToolTargets({ highlighter }: StageRenderer, player: Player) {
+  const { tool } = useUiStore.getState()
+  // During a drag, the tool has its target. Measuring the others would force a layout in each step.
+  if (tool === null || player.getState().isPreview) return []
+
+  const world = player.world()
+  const elements = highlighter.getFocusGroups().flat()
+  return elements.flatMap((element) => {
+    const target = getElementStageTarget(element)
+    return target && canApplyFaultTool(tool, target, world, player.run().plan) ? [{ element, target }] : []
+  })
+}
+
 function addNumberBadge(element: SVGElement, number: number, svg: SVGSVGElement): CachedSvgElement<'g'> {
-  const group = new CachedSvgElement('g', 'number').set('aria-hidden', 'true')
-  const { x, y, width, height } = (element as SVGGraphicsElement).getBBox()
-  const kind = getElementStageTarget(element)?.kind
-  const isLink = kind === 'link'
-  const overflow = getPageRect(element).right + BADGE_OVERHANG_PX - getPageRect(svg).right
-  const corner = kind === 'region' ? x + width + BADGE_OVERHANG_PX : x + width - 6 - Math.max(0, overflow)
-  group.moveTo(isLink ? x + width / 2 : corner, isLink ? y + height / 2 : y + 6)
+  const { x, y } = placeNumberBadge(element, svg)
+  const group = new CachedSvgElement('g', 'number').set('aria-hidden', 'true').moveTo(x, y)
   group.add('circle', 'background')
   group.add('text', 'digit').setText(String(number))
   element.append(group.node)
   return group
+}
+
+/** A badge goes in the middle of a link, after a region's name, or else at the upper right corner, inside the stage. */
+function placeNumberBadge(element: SVGElement, svg: SVGSVGElement) {
+  const { x, y, width, height } = (element as SVGGraphicsElement).getBBox()
+  const kind = getElementStageTarget(element)?.kind
+  if (kind === 'link') return { x: x + width / 2, y: y + height / 2 }
+  if (kind === 'region') return { x: x + width + BADGE_OVERHANG_PX, y: y + 6 }
+
+  const overflow = getPageRect(element).right + BADGE_OVERHANG_PX - getPageRect(svg).right
+  return { x: x + width - 6 - Math.max(0, overflow), y: y + 6 }
 }

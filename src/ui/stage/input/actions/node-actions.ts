@@ -68,10 +68,8 @@ function byzantineActions(
   const intervention = { do: 'byzantine', node, strategy: 'manual' } as const
   if (value === undefined)
     return [createMenuAction(intervention, 'Make Byzantine', 'You choose what this server sends.')]
-  const choices = [...getByzantineStrategies(protocol, config)].map(([id, { label }]) => ({
-    value: id,
-    label: label,
-  }))
+
+  const choices = [...getByzantineStrategies(protocol, config)].map(([id, { label }]) => ({ value: id, label }))
   const form = [{ name: 'strategy', label: 'Strategy', kind: 'choice', value, choices } as const]
   return [{ id: 'byzantine', label: 'Change strategy…', intervention, form }]
 }
@@ -131,31 +129,24 @@ function crashWhileSendingActions(
   if (state.up === 'down') return []
 
   const node = state.id
-  const receivers = new Set(world.inFlight.flatMap(({ messageId: { from, to } }) => (from === node ? to : [])))
+  const sent = world.inFlight.filter(({ messageId }) => messageId.from === node)
+  const receivers = new Set(sent.map(({ messageId }) => messageId.to))
   // A message cannot reach a node that is down.
-  const ids = world.nodes.flatMap(({ state: { id, up } }) => (receivers.has(id) && up !== 'down' ? id : []))
+  const reachable = world.nodes.map((view) => view.state).filter(({ id, up }) => receivers.has(id) && up !== 'down')
+  const ids = reachable.map(({ id }) => id)
   if (ids.length === 0) return []
-  const choices = ids.map((value) => ({ value, label: getNodeName(plan, value) }))
-  const value = ids.length > 1 ? ids.slice(0, 1) : []
-  return [
-    {
-      ...createMenuAction(
-        { do: 'crash', node, reaching: value },
-        `${commands.kill.label} while sending…`,
-        'Only some receivers get its messages in flight.',
-      ),
-      id: 'crashWhileSending',
-      form: [
-        {
-          name: 'reaching',
-          label: 'The messages in flight are lost, except those to:',
-          kind: 'multiChoice',
-          value,
-          choices,
-        },
-      ],
-    },
-  ]
+
+  const reaching = ids.length > 1 ? ids.slice(0, 1) : []
+  const field: FormFieldSpec = {
+    name: 'reaching',
+    label: 'The messages in flight are lost, except those to:',
+    kind: 'multiChoice',
+    value: reaching,
+    choices: ids.map((id) => ({ value: id, label: getNodeName(plan, id) })),
+  }
+  const label = `${commands.kill.label} while sending…`
+  const hint = 'Only some receivers get its messages in flight.'
+  return [{ ...createMenuAction({ do: 'crash', node, reaching }, label, hint), id: 'crashWhileSending', form: [field] }]
 }
 
 const timerActions = (

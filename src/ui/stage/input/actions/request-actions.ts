@@ -115,7 +115,10 @@ function buildNodeField(
 interface KeyedOp {
   readonly op: string
   readonly key?: string | undefined
+  readonly value?: Value | undefined
 }
+
+type Semantics = ProtocolOperationSpec['semantics'] | undefined
 
 const keysIn = (ops: readonly Pick<KeyedOp, 'key'>[]): readonly string[] => ops.flatMap(({ key }) => key ?? [])
 
@@ -126,15 +129,16 @@ function getIncompatibleKeys(
   plan: RunPlan,
 ): ReadonlySet<string> {
   const kindOf = (op: string) => plan.protocol.operations.find((operation) => operation.op === op)?.semantics
-  const incompatible =
-    semantics === 'append' ? ['write', 'cas'] : semantics === 'write' || semantics === 'cas' ? ['append'] : []
-  return new Set(keysIn(ops.filter(({ op }) => incompatible.includes(kindOf(op) ?? ''))))
+  const incompatible = getIncompatibleSemantics(semantics)
+  return new Set(keysIn(ops.filter(({ op }) => incompatible.includes(kindOf(op)))))
 }
 
-/**
- * Builds the key and value fields, with the last used key and an unused value as defaults. For compare-and-set, the
- * expected value is the last one written.
- */
+function getIncompatibleSemantics(semantics: Semantics): readonly Semantics[] {
+  if (semantics === 'append') return ['write', 'cas']
+  return semantics === 'write' || semantics === 'cas' ? ['append'] : []
+}
+
+/** Builds the key and value fields. Either may be a choice of servers. */
 function buildOperationFields(
   operation: ProtocolOperationSpec,
   world: WorldSnapshot,
@@ -142,30 +146,47 @@ function buildOperationFields(
   receiver?: NodeId,
 ): readonly FormFieldSpec[] {
   const { takes, serverArgument } = operation
-  // The world records only the clients' operations.
-  const ops: readonly (KeyedOp & { readonly value?: Value | undefined })[] =
-    operation.by === 'operator' && hasNodeInitiatedCommands(plan.protocol)
-      ? [...plan.workload, ...plan.script.filter((entry) => entry.do === 'op')].filter(({ op }) => op === operation.op)
-      : world.operations.map(({ op }) => op)
+  const earlier = getEarlierOps(operation, world, plan)
   const serverField = serverArgument && buildServerField(serverArgument, world, plan, receiver)
-  const excluded = getIncompatibleKeys(operation, [...ops, ...plan.workload], plan)
-  const usable = (keys: readonly string[]) => keys.filter((candidate) => !excluded.has(candidate))
-  const key = usable(keysIn(ops)).at(-1) ?? usable(keysIn(plan.workload))[0] ?? 'x'
-  const keyField: FormFieldSpec =
-    serverField?.name === 'key' ? serverField : { name: 'key', label: 'Key', kind: 'text', value: key }
-  // A compare-and-set expects a value that has been written already.
-  const scheduled =
-    operation.semantics === 'cas' ? [] : [...plan.workload, ...plan.script.filter((entry) => entry.do === 'op')]
-  const value = operation.exampleValue ?? nextUniqueWriteValue(operation, [...ops, ...scheduled])
-  const valueField = (name: string, label: string, initial: number | string) =>
-    ({ name, label, kind: 'value', value: String(initial) }) as const
-  const valueFields =
-    serverField?.name === 'value'
-      ? [serverField]
-      : typeof value !== 'object'
-        ? [valueField('value', 'Value', value)]
-        : [valueField('value.0', 'Expected value', value[0]), valueField('value.1', 'New value', value[1])]
+
+  const keyField = serverField?.name === 'key' ? serverField : buildKeyField(operation, earlier, plan)
+  const valueFields = serverField?.name === 'value' ? [serverField] : buildValueFields(operation, earlier, plan)
   return [...(takes.includes('key') ? [keyField] : []), ...(takes.includes('value') ? valueFields : [])]
+}
+
+/** The world records only the clients' operations, so those that nodes initiate come from the plan. */
+function getEarlierOps(operation: ProtocolOperationSpec, world: WorldSnapshot, plan: RunPlan): readonly KeyedOp[] {
+  const isByNode = operation.by === 'operator' && hasNodeInitiatedCommands(plan.protocol)
+  return isByNode ? getScheduledOps(plan).filter(({ op }) => op === operation.op) : world.operations.map(({ op }) => op)
+}
+
+const getScheduledOps = ({ workload, script }: RunPlan): readonly KeyedOp[] => [
+  ...workload,
+  ...script.filter((entry) => entry.do === 'op'),
+]
+
+/** Suggests the last used key. */
+function buildKeyField(operation: ProtocolOperationSpec, earlier: readonly KeyedOp[], plan: RunPlan): FormFieldSpec {
+  const excluded = getIncompatibleKeys(operation, [...earlier, ...plan.workload], plan)
+  const isUsable = (key: string) => !excluded.has(key)
+  const value = keysIn(earlier).findLast(isUsable) ?? keysIn(plan.workload).find(isUsable) ?? 'x'
+  return { name: 'key', label: 'Key', kind: 'text', value }
+}
+
+/** Suggests an unused value. For compare-and-set, the expected value is the last one written. */
+function buildValueFields(
+  operation: ProtocolOperationSpec,
+  earlier: readonly KeyedOp[],
+  plan: RunPlan,
+): readonly FormFieldSpec[] {
+  // A compare-and-set expects a value that has been written already.
+  const scheduled = operation.semantics === 'cas' ? [] : getScheduledOps(plan)
+  const value = operation.exampleValue ?? nextUniqueWriteValue(operation, [...earlier, ...scheduled])
+
+  const field = (name: string, label: string, initial: number | string) =>
+    ({ name, label, kind: 'value', value: String(initial) }) as const
+  if (typeof value !== 'object') return [field('value', 'Value', value)]
+  return [field('value.0', 'Expected value', value[0]), field('value.1', 'New value', value[1])]
 }
 
 /** Builds a field whose choices are servers. Without `receiver`, the user picks the receiver in the same form. */
