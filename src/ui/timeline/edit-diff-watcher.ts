@@ -31,12 +31,12 @@ const MAX_AGE_SECONDS = 1.2
  */
 export function isDiffUpToDate({ run, moment }: Pick<WatchedDiff, 'run' | 'moment'>, at: Micros, speed = 1): boolean {
   const { pace, endsAt } = run.plan
-  const isAtEnd = at >= endsAt
-  if (getUserEditsUpTo(run.plan, at).length > getUserEditsUpTo(run.plan, moment.at).length) return false
-  return (
-    moment.at <= at &&
-    (isAtEnd ? moment.at >= endsAt : at - moment.at <= msToMicros(pace * MAX_AGE_SECONDS * Math.max(speed, 1)))
-  )
+  const hasNewerEdit = getUserEditsUpTo(run.plan, at).length > getUserEditsUpTo(run.plan, moment.at).length
+  if (hasNewerEdit || moment.at > at) return false
+  if (at >= endsAt) return moment.at >= endsAt
+
+  const maxAge = msToMicros(pace * MAX_AGE_SECONDS * Math.max(speed, 1))
+  return at - moment.at <= maxAge
 }
 
 /** Reports how a scenario differs from its run without the last edit, as the playhead moves. Returns how to stop. */

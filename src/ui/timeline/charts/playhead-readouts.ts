@@ -9,10 +9,17 @@ const chartIds = ['answered', 'latency', 'available', 'leaderless', 'messages'] 
 export type TimeSeriesChartId = (typeof chartIds)[number]
 
 /** Returns the charts to show, top to bottom. Omits those that need clients or leaders if there are none. */
-export const getVisibleChartIds = ({ nodes, protocol }: RunPlan, hasLeaders: boolean): readonly TimeSeriesChartId[] =>
-  nodes.some(({ client }) => client)
-    ? chartIds.filter((id) => hasLeaders || id !== 'leaderless')
-    : chartIds.filter((id) => id === 'messages' || (hasLeaders && protocol.leaderTitle !== null && id === 'leaderless'))
+export function getVisibleChartIds({ nodes, protocol }: RunPlan, hasLeaders: boolean): readonly TimeSeriesChartId[] {
+  const hasClients = nodes.some(({ client }) => client)
+  const isVisible = {
+    answered: hasClients,
+    latency: hasClients,
+    available: hasClients,
+    leaderless: hasLeaders && (hasClients || protocol.leaderTitle !== null),
+    messages: true,
+  }
+  return chartIds.filter((id) => isVisible[id])
+}
 
 export interface ChartPlayheadReadout {
   readonly value: string

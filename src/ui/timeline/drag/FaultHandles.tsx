@@ -2,6 +2,7 @@ import { useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'r
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { microsToMs } from '#core/engine/protocol.ts'
+import type { Player } from '#runtime/player/player.ts'
 import type { PlayerSession } from '#runtime/player/session.ts'
 import type { MovableFault } from '#view-model/drag/faults.ts'
 import type { FaultMove } from '#view-model/drag/move.ts'
@@ -131,9 +132,7 @@ function useKeyboardMove(coords: SpaceTimeCoordinates) {
     if (!direction || event.altKey || event.ctrlKey || event.metaKey) return
     event.preventDefault()
 
-    const { past } = player.session()
-    const goesOn = current.current?.move.fault.key === fault.key && current.current.past === past
-    const series = (goesOn && current.current) || { move: startMove(player, fault), place: fault.place, past }
+    const series = continueOrStartMove(current.current, player, fault)
     current.current = series
 
     let next: Placement | undefined
@@ -145,4 +144,10 @@ function useKeyboardMove(coords: SpaceTimeCoordinates) {
       series.past = player.session().past
     })
   }
+}
+
+function continueOrStartMove(last: KeyboardMove | undefined, player: Player, fault: MovableFault): KeyboardMove {
+  const { past } = player.session()
+  if (last?.move.fault.key === fault.key && last.past === past) return last
+  return { move: startMove(player, fault), place: fault.place, past }
 }

@@ -120,9 +120,13 @@ export class DragGesture {
 
   private scheduleStep(): void {
     this.cancelStep?.()
-    const timer = this.isSlow ? window.setTimeout(() => this.step(), REST_MS) : undefined
-    const frame = this.isSlow ? undefined : requestAnimationFrame(() => this.step())
-    this.cancelStep = () => (frame === undefined ? clearTimeout(timer) : cancelAnimationFrame(frame))
+    if (this.isSlow) {
+      const timer = window.setTimeout(() => this.step(), REST_MS)
+      this.cancelStep = () => clearTimeout(timer)
+    } else {
+      const frame = requestAnimationFrame(() => this.step())
+      this.cancelStep = () => cancelAnimationFrame(frame)
+    }
   }
 
   private step(): void {

@@ -11,7 +11,7 @@ import type { GanttChartBar, GanttChartModel, GanttChartLane } from './model.ts'
 import { formatGanttDuration, pickTimeUnit } from './time-units.ts'
 import type { QueueLengthSample } from './server-load.ts'
 
-/** Dimensions of a Gantt chart (a Gantt-style chart of a run), in pixels. */
+/** Dimensions of a Gantt chart, in pixels. */
 interface StripLayout {
   readonly fontSize: number
   readonly left: number
@@ -129,33 +129,45 @@ function drawLane(
   { extent: [from, to] }: GanttChartModel,
   layout: StripLayout,
 ): void {
-  const { fontSize, left, right, barHeight: height, xOf } = layout
+  const { fontSize, left, right, barHeight, xOf } = layout
   const bars = lane.bars.filter((bar) => bar.to >= from && bar.from <= to)
-  const labels = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
+
   const group = layer.add('g', 'strip-lane').moveTo(0, y).set('role', 'img')
   group.setAll({ 'data-node': lane.node ?? '', 'data-client': String(lane.isClient) })
-  const label = labels.length > 0 ? `${lane.name}: ${joinWithCommas(labels)}` : lane.name
-  group.set('aria-label', label)
-  const maxWidth = left - 1.5 * MARGIN * fontSize
-  const lines = wrapText(lane.name, (line) => textWidth(line, fontSize) <= maxWidth, 2)
-  for (const [i, line] of lines.entries()) {
-    const baseline = fontSize * (0.35 + 1.1 * (i - (lines.length - 1) / 2))
-    group
-      .add('text', 'strip-name')
-      .setTextAt(truncateToWidth(line, fontSize, maxWidth), left - 0.6 * fontSize, baseline)
-  }
+  group.set('aria-label', describeLane(lane.name, bars))
+
+  drawLaneName(group, lane.name, layout)
   group.add('path', 'strip-line').set('d', `M${roundToTenth(left)},0 H${roundToTenth(right)}`)
   if (lane.queue) drawQueue(group, lane.queue, layout)
-  // One path per kind of bar, because there can be thousands of bars.
-  for (const kind of new Set(bars.map((bar) => bar.kind))) {
-    const outlines = bars.filter((bar) => bar.kind === kind).map((bar) => barPath(bar, layout))
-    group.add('path', 'strip-bars').setAll({ 'data-kind': kind, d: outlines.join('') })
-  }
-  for (const bar of bars) drawBarLabel(group, bar, bars, layout)
+  drawBars(group, bars, layout)
+
   // One dot per pixel is enough.
   const dots = new Map(lane.dots.filter((at) => from <= at && at <= to).map((at) => [Math.round(xOf(at)), at]))
   for (const at of dots.values())
-    group.add('circle', 'strip-dot').setRounded({ cx: xOf(at), cy: height / 2, r: fontSize * 0.3 })
+    group.add('circle', 'strip-dot').setRounded({ cx: xOf(at), cy: barHeight / 2, r: fontSize * 0.3 })
+}
+
+function describeLane(name: string, bars: readonly GanttChartBar[]): string {
+  const labels = [...new Set(bars.map(({ text }) => text))].filter((text) => text !== '').slice(0, 3)
+  return labels.length > 0 ? `${name}: ${joinWithCommas(labels)}` : name
+}
+
+function drawLaneName(lane: CachedSvgElement, name: string, { fontSize, left }: StripLayout): void {
+  const maxWidth = left - 1.5 * MARGIN * fontSize
+  const lines = wrapText(name, (line) => textWidth(line, fontSize) <= maxWidth, 2)
+  for (const [i, line] of lines.entries()) {
+    const baseline = fontSize * (0.35 + 1.1 * (i - (lines.length - 1) / 2))
+    lane.add('text', 'strip-name').setTextAt(truncateToWidth(line, fontSize, maxWidth), left - 0.6 * fontSize, baseline)
+  }
+}
+
+function drawBars(lane: CachedSvgElement, bars: readonly GanttChartBar[], layout: StripLayout): void {
+  // One path per kind of bar, because there can be thousands of bars.
+  for (const kind of new Set(bars.map((bar) => bar.kind))) {
+    const outlines = bars.filter((bar) => bar.kind === kind).map((bar) => barPath(bar, layout))
+    lane.add('path', 'strip-bars').setAll({ 'data-kind': kind, d: outlines.join('') })
+  }
+  for (const bar of bars) drawBarLabel(lane, bar, bars, layout)
 }
 
 function drawQueue(
@@ -190,29 +202,38 @@ function barPath({ from, to }: GanttChartBar, { barHeight, xOf }: StripLayout): 
   return `M${roundToTenth(xOf(from))},${roundToTenth(-barHeight / 2)}h${width}v${roundToTenth(barHeight)}h${-width}z`
 }
 
-/** Draws the label on the bar if it fits. Otherwise, with `alwaysLabel`, draws it beside or above the bar. */
 function drawBarLabel(
   lane: CachedSvgElement,
   bar: GanttChartBar,
   bars: readonly GanttChartBar[],
-  { fontSize, left, right, barHeight: height, xOf }: StripLayout,
+  layout: StripLayout,
 ): void {
+  const place = placeBarLabel(bar, bars, layout)
+  if (!place) return
+
+  const text = lane.add('text', 'strip-text').setText(bar.text)
+  text.setRounded({ x: place.x, y: place.y }).setAll({ 'data-kind': bar.kind, 'data-where': place.where })
+}
+
+/** Puts the label on the bar if it fits. Otherwise, with `alwaysLabel`, puts it beside or above the bar. */
+function placeBarLabel(bar: GanttChartBar, bars: readonly GanttChartBar[], layout: StripLayout) {
+  if (bar.text === '') return undefined
+
+  const { fontSize, left, right, barHeight, xOf } = layout
   const start = xOf(bar.from)
   const end = xOf(bar.to)
-  const labelWidth = textWidth(bar.text, fontSize) + 0.6 * fontSize
-  const put = (x: number, where: string, y = fontSize * 0.35): void => {
-    const text = lane.add('text', 'strip-text').setText(bar.text)
-    text.setAll({ x: roundToTenth(x), y: roundToTenth(y), 'data-kind': bar.kind, 'data-where': where })
-  }
-  if (bar.text === '') return
-  if (labelWidth <= end - start && height >= fontSize * 1.1) return put((start + end) / 2, 'on')
-  if (!bar.alwaysLabel) return
-  const isFree = (x: number): boolean =>
-    x >= left &&
-    x + labelWidth <= right &&
-    bars.every((other) => other === bar || xOf(other.to) < x || xOf(other.from) > x + labelWidth)
-  const beside = [end, start - labelWidth].find(isFree)
-  if (beside !== undefined) return put(beside + labelWidth / 2, 'beside')
-  const center = Math.min(Math.max((start + end) / 2, left + labelWidth / 2), right - labelWidth / 2)
-  put(center, 'beside', -height / 2 - fontSize * 0.3)
+  const width = textWidth(bar.text, fontSize) + 0.6 * fontSize
+  const baseline = fontSize * 0.35
+
+  const fitsOnBar = width <= end - start && barHeight >= fontSize * 1.1
+  if (fitsOnBar) return { x: (start + end) / 2, y: baseline, where: 'on' }
+  if (!bar.alwaysLabel) return undefined
+
+  const isInChart = (x: number) => x >= left && x + width <= right
+  const isFree = (x: number) => bars.every((other) => other === bar || xOf(other.to) < x || xOf(other.from) > x + width)
+  const beside = [end, start - width].find((x) => isInChart(x) && isFree(x))
+  if (beside !== undefined) return { x: beside + width / 2, y: baseline, where: 'beside' }
+
+  const center = Math.min(Math.max((start + end) / 2, left + width / 2), right - width / 2)
+  return { x: center, y: -barHeight / 2 - fontSize * 0.3, where: 'beside' }
 }

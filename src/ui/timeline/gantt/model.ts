@@ -57,32 +57,42 @@ export function buildGanttChart(run: Run, spec: GanttChartSpec): GanttChartModel
   timeline.advanceTo(plan.endsAt)
   const end = timeline.momentAt(plan.endsAt)
   const nodes = getGanttChartRowNodes(plan, spec)
+
   const world = timeline.worldAt(end)
-  const rejected = new Set(world.operations.flatMap(({ op, outcome }) => (outcome === 'failed' ? op.id : [])))
+  const rejected = new Set(world.operations.filter(({ outcome }) => outcome === 'failed').map(({ op }) => op.id))
   const calls = getClientCalls(plan, world, { writeStatuses: new Map(), violated: [], isOutcomeHidden: true })
+
   const versus = getReferenceLanes(plan, spec)
-  const ends = [...nodes.flatMap(({ id }) => calls.get(id) ?? []), ...versus.flatMap(({ bars }) => bars)]
-  const from = msToMicros(spec.fromMs ?? 0)
-  const last = ends.reduce((latest, { to }) => Math.max(latest, Math.min(to, plan.endsAt)), from)
-  const to = spec.toMs === undefined ? Math.round(last + (last - from) * END_PADDING) : msToMicros(spec.toMs)
-  const extent: TimeAxisRange = [from, to > from ? to : Math.max(plan.endsAt, from + 1)]
-  const servers = new Set(nodes.flatMap(({ id, client }) => (client ? [] : id)))
-  const played: TimeAxisRange = [from, Math.min(extent[1], plan.endsAt)]
+  const shownCalls = nodes.flatMap(({ id }) => calls.get(id) ?? [])
+  const extent = getExtent([...shownCalls, ...versus.flatMap(({ bars }) => bars)], plan, spec)
+
+  const servers = new Set(nodes.filter(({ client }) => !client).map(({ id }) => id))
+  const played: TimeAxisRange = [extent[0], Math.min(extent[1], plan.endsAt)]
   const jobs = spec.queues ? undefined : getBusyIntervals(timeline, servers, played)
   const queues = spec.queues ? sampleQueueLengths(timeline, servers, played) : undefined
   const spans = getLaneRoleSpans(getRoleChanges(timeline, end))
+
   const lanes = nodes.map(({ id, name, client }): GanttChartLane => {
     const bars = client
       ? getClientBars(calls.get(id) ?? [], rejected, plan, spec)
       : getServerBars(spans.get(id) ?? [], jobs?.get(id) ?? [], plan, spec)
     return { node: id, name, isClient: client, bars, dots: [], queue: queues?.get(id) }
   })
-  return {
-    extent,
-    groups: spec.clocks
-      ? groupByClocks(run, lanes)
-      : [{ title: spec.title ?? '', lanes: [...versus, ...getPartitionLanes(run, end), ...lanes] }],
-  }
+
+  if (spec.clocks) return { extent, groups: groupByClocks(run, lanes) }
+  return { extent, groups: [{ title: spec.title ?? '', lanes: [...versus, ...getPartitionLanes(run, end), ...lanes] }] }
+}
+
+/** Without `toMs`, the chart ends just after the last interval. If it would then be empty, it ends with the run. */
+function getExtent(
+  intervals: readonly { readonly to: Micros }[],
+  { endsAt }: RunPlan,
+  { fromMs, toMs }: GanttChartSpec,
+): TimeAxisRange {
+  const from = msToMicros(fromMs ?? 0)
+  const last = intervals.reduce((latest, { to }) => Math.max(latest, Math.min(to, endsAt)), from)
+  const to = toMs === undefined ? Math.round(last + (last - from) * END_PADDING) : msToMicros(toMs)
+  return [from, to > from ? to : Math.max(endsAt, from + 1)]
 }
 
 function getReferenceLanes({ scenario }: RunPlan, spec: GanttChartSpec): readonly GanttChartLane[] {
@@ -117,31 +127,36 @@ function getClientBars(
   { endsAt }: RunPlan,
   spec: GanttChartSpec,
 ): readonly GanttChartBar[] {
-  const answered = calls.filter(({ status }) => status === 'ok' || status === 'bad')
-  const [longest] =
-    answered.length > MAX_LABELED_CALLS ? [] : answered.toSorted((a, b) => b.to - b.from - (a.to - a.from))
-  const bars: GanttChartBar[] = []
-  for (const call of calls) {
+  const longest = findCallToLabel(calls)
+  const toBar = (call: TimelineClientCall): GanttChartBar => {
     const { from, status } = call
     const to = Math.min(call.to, endsAt)
+    if (status === 'waits') return { from, to, kind: 'unanswered', text: 'still waiting', alwaysLabel: true }
+    if (status === 'none')
+      return { from, to, kind: 'unanswered', text: rejected.has(call.op) ? 'rejected' : 'no OK', alwaysLabel: true }
+
+    const alwaysLabel = call === longest
+    return { from, to, kind: 'waits', text: alwaysLabel ? formatGanttDuration(to - from, spec) : '', alwaysLabel }
+  }
+
+  const bars: GanttChartBar[] = []
+  for (const call of calls) {
+    const bar = toBar(call)
     const previous = bars.at(-1)
-    if (status === 'waits') bars.push({ from, to, kind: 'unanswered', text: 'still waiting', alwaysLabel: true })
-    else if (status !== 'none') {
-      const alwaysLabel = call === longest
-      bars.push({
-        from,
-        to,
-        kind: 'waits',
-        text: alwaysLabel ? formatGanttDuration(to - from, spec) : '',
-        alwaysLabel,
-      })
-    } else if (previous?.kind === 'unanswered') bars[bars.length - 1] = { ...previous, to }
-    else {
-      const text = rejected.has(call.op) ? 'rejected' : 'no OK'
-      bars.push({ from, to, kind: 'unanswered', text, alwaysLabel: true })
-    }
+    const failsAgain = call.status === 'none' && previous?.kind === 'unanswered'
+    if (failsAgain) bars[bars.length - 1] = { ...previous, to: bar.to }
+    else bars.push(bar)
   }
   return bars
+}
+
+/** Returns the longest answered call, unless there are too many to single one out. */
+function findCallToLabel(calls: readonly TimelineClientCall[]): TimelineClientCall | undefined {
+  const answered = calls.filter(({ status }) => status === 'ok' || status === 'bad')
+  if (answered.length > MAX_LABELED_CALLS) return undefined
+
+  const durationOf = ({ from, to }: TimelineClientCall) => to - from
+  return answered.toSorted((a, b) => durationOf(b) - durationOf(a))[0]
 }
 
 /** Returns bars for when a server was busy, down or paused. If it has no `jobs`, also for when it was the leader. */
@@ -181,14 +196,7 @@ function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]
         return node === lane.node && event ? [{ at: event.at, wall, isResponse: event.kind === 'send' }] : []
       })
       const responses = entries.filter(({ isResponse }) => isResponse)
-      const logged = lane.bars.flatMap((bar): readonly GanttChartBar[] => {
-        const within = entries.filter(({ at }) => bar.from <= at && at <= bar.to)
-        const first = within[0]
-        const last = within.at(-1)
-        if (bar.kind === 'down' || bar.kind === 'paused' || !first || !last) return []
-        const to = bar.to < plan.endsAt ? last.wall : bar.to + last.wall - last.at
-        return [{ ...bar, from: bar.from + first.wall - first.at, to }]
-      })
+      const logged = lane.bars.flatMap((bar) => toLocalTime(bar, entries, plan) ?? [])
       return {
         logged: { ...lane, bars: logged, dots: responses.map(({ wall }) => wall) },
         actual: { ...lane, dots: responses.map(({ at }) => at) },
@@ -198,4 +206,21 @@ function groupByClocks({ timeline, plan }: Run, lanes: readonly GanttChartLane[]
     { title: 'In local clock time (dots are responses)', lanes: pairs.map((pair) => pair.logged) },
     { title: 'In real time', lanes: pairs.map((pair) => pair.actual) },
   ]
+}
+
+/** Moves a bar to the times that the server's log gives. Returns `undefined` if the log does not show the bar. */
+function toLocalTime(
+  bar: GanttChartBar,
+  entries: readonly { readonly at: Micros; readonly wall: Micros }[],
+  { endsAt }: RunPlan,
+): GanttChartBar | undefined {
+  if (bar.kind === 'down' || bar.kind === 'paused') return undefined
+
+  const within = entries.filter(({ at }) => bar.from <= at && at <= bar.to)
+  const first = within[0]
+  const last = within.at(-1)
+  if (!first || !last) return undefined
+
+  const hasEnded = bar.to < endsAt
+  return { ...bar, from: bar.from + first.wall - first.at, to: hasEnded ? last.wall : bar.to + last.wall - last.at }
 }

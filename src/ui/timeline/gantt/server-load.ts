@@ -22,26 +22,37 @@ export function getBusyIntervals(
   [from, to]: readonly [Micros, Micros],
 ): ReadonlyMap<NodeId, readonly ServerBusyInterval[]> {
   const jobs = new Map<NodeId, ServerBusyInterval[]>([...servers].map((id) => [id, []]))
-  const open = new Map<NodeId, { readonly item: CollectionItem; readonly since: Micros }>()
-  const close = (id: NodeId, at: Micros): void => {
-    const last = open.get(id)
-    if (last) jobs.get(id)?.push({ from: last.since, to: at, text: last.item.text })
-    open.delete(id)
+  const running = new Map<NodeId, { readonly item: CollectionItem; readonly since: Micros }>()
+  const finishJob = (id: NodeId, at: Micros): void => {
+    const job = running.get(id)
+    if (job) jobs.get(id)?.push({ from: job.since, to: at, text: job.item.text })
+    running.delete(id)
   }
+
   for (const at of getSampleTimes(timeline, servers, from, to)) {
     const queues = queuesAt(timeline, servers, at)
     // A protocol's collections never change, so no queue will appear later.
     if (queues.every(({ queue }) => !queue)) break
-    for (const { state, queue } of queues) {
-      const [head] = state.up === 'up' ? (queue?.items ?? []) : []
-      const item = head?.state === 'open' ? head : undefined
-      if (item && open.has(state.id) && item.op === open.get(state.id)?.item.op) continue
-      close(state.id, at)
-      if (item) open.set(state.id, { item, since: at })
+
+    for (const server of queues) {
+      const { id } = server.state
+      const item = getItemInProgress(server)
+      const job = running.get(id)
+      const isSameJob = item && job && item.op === job.item.op
+      if (isSameJob) continue
+
+      finishJob(id, at)
+      if (item) running.set(id, { item, since: at })
     }
   }
-  for (const id of servers) close(id, to)
+
+  for (const id of servers) finishJob(id, to)
   return jobs
+}
+
+function getItemInProgress({ state, queue }: ReturnType<typeof queuesAt>[number]): CollectionItem | undefined {
+  const head = queue?.items[0]
+  return state.up === 'up' && head?.state === 'open' ? head : undefined
 }
 
 export interface QueueLengthSample {

@@ -43,13 +43,14 @@ export function ClientCallsRow({ clientName, top, layout: { bars, clusters }, x,
         const isPending = pending.includes(call.id)
         const text = formatCall(call)
         const lateResponse = getLateResponse?.(call)?.text
-        const details = { clientName, text, formatAt, role, isInViolation, isPending, lateResponse }
+        const point = points.get(call.id)
+        const details = { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point }
         return (
           <CallBar
             key={call.id}
             {...{ call, text, top, onPick }}
-            statusText={call.outcome !== 'unknown' ? '' : isPending ? '…' : (lateResponse ?? 'no response')}
-            ariaLabel={getCallAriaLabel(call, { ...details, point: points.get(call.id) })}
+            statusText={getStatusText(call, details)}
+            ariaLabel={getCallAriaLabel(call, details)}
             {...position}
             variant={isInViolation || role === 'culprit' ? 'broken' : role}
             isSelected={call.id === selected}
@@ -141,28 +142,23 @@ function CallPoint({ positioned: { bar, x, width, labelWidth }, at, ordinal, top
 
 const outcomes = { ok: 'acknowledged', failed: 'failed with no effect', unknown: 'no response' } as const
 
-export function getCallAriaLabel(
-  call: HistoryCall,
-  details: {
-    readonly clientName: string
-    readonly text: string
-    readonly formatAt: (at: number) => string
-    readonly role: CounterexampleRole
-    readonly isInViolation: boolean
-    readonly isPending: boolean
-    readonly lateResponse: string | undefined
-    readonly point: LinearizationPoint | undefined
-  },
-): string {
-  const { clientName, text, formatAt, role, isInViolation, isPending, lateResponse, point } = details
+interface CallDetails {
+  readonly clientName: string
+  readonly text: string
+  readonly formatAt: (at: number) => string
+  readonly role: CounterexampleRole
+  readonly isInViolation: boolean
+  readonly isPending: boolean
+  readonly lateResponse: string | undefined
+  readonly point: LinearizationPoint | undefined
+}
+
+export function getCallAriaLabel(call: HistoryCall, details: CallDetails): string {
+  const { clientName, text, formatAt, role, isInViolation, point } = details
   return [
     call.kind === 'write' && call.key !== '' ? `${clientName}: write ${text}` : `${clientName}: ${text}`,
     formatTimeSpan(getCallStartTime(call), getCallEndTime(call), formatAt),
-    isPending
-      ? 'waiting'
-      : call.kind === 'read' && call.outcome === 'ok'
-        ? 'completed'
-        : (lateResponse ?? outcomes[call.outcome]),
+    describeOutcome(call, details),
     point && `position ${point.ordinal} in the linearization`,
     role === 'culprit' && 'does not fit in any valid order',
     role === 'part' && 'part of the counterexample',
@@ -170,4 +166,15 @@ export function getCallAriaLabel(
   ]
     .filter(Boolean)
     .join(', ')
+}
+
+function describeOutcome({ kind, outcome }: HistoryCall, { isPending, lateResponse }: CallDetails): string {
+  if (isPending) return 'waiting'
+  if (kind === 'read' && outcome === 'ok') return 'completed'
+  return lateResponse ?? outcomes[outcome]
+}
+
+function getStatusText({ outcome }: HistoryCall, { isPending, lateResponse }: CallDetails): string {
+  if (outcome !== 'unknown') return ''
+  return isPending ? '…' : (lateResponse ?? 'no response')
 }

@@ -98,7 +98,7 @@ export interface PositionedCallBar {
 
 interface Cluster {
   readonly x: number
-  readonly width: number
+  width: number
 }
 
 const MIN_BAR_PX = 6
@@ -114,25 +114,33 @@ export function layOutCallBars(
   { scale, origin, left, right }: VisibleAxisWindow,
   isPinned: (id: string) => boolean,
 ): { readonly bars: readonly PositionedCallBar[]; readonly clusters: readonly Cluster[] } {
-  const x = (time: number) => (time - origin) * scale
+  const xOf = (time: number) => (time - origin) * scale
   const visible: PositionedCallBar[] = []
-  const clusters: { x: number; width: number }[] = []
+  const clusters: Cluster[] = []
+
   // Binary search works because the ends of a row's bars are sorted.
-  for (let i = partitionPoint(bars, ({ to }) => to < origin + left / scale); i < bars.length; i++) {
+  const first = partitionPoint(bars, ({ to }) => to < origin + left / scale)
+  for (let i = first; i < bars.length; i++) {
     const bar = bars[i]
-    if (!bar || x(bar.from) > right) break
-    const labelWidth = Math.min(x(bars[i + 1]?.from ?? Infinity), right) - x(bar.from)
-    if (labelWidth < MIN_SPACING_PX && (visible.length >= MAX_BARS_WITH_PINS || !isPinned(bar.call.id))) {
-      const cluster = clusters.at(-1)
-      if (cluster && x(bar.from) - (cluster.x + cluster.width) < MIN_SPACING_PX)
-        cluster.width = x(bar.from) + labelWidth - cluster.x
-      else clusters.push({ x: x(bar.from), width: labelWidth })
-      continue
-    }
-    const width = Math.max(MIN_BAR_PX, Math.min(x(bar.to), right) - x(bar.from))
-    visible.push({ bar, x: x(bar.from), width, labelWidth })
+    if (!bar || xOf(bar.from) > right) break
+
+    const x = xOf(bar.from)
+    const next = bars[i + 1]
+    const labelWidth = (next ? Math.min(xOf(next.from), right) : right) - x
+    const width = Math.max(MIN_BAR_PX, Math.min(xOf(bar.to), right) - x)
+
+    const isMerged = labelWidth < MIN_SPACING_PX && (visible.length >= MAX_BARS_WITH_PINS || !isPinned(bar.call.id))
+    if (isMerged) addToClusters(clusters, x, labelWidth)
+    else visible.push({ bar, x, width, labelWidth })
   }
   return { bars: visible, clusters }
+}
+
+/** Extends the last cluster if the bar is close to it, or else starts a new one. */
+function addToClusters(clusters: Cluster[], x: number, width: number): void {
+  const last = clusters.at(-1)
+  if (last && x - (last.x + last.width) < MIN_SPACING_PX) last.width = x + width - last.x
+  else clusters.push({ x, width })
 }
 
 export function layOutHistoryRows(

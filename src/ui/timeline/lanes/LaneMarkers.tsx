@@ -80,12 +80,12 @@ function getPartitionLabels(
   endsAt: number,
   areApart: (from: number, to: number) => boolean,
 ) {
-  const all = partitions.flatMap((partition) => [
-    { at: partition.from, text: partition.isCut ? 'link cut' : 'partition' },
-    ...(partition.to <= endsAt && getPartitionHealTime([partition], partitions) === partition.to
-      ? [{ at: partition.to, text: 'healed' }]
-      : []),
-  ])
+  const all = partitions.flatMap((partition) => {
+    const start = { at: partition.from, text: partition.isCut ? 'link cut' : 'partition' }
+    const isHealed = partition.to <= endsAt && getPartitionHealTime([partition], partitions) === partition.to
+    return isHealed ? [start, { at: partition.to, text: 'healed' }] : [start]
+  })
+
   const visible: typeof all = []
   for (const label of all.toSorted((a, b) => a.at - b.at)) {
     const last = visible.at(-1)

@@ -1,7 +1,9 @@
 import { useRef } from 'react'
 import { offers } from '#core/engine/capabilities.ts'
 import { isMovable } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
+import type { TimelineLanesModel } from '#view-model/lanes/lanes.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
 import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
@@ -25,36 +27,15 @@ export function PlayheadTrack() {
     if (progress.current) progress.current.style.transform = `scaleX(${fraction})`
   })
   const place = (at: number) => ({ 'data-at': at, style: { left: `${(100 * at) / run.plan.endsAt}%` } })
-  const faults = [
-    ...lanes.partitions.map(({ from, isCut }) => ({
-      at: from,
-      icon: 'cut' as const,
-      title: isCut ? 'Link cut' : 'Partition',
-    })),
-    ...lanes.interventions
-      .filter(({ intervention }) => !['partition', 'cut', 'op'].includes(intervention.do))
-      .map(({ at, intervention }) => ({
-        at,
-        icon: interventionIcons[intervention.do],
-        title: describeIntervention(intervention, run.plan),
-      })),
-  ].toSorted((a, b) => a.at - b.at)
-  // The faults that can be moved have handles instead.
-  const handleTimes = offers(run.plan.protocol, 'editing')
-    ? run.plan.script.filter(isMovable).map(({ atMs }) => msToMicros(atMs))
-    : []
   const violationTimes = [...new Set(lanes.violations.map(({ at }) => at))].slice(0, MAX_VIOLATION_MARKS)
   return (
     <div className="lanes lanes-track" aria-hidden="true">
       <span ref={progress} className="lanes-progress" />
-      {[...new Map(faults.map((fault) => [fault.at, fault])).values()]
-        .filter(({ at }) => !handleTimes.includes(at))
-        .slice(-MAX_FAULT_MARKS)
-        .map(({ at, icon, title }) => (
-          <span key={at} className="lanes-fault" title={title} {...place(at)}>
-            <Icon name={icon} size={14} />
-          </span>
-        ))}
+      {getFaultMarks(lanes, run.plan).map(({ at, icon, title }) => (
+        <span key={at} className="lanes-fault" title={title} {...place(at)}>
+          <Icon name={icon} size={14} />
+        </span>
+      ))}
       {violationTimes.map((at) => (
         <span key={at} className="lanes-violation" title="Violation" {...place(at)}>
           <ViolationIcon size={20} />
@@ -64,4 +45,27 @@ export function PlayheadTrack() {
       <span ref={handle} className="lanes-playhead" />
     </div>
   )
+}
+
+/** Returns the latest faults, at most one for each time. */
+function getFaultMarks({ partitions, interventions }: TimelineLanesModel, plan: RunPlan) {
+  const cuts = partitions.map(({ from, isCut }) => ({
+    at: from,
+    icon: 'cut' as const,
+    title: isCut ? 'Link cut' : 'Partition',
+  }))
+  const others = interventions
+    .filter(({ intervention }) => !['partition', 'cut', 'op'].includes(intervention.do))
+    .map(({ at, intervention }) => ({
+      at,
+      icon: interventionIcons[intervention.do],
+      title: describeIntervention(intervention, plan),
+    }))
+  const faults = [...cuts, ...others].toSorted((a, b) => a.at - b.at)
+  const byTime = new Map(faults.map((fault) => [fault.at, fault]))
+
+  // The faults that can be moved have handles instead.
+  const movable = offers(plan.protocol, 'editing') ? plan.script.filter(isMovable) : []
+  const handleTimes = new Set(movable.map(({ atMs }) => msToMicros(atMs)))
+  return [...byTime.values()].filter(({ at }) => !handleTimes.has(at)).slice(-MAX_FAULT_MARKS)
 }

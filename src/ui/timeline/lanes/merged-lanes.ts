@@ -20,8 +20,11 @@ export function mergeLanesToFit(lanes: readonly TimelineLane[], maxLanes: number
   ]
 }
 
-const getPriority = ({ isClient, bands }: TimelineLane): number =>
-  isClient || bands.some(({ role }) => role === 'leader' || role === 'holder') ? 2 : bands.length > 1 ? 1 : 0
+function getPriority({ isClient, bands }: TimelineLane): number {
+  if (isClient || bands.some(({ role }) => role === 'leader' || role === 'holder')) return 2
+  const changesRole = bands.length > 1
+  return changesRole ? 1 : 0
+}
 
 function mergeLanes(lanes: readonly TimelineLane[], name: string): TimelineLane {
   const [first] = lanes as [TimelineLane]

@@ -1,7 +1,6 @@
 import type { FaultBand } from '#core/checkers/history/history.ts'
 
 /** The start and end of a time axis, in the data's own time unit. */
-
 export type TimeAxisRange = readonly [from: number, to: number]
 
 /** Dimensions of a time pane, in pixels. */
@@ -90,11 +89,18 @@ export function assignFaultLabelRows(
   max = MAX_LABEL_LINES,
 ): readonly number[] {
   const lines: { readonly labelEnd: number; readonly end: number }[] = []
-  return faults.map(({ from, to, text }) => {
+
+  function chooseLine(from: number): number {
     const free = lines.findIndex(({ labelEnd, end }) => Math.max(labelEnd, end) <= from)
+    if (free >= 0) return free
+    if (lines.length < max) return lines.length
+
     const earliestEnd = Math.min(...lines.map(({ labelEnd }) => labelEnd))
-    const fallback = lines.length < max ? lines.length : lines.findIndex(({ labelEnd }) => labelEnd === earliestEnd)
-    const line = free < 0 ? fallback : free
+    return lines.findIndex(({ labelEnd }) => labelEnd === earliestEnd)
+  }
+
+  return faults.map(({ from, to, text }) => {
+    const line = chooseLine(from)
     const end = Math.max(to, lines[line]?.end ?? 0)
     lines[line] = { labelEnd: from + (text.length * charWidth + 24) / scale, end }
     return line

@@ -23,7 +23,6 @@ export function useAxisZoom(
   const { width, height } = useAreaSize(pane)
   const [offset, setOffset] = useState({ left: 0, top: 0 })
   const view: TimePaneViewport = { width, height, ...offset }
-  /** Relative to the legible zoom, so that the scale stays the same when the run is extended. */
   // The visible duration is stored, so that the scale stays the same when the run grows.
   const [userSpan, setUserSpan] = useState<number | null>(null)
   const duration = extent[1] - extent[0]

@@ -37,22 +37,18 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
   model.advance(frontier)
   const moved = useDiagramSelection((state) => state.cut)
   useEffect(() => () => useDiagramSelection.setState({ cut: undefined }), [])
+
   const cut = { ...getCutAfterEvents(model, model.plan.scenario.stage?.cut ?? []), ...moved }
   const handles = coords.lanes.map((node) => {
     const events = getNamedEvents(model).byLane.get(node) ?? []
     const count = Math.min(events.length, cut[node] ?? 0)
-    const [last = 0, next = Infinity] = [events[count - 1], events[count]].map((one) => one && one.at * coords.scale)
-    const room = Math.min(next, Math.max(last + HANDLE_GAP_PX, coords.right)) - last
-    const preferred = last + Math.min(HANDLE_GAP_PX, room / 2)
-    const covered = [...getNamedEvents(model).checkpoints.values()]
-      .flatMap((checkpoint) => (checkpoint.node === node ? checkpoint.at * coords.scale : []))
-      .findLast((left) => left >= last && left < next && Math.abs(left - preferred) < CHECKPOINT_GAP_PX)
-    const x = covered === undefined ? preferred : covered + Math.min(CHECKPOINT_GAP_PX, (next - covered) / 2)
+    const x = placeHandle(model, coords, node, [events[count - 1], events[count]])
     return { node, events, count, x, y: getLaneY(coords, node) ?? 0 }
   })
   // The line crosses each lane vertically, so that it passes no event on the wrong side.
   const reach = coords.laneSpacing / 4
   const line = handles.flatMap(({ x, y }) => [-reach, reach].map((dy) => ({ x, y: y + dy })))
+
   const crossings = isCovered ? [] : findMessagesCrossingCut(model, cut)
   const arrows = model.arrows.between(0, Infinity)
   const { verdict, details } = describeCutConsistency(crossings)
@@ -94,6 +90,27 @@ export function CutOverlay({ model, coords, status }: CutOverlayProps) {
         )}
     </>
   )
+}
+
+/** Returns the x of a lane's handle: between the events on either side of the cut, and clear of the checkpoints. */
+function placeHandle(
+  model: SpaceTimeDiagramModel,
+  { scale, right }: SpaceTimeCoordinates,
+  node: NodeId,
+  [before, after]: readonly (NamedEvent | undefined)[],
+): number {
+  const lastX = before ? before.at * scale : 0
+  const nextX = after ? after.at * scale : Infinity
+  const room = Math.min(nextX, Math.max(lastX + HANDLE_GAP_PX, right)) - lastX
+  const preferredX = lastX + Math.min(HANDLE_GAP_PX, room / 2)
+
+  const coveredX = [...getNamedEvents(model).checkpoints.values()]
+    .filter((checkpoint) => checkpoint.node === node)
+    .map(({ at }) => at * scale)
+    .findLast((x) => x >= lastX && x < nextX && Math.abs(x - preferredX) < CHECKPOINT_GAP_PX)
+  if (coveredX === undefined) return preferredX
+
+  return coveredX + Math.min(CHECKPOINT_GAP_PX, (nextX - coveredX) / 2)
 }
 
 const formatPoints = (points: readonly Point[]): string => points.map(({ x, y }) => `${x},${y}`).join(' ')

@@ -1,7 +1,8 @@
 import { useState, type MouseEvent } from 'react'
 import { formatClockSpeed } from '#lib/clock-speed.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import type { NodeSnapshot } from '#core/engine/world.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getLaneY, getLastLaneY, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
@@ -74,25 +75,36 @@ export function LaneNames(props: LaneNamesProps) {
 }
 
 /** Returns a node's fault, clock speed or offset, or else in a figure the parts of its role that fit into `room`. */
-function describeLane(player: Player, { model, coords, room = Infinity }: LaneNamesProps, node: NodeId): string {
-  const { protocol } = model.plan
-  const { state, client } = (coords.isFigure && player.world().nodes.find((one) => one.state.id === node)) || {}
-  if (state && state.up !== 'up') return formatNodeStatus(state.up)
-  if (state?.byzantine) return nodeLooks.byzantine.word
-  const { at } = player.getState()
-  const driftPpm = model.clocks.driftAt(node, at)
-  if (driftPpm !== 0 && !usesWallClock(model.plan)) return `clock ${formatClockSpeed(driftPpm)}`
-  const offset = model.clocks.offsetAt(node, at)
-  if (offset !== 0) return formatTimeOffset(offset, protocol)
-  const { laneSpacing, minFontPx } = coords
-  if (!state || client || laneSpacing < MIN_ROLE_SPACING_PX) return ''
+function describeLane(player: Player, props: LaneNamesProps, node: NodeId): string {
+  const { model, coords } = props
+  const view = coords.isFigure ? player.world().nodes.find(({ state }) => state.id === node) : undefined
+  if (view && view.state.up !== 'up') return formatNodeStatus(view.state.up)
+  if (view?.state.byzantine) return nodeLooks.byzantine.word
 
-  const { kind, label, detail = '' } = protocol.view(state)
+  const clock = describeClock(model, node, player.getState().at)
+  if (clock !== undefined) return clock
+
+  const showsRole = view && !view.client && coords.laneSpacing >= MIN_ROLE_SPACING_PX
+  return showsRole ? describeRole(view, props) : ''
+}
+
+/** Returns `undefined` for a correct clock. */
+function describeClock({ clocks, plan }: SpaceTimeDiagramModel, node: NodeId, at: Micros): string | undefined {
+  const driftPpm = clocks.driftAt(node, at)
+  if (driftPpm !== 0 && !usesWallClock(plan)) return `clock ${formatClockSpeed(driftPpm)}`
+
+  const offset = clocks.offsetAt(node, at)
+  return offset === 0 ? undefined : formatTimeOffset(offset, plan.protocol)
+}
+
+function describeRole({ state }: NodeSnapshot, { model, coords, room = Infinity }: LaneNamesProps): string {
+  const { kind, label, detail = '' } = model.plan.protocol.view(state)
   const role = kind === 'leader' ? label.toLowerCase() : label
-  const parts = [...role.split(', '), detail].filter(
-    (part) => part !== '' && textWidth(part, minFontPx ? 0.9 : 0.8) <= Math.max(room - 0.7, MIN_ROLE_EM),
-  )
-  return parts.slice(0, countDetailLines(coords, node)).join('\n')
+
+  const fontEm = coords.minFontPx ? 0.9 : 0.8
+  const fits = (part: string) => textWidth(part, fontEm) <= Math.max(room - 0.7, MIN_ROLE_EM)
+  const parts = [...role.split(', '), detail].filter((part) => part !== '' && fits(part))
+  return parts.slice(0, countDetailLines(coords, state.id)).join('\n')
 }
 
 function countDetailLines(coords: SpaceTimeCoordinates, node: NodeId): number {

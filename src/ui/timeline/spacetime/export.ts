@@ -26,10 +26,8 @@ export function downloadDiagram(
   format: 'svg' | 'tikz',
 ) {
   const { fontSize } = view
-  const { repeatLabelX, labelRight = view.coords.right, columns, height } = view.coords
-  const count = columns?.columns.length ?? Infinity
-  const [left, right] = count <= MAX_WHOLE_COLUMNS ? [0, getColumnX(view.coords, count)] : [repeatLabelX, labelRight]
-  const coords = { ...view.coords, left, right, repeatLabelX: left, labelRight: right }
+  const coords = getExportedCoords(view.coords)
+  const { left, right, height } = coords
   const now = getDrawnMoment(player, coords.isFigure).at
   const input = { model, coords, palette: lightPalette, fontSize, textWidth, now, dirtyX: left, isStill: true }
   const namesWidth =
@@ -61,4 +59,11 @@ export function downloadDiagram(
     paint(pen)
     downloadText(toSafeFileName(title, 'tex'), `${pen.toDocument()}\n`, 'text/x-tex')
   }
+}
+
+function getExportedCoords(coords: DiagramView['coords']): DiagramView['coords'] {
+  const { columns, repeatLabelX, labelRight = coords.right } = coords
+  const isWhole = columns && columns.columns.length <= MAX_WHOLE_COLUMNS
+  const [left, right] = isWhole ? [0, getColumnX(coords, columns.columns.length)] : [repeatLabelX, labelRight]
+  return { ...coords, left, right, repeatLabelX: left, labelRight: right }
 }

@@ -10,10 +10,13 @@ function goToNextRound(player: Player, schedule: RoundSchedule): void {
   const startsAt = getRoundStart(schedule, getRoundAt(schedule, player.getState().at) + 1)
   if (startsAt >= player.run().plan.endsAt && player.run().plan.scenario.sandbox) player.seekToEnd()
   player.seek(startsAt)
+
   const { at, moment, status } = player.getState()
-  const arrivals = player.world().inFlight.flatMap(({ arrivesAt }) => (arrivesAt > at ? arrivesAt : []))
-  if (status === 'paused' && arrivals.length > 0 && !isByzantineTurn(player.run().timeline, moment))
-    player.seek(at + Math.floor((Math.min(...arrivals) - at) * 0.4))
+  const inFlight = player.world().inFlight.filter(({ arrivesAt }) => arrivesAt > at)
+  if (status !== 'paused' || inFlight.length === 0 || isByzantineTurn(player.run().timeline, moment)) return
+
+  const firstArrival = Math.min(...inFlight.map(({ arrivesAt }) => arrivesAt))
+  player.seek(at + Math.floor((firstArrival - at) * 0.4))
 }
 
 /** The button that steps a synchronous algorithm by one round. It renders nothing for other algorithms. */

@@ -32,18 +32,23 @@ export const stepToSignificantEvent = (player: Player, direction: 1 | -1): void 
   runOrRetryAsLongTask(() => stepNow(player, direction))
 
 function stepNow(player: Player, direction: 1 | -1): void {
-  const run = player.run()
-  const { timeline } = run
-  const { moment: now, at } = player.getState()
-  const event =
-    direction === 1
-      ? (findNextEventMoment(timeline, now, 'significant') ?? timeline.frontier)
-      : (findPreviousEventMoment(timeline, at, now, 'significant') ?? START)
-  const [first, last] = direction === 1 ? [now, event] : [event, now]
-  const between = findViolationsBetween(run, first, last).filter((violation) => isMomentAfter(last, violation))
-  const violation = between.at(direction === 1 ? 0 : -1)
+  const violation = direction === 1 ? findViolationBeforeNextEvent(player) : findViolationAfterPreviousEvent(player)
   if (violation) player.seekToMoment(violation)
   else player.stepSignificant(direction)
+}
+
+function findViolationBeforeNextEvent(player: Player): RunMoment | undefined {
+  const run = player.run()
+  const { moment: now } = player.getState()
+  const event = findNextEventMoment(run.timeline, now, 'significant') ?? run.timeline.frontier
+  return findViolationsBetween(run, now, event).find((violation) => isMomentAfter(event, violation))
+}
+
+function findViolationAfterPreviousEvent(player: Player): RunMoment | undefined {
+  const run = player.run()
+  const { moment: now, at } = player.getState()
+  const event = findPreviousEventMoment(run.timeline, at, now, 'significant') ?? START
+  return findViolationsBetween(run, event, now).findLast((violation) => isMomentAfter(now, violation))
 }
 
 const START: RunMoment = { at: 0, step: 0 }

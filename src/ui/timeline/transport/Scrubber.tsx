@@ -34,38 +34,26 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
   const track = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const update = (): undefined => {
-      const slider = track.current
-      if (!slider) return
-      const { at } = player.getState()
-      const { plan } = player.run()
-      const groupLabelChars = plan.nodes.length < GROUPING.nodes ? 0 : GROUPING.labelChars
-      const longest = Math.max(groupLabelChars, ...plan.nodes.map(({ name }) => name.length))
-      slider.parentElement?.style.setProperty('--name-length', String(longest))
-      slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
-      slider.setAttribute('aria-valuetext', formatTime(at, plan))
+      if (track.current) updateSlider(track.current, player)
     }
     update()
     return subscribeThrottled(player, update)
   }, [player])
 
   const pressX = useRef(0)
-  const seekTo = (event: PointerEvent<HTMLDivElement>) => {
-    const { left, width } = event.currentTarget.getBoundingClientRect()
-    const fraction = Math.min(1, Math.max(0, (event.clientX - left) / width))
-    const { endsAt } = player.run().plan
-    // Round to a power of ten no larger than one pixel's duration, so that interventions get round times.
-    const resolution = 10 ** Math.max(0, Math.floor(Math.log10(endsAt / Math.max(1, width))))
-    player.seek(Math.min(endsAt, Math.round((fraction * endsAt) / resolution) * resolution))
+  const onPointerDown = (event: PointerEvent<HTMLElement>) => {
+    event.currentTarget.setPointerCapture(event.pointerId)
+    pressX.current = event.clientX
+
+    const markAt = findMarkTime(event)
+    if (markAt !== undefined && !isAimingAhead(player, markAt)) player.seek(markAt)
+    else seekToPointer(player, event)
   }
-  // The page's shortcuts handle the other keys, which step by events and pause points.
-  const seekByKey = (event: KeyboardEvent) => {
-    const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key]
-    if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return
-    event.preventDefault()
-    const { endsAt } = player.run().plan
-    const at = player.getState().at + (direction * endsAt) / (event.shiftKey ? 100 : 10)
-    player.seek(Math.min(endsAt, Math.max(0, Math.round(at))))
+  const onPointerMove = (event: PointerEvent<HTMLElement>) => {
+    const isDrag = Math.abs(event.clientX - pressX.current) > DRAG_THRESHOLD_PX
+    if (isDrag && event.currentTarget.hasPointerCapture(event.pointerId)) seekToPointer(player, event)
   }
+
   const hintId = useId()
   const hasFaults = usePlayerSelector(hasPlayedFault)
   return (
@@ -81,18 +69,9 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
         aria-valuenow={0}
         className="timeline-scrubber"
         aria-describedby={hintId}
-        onKeyDown={seekByKey}
-        onPointerDown={(event) => {
-          event.currentTarget.setPointerCapture(event.pointerId)
-          pressX.current = event.clientX
-          const mark = event.target instanceof Element && event.target.closest<HTMLElement>('[data-at]')
-          if (mark && !isAimingAhead(player, Number(mark.dataset['at']))) player.seek(Number(mark.dataset['at']))
-          else seekTo(event)
-        }}
-        onPointerMove={(event) => {
-          const isDrag = Math.abs(event.clientX - pressX.current) > DRAG_THRESHOLD_PX
-          if (isDrag && event.currentTarget.hasPointerCapture(event.pointerId)) seekTo(event)
-        }}
+        onKeyDown={(event) => seekByKey(player, event)}
+        onPointerDown={onPointerDown}
+        onPointerMove={onPointerMove}
       >
         {isCompact ? <PlayheadTrack /> : <TimelineLanes />}
         <span id={hintId} className="timeline-hint usage-hint">
@@ -102,4 +81,42 @@ export function Scrubber({ isCompact }: { isCompact: boolean }) {
       {hasFaults && <SliderHandles />}
     </div>
   )
+}
+
+/** Sets the slider's value, and the room for the lanes' names, without a render. */
+function updateSlider(slider: HTMLElement, player: Player): void {
+  const { at } = player.getState()
+  const { plan } = player.run()
+  const groupLabelChars = plan.nodes.length < GROUPING.nodes ? 0 : GROUPING.labelChars
+  const longest = Math.max(groupLabelChars, ...plan.nodes.map(({ name }) => name.length))
+
+  slider.parentElement?.style.setProperty('--name-length', String(longest))
+  slider.setAttribute('aria-valuenow', String(Math.round(at / 1000)))
+  slider.setAttribute('aria-valuetext', formatTime(at, plan))
+}
+
+/** Returns the time of the fault or violation mark under the pointer. */
+function findMarkTime({ target }: PointerEvent): Micros | undefined {
+  const mark = target instanceof Element && target.closest<HTMLElement>('[data-at]')
+  return mark ? Number(mark.dataset['at']) : undefined
+}
+
+function seekToPointer(player: Player, event: PointerEvent): void {
+  const { left, width } = event.currentTarget.getBoundingClientRect()
+  const fraction = Math.min(1, Math.max(0, (event.clientX - left) / width))
+  const { endsAt } = player.run().plan
+  // Round to a power of ten no larger than one pixel's duration, so that interventions get round times.
+  const resolution = 10 ** Math.max(0, Math.floor(Math.log10(endsAt / Math.max(1, width))))
+  player.seek(Math.min(endsAt, Math.round((fraction * endsAt) / resolution) * resolution))
+}
+
+/** The page's shortcuts handle the other keys, which step by events and pause points. */
+function seekByKey(player: Player, event: KeyboardEvent): void {
+  const direction = { ArrowUp: 1, ArrowDown: -1 }[event.key]
+  if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+
+  event.preventDefault()
+  const { endsAt } = player.run().plan
+  const at = player.getState().at + (direction * endsAt) / (event.shiftKey ? 100 : 10)
+  player.seek(Math.min(endsAt, Math.max(0, Math.round(at))))
 }

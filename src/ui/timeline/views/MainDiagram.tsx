@@ -29,24 +29,33 @@ function pauseWhileIdle(player: Player): () => void {
   let { idleSince } = player.world()
   let pausedFor: number | undefined
   let mustResume = false
-  const update = () => {
+
+  function update(): void {
     const { status, at } = player.getState()
     const isChangedWhileIdle = idleSince !== undefined && !hasSameEvents(player.run().plan, plan)
     plan = player.run().plan
     idleSince = player.world().idleSince
     if (!isEndlessRun(plan)) return
-    // Drop adds a request while it is active, and playing would deactivate it.
+
     mustResume = status === 'paused' && (mustResume || isChangedWhileIdle) && !player.session().placed
-    if (mustResume && useUiStore.getState().tool === null) {
-      mustResume = false
-      return player.play()
-    }
+    // Drop adds a request while it is active, and playing would deactivate it.
+    if (mustResume && useUiStore.getState().tool === null) return resume()
+
     if (idleSince === undefined) pausedFor = undefined
-    else if (status === 'playing' && pausedFor !== idleSince && at >= idleSince + msToMicros(plan.pace)) {
-      pausedFor = idleSince
-      player.pause()
-    }
+    else if (status === 'playing' && at >= idleSince + msToMicros(plan.pace)) pauseOncePerIdlePeriod()
   }
+
+  function resume(): void {
+    mustResume = false
+    player.play()
+  }
+
+  function pauseOncePerIdlePeriod(): void {
+    if (pausedFor === idleSince) return
+    pausedFor = idleSince
+    player.pause()
+  }
+
   const unsubscribes = [player.subscribe(update), player.onFrame(update), useUiStore.subscribe(update)]
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
 }

@@ -60,7 +60,7 @@ export function FaultMapView(props: FaultMapViewProps) {
 }
 
 function LegendItem({ kind, marks }: { kind: ResultKind; marks: readonly Mark[] }) {
-  const places = marks.flatMap((mark) => (mark.kind === kind ? mark.label : []))
+  const places = marks.filter((mark) => mark.kind === kind).map(({ label }) => label)
   return (
     <li>
       <svg className="fault-map" aria-hidden="true">

@@ -61,27 +61,25 @@ function pickNumbered(arrows: readonly DrawnArrow[], { coords }: Drawn, now: Mic
   return whole.slice(0, Math.max(sentCount, MAX_NUMBERED)).slice(-MAX_NUMBERED)
 }
 
+/** Places a badge on each `numbered` arrow, and a ring on each other one. `marks` has their centers, in that order. */
+function placeMarks(arrows: readonly DrawnArrow[], numbered: readonly DrawnArrow[]) {
+  const pointsOf = ({ points }: DrawnArrow) => points
+  const unnumbered = arrows.filter((shape) => !numbered.includes(shape))
+  const badges = placeArrowBadges(numbered.map(pointsOf), BADGE_SIZE_PX)
+  const rings = placeArrowRings(unnumbered.map(pointsOf), badges, BADGE_SIZE_PX)
+  return { marked: [...numbered, ...unnumbered], marks: [...badges, ...rings] }
+}
+
 function ArrowTargets({ drawn, isMain }: ToolTargetsProps) {
   const player = usePlayer()
   const [pointed, setPointed] = useState<number>()
+  const isInFlight = (messageId: DrawnArrow['arrow']['messageId']) =>
+    findDroppableMessage(messageId, player.world()) !== undefined
+
   const arrows = getArrowsInView(drawn).filter(({ arrow }) => isInFlight(arrow.messageId) || createDrop(arrow))
   const numbered = isMain ? pickNumbered(arrows, drawn, player.getState().at) : []
-  const badges = placeArrowBadges(
-    numbered.map(({ points }) => points),
-    BADGE_SIZE_PX,
-  )
-  const unnumbered = isMain ? arrows.filter((shape) => !numbered.includes(shape)) : []
-  const rings = placeArrowRings(
-    unnumbered.map(({ points }) => points),
-    badges,
-    BADGE_SIZE_PX,
-  )
-  const marked = [...numbered, ...unnumbered]
-  const marks = [...badges, ...rings]
+  const { marked, marks } = placeMarks(isMain ? arrows : [], numbered)
 
-  function isInFlight(messageId: DrawnArrow['arrow']['messageId']): boolean {
-    return findDroppableMessage(messageId, player.world()) !== undefined
-  }
   const findArrow = (event: MouseEvent) => {
     const point = getLocalPoint(event, event.currentTarget)
     const ringed = marked[marks.findLastIndex((mark) => distance(mark, point) <= RING_RADIUS_PX + 2)]

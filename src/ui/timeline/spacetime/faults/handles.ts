@@ -53,11 +53,9 @@ function getHandles(
   selected: number | undefined,
 ): readonly Handle[] {
   const drawn = { model, coords, until: getDrawnMoment(player, coords.isFigure).at }
+  const isSelected = ({ id, end }: MessageArrow) => selected !== undefined && (selected === id || selected === end?.id)
   const heads = getArrowsInView(drawn)
-    .filter(
-      ({ arrow }) =>
-        arrow.hold !== undefined || (selected !== undefined && [arrow.id, arrow.end?.id].includes(selected)),
-    )
+    .filter(({ arrow }) => arrow.hold !== undefined || isSelected(arrow))
     .flatMap((shape) => getHeadHandle(shape, model) ?? [])
 
   // A handle outside the view stays, so that it keeps the focus until the view has followed it.
