@@ -39,7 +39,9 @@ export function AnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
 
 /** Lists the glossary terms that appear in the answer buttons, which have no room for tooltips themselves. */
 function Terms({ options }: { options: readonly string[] }) {
-  const terms = splitAtGlossaryTerms(options.join('. ')).flatMap(({ text, term }) => (term ? [text.toLowerCase()] : []))
+  const terms = splitAtGlossaryTerms(options.join('. '))
+    .filter(({ term }) => term)
+    .map(({ text }) => text.toLowerCase())
   return (
     terms.length > 0 && (
       <span className="answers-terms">

@@ -28,25 +28,28 @@ interface LessonCaptionProps {
   readonly status: PlayerStatus
 }
 
+const OUTDATED_WARNING = 'This text was written before the run was changed, so it may no longer apply.'
+
 /** The caption at a pause point (a question, feedback or an explanation), or the takeaway at the end. */
 export function LessonCaption({ stop, status }: LessonCaptionProps) {
   useScrollToCaption(status === 'asking' ? stop : undefined)
   const state = usePlayerState()
   const sideQuestion = useAdHocQuestion()
   const player = usePlayer()
-  const heading =
-    stop && isPausePointAfterEdit(player.run().plan, stop)
-      ? 'This text was written before the run was changed, so it may no longer apply.'
-      : undefined
+  const heading = stop && isPausePointAfterEdit(player.run().plan, stop) ? OUTDATED_WARNING : undefined
+
   if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
   if (sideQuestion) return <Question {...sideQuestion} />
   if (stop && status === 'asking') {
     const { say, ask = '' } = stop.stop
     return <Question question={ask} subtitle={state.narration !== 'half' && say} heading={heading} />
   }
-  if (stop?.stop.options && status === 'paused' && state.at === stop.at)
-    return <AnswerFeedback stop={stop} heading={heading} />
-  return status === 'ended' && !state.isPreview && isAtLessonEnd(state) ? <Principle /> : <Caption />
+
+  const isJustAnswered = stop?.stop.options && status === 'paused' && state.at === stop.at
+  if (isJustAnswered) return <AnswerFeedback stop={stop} heading={heading} />
+
+  const isLessonOver = status === 'ended' && !state.isPreview && isAtLessonEnd(state)
+  return isLessonOver ? <Principle /> : <Caption />
 }
 
 /** Returns true if a presentation gives the answer to this question on a later slide. */
@@ -105,22 +108,21 @@ function Question({ question, subtitle, heading }: QuestionProps) {
 function AnswerFeedback({ stop, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
   const { chosen, correct } = getAnswerOptions(stop)
   const { ask, because } = stop.stop
+  const ownAnswer = chosen && `You answered “${formatAnswerForSentence(chosen)}”.`
+
   if (useIsAnswerLater(stop)) {
-    const text = chosen ? `You answered “${formatAnswerForSentence(chosen)}”.` : 'The run will show the answer.'
-    return <CaptionBox tone="plain" heading={heading ?? ask} text={text} action={<ContinueButton />} />
+    const reply = ownAnswer ?? 'The run will show the answer.'
+    return <CaptionBox tone="plain" heading={heading ?? ask} text={reply} action={<ContinueButton />} />
   }
 
   const verdict = chosen && !chosen.right ? 'Incorrect. The correct answer is' : 'Correct:'
+  const text = correct
+    ? `${verdict} “${formatAnswerForSentence(correct)}”.`
+    : 'Your lecturer will give the correct answer.'
+
   return (
-    <CaptionBox
-      tone="plain"
-      heading={heading ?? (stop.isRevealed && ask)}
-      text={
-        correct ? `${verdict} “${formatAnswerForSentence(correct)}”.` : 'Your lecturer will give the correct answer.'
-      }
-      action={<ContinueButton />}
-    >
-      {!correct && chosen && <p className="caption-detail">{`You answered “${formatAnswerForSentence(chosen)}”.`}</p>}
+    <CaptionBox tone="plain" heading={heading ?? (stop.isRevealed && ask)} text={text} action={<ContinueButton />}>
+      {!correct && ownAnswer && <p className="caption-detail">{ownAnswer}</p>}
       {because && (
         <p className="caption-detail">
           <GlossaryText text={because} />

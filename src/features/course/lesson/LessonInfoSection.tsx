@@ -18,11 +18,13 @@ export function LessonInfoSection() {
   const { lesson } = origin
   const chapter = findScenarioChapter(origin)
   const task = getCurrentGoal(workspace)
+  const goalText = task?.say ?? lesson?.goal
+
   return (
     <>
-      {(task ?? lesson?.goal) !== undefined && (
+      {goalText !== undefined && (
         <TitledSection title="Your turn">
-          <p>{task?.say ?? lesson?.goal ?? ''}</p>
+          <p>{goalText}</p>
           {task && (
             <Button variant="outline" className="mt-2 text-14" onClick={() => startGoalAttempt(workspace)}>
               Start

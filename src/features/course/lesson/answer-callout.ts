@@ -60,41 +60,58 @@ export function useShowStageCallout(callout: PredictionResultCallout | undefined
 
 /** Finds the first event after `since` that answers a question: a `surprising` note, a violation or a lost write. */
 export function findDecidingEvent(run: Run, since: Micros, moment: RunMoment): TraceEvent | undefined {
-  const { timeline, plan } = run
-  const { trace } = timeline
-  const start = timeline.traceCount(timeline.momentAt(since))
-  const end = timeline.traceCount(moment)
-  const deciding: number[] = []
-  for (let id = start; id < end && deciding.length === 0; id++) {
-    const event = trace[id]
-    if (event?.kind === 'note' && event.significance === 'surprising') deciding.push(id)
-  }
-  const invariants = new Set(plan.protocol.invariants.map(({ id }) => id))
-  for (const { check, holds, at = 0, evidence } of verdictsAt(run, moment)) {
-    if (holds === false && invariants.has(check) && at > since) deciding.push(evidence.trace ?? end - 1)
-  }
-  for (const { lostBy } of run.writeStatusesAt(moment).values()) {
-    if (lostBy && lostBy.at > since) deciding.push(lostBy.traceId)
-  }
-  const first = trace[Math.min(...deciding)]
+  const { trace } = run.timeline
+  const surprise = findSurprisingNote(run, since, moment)
+  const ids = [
+    ...(surprise ? [surprise.id] : []),
+    ...listViolationIds(run, since, moment),
+    ...listWriteLossIds(run, since, moment),
+  ]
+  const first = trace[Math.min(...ids)]
+
   // Among the events of one step, a note describes best what happened.
-  const noteId = deciding.find((id) => trace[id]?.kind === 'note' && trace[id]?.step === first?.step)
-  return noteId === undefined ? first : trace[noteId]
+  const note = ids.map((id) => trace[id]).find((event) => event?.kind === 'note' && event.step === first?.step)
+  return note ?? first
 }
+
+function findSurprisingNote({ timeline }: Run, since: Micros, moment: RunMoment): TraceEvent | undefined {
+  const start = timeline.traceCount(timeline.momentAt(since))
+  return timeline.trace
+    .slice(start, timeline.traceCount(moment))
+    .find((event) => event.kind === 'note' && event.significance === 'surprising')
+}
+
+/** Returns the trace ids of the events that violated an invariant. Without evidence, the latest event counts. */
+function listViolationIds(run: Run, since: Micros, moment: RunMoment): readonly number[] {
+  const invariants = new Set(run.plan.protocol.invariants.map(({ id }) => id))
+  const latestId = run.timeline.traceCount(moment) - 1
+
+  return verdictsAt(run, moment)
+    .filter(({ check, holds, at = 0 }) => holds === false && invariants.has(check) && at > since)
+    .map(({ evidence }) => evidence.trace ?? latestId)
+}
+
+const listWriteLossIds = (run: Run, since: Micros, moment: RunMoment): readonly number[] =>
+  [...run.writeStatusesAt(moment).values()].flatMap(({ lostBy }) => (lostBy && lostBy.at > since ? lostBy.traceId : []))
 
 /**
  * Finds the event to point at when the lesson reveals an answer: the event that paused playback, else the one that
  * settled the question, else the last one with a caption.
  */
-export function findAnswerRevealEvent(run: Run, stop: ShownPausePoint, moment: RunMoment): TraceEvent | undefined {
-  const { trace } = run.timeline
-  const { when } = stop.stop
-  if (typeof when !== 'number') {
-    const countAtStop = run.timeline.traceCount(run.timeline.momentAt(stop.at))
-    for (let id = Math.min(countAtStop, run.timeline.traceCount(moment)) - 1; id >= 0; id--) {
-      const event = trace[id]
-      if (event?.kind === 'note' && event.note === when.note) return event
-    }
+export const findAnswerRevealEvent = (run: Run, stop: ShownPausePoint, moment: RunMoment): TraceEvent | undefined =>
+  findPausingNote(run, stop, moment) ??
+  findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ??
+  getRecentNarratedEvents(run, moment, 1)[0]
+
+/** Returns the note that a pause point waited for, or `undefined` if it pauses at a fixed time. */
+function findPausingNote({ timeline }: Run, { stop, at }: ShownPausePoint, moment: RunMoment): TraceEvent | undefined {
+  const { when } = stop
+  if (typeof when === 'number') return undefined
+
+  const end = Math.min(timeline.traceCount(timeline.momentAt(at)), timeline.traceCount(moment))
+  for (let id = end - 1; id >= 0; id--) {
+    const event = timeline.trace[id]
+    if (event?.kind === 'note' && event.note === when.note) return event
   }
-  return findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ?? getRecentNarratedEvents(run, moment, 1)[0]
+  return undefined
 }

@@ -21,9 +21,13 @@ interface LessonState {
 
 const useLessonStore = create<LessonState>()(() => ({ workspace: null }))
 
-export function updateLessonState(workspace: Workspace, patch: Omit<LessonState, 'workspace'>): void {
-  const state = useLessonStore.getState()
-  useLessonStore.setState({ ...(state.workspace === workspace ? state : {}), ...patch, workspace }, true)
+type LessonChoices = Omit<LessonState, 'workspace'>
+
+const getChoices = (workspace: Workspace, state = useLessonStore.getState()): LessonChoices =>
+  state.workspace === workspace ? state : {}
+
+export function updateLessonState(workspace: Workspace, patch: LessonChoices): void {
+  useLessonStore.setState({ ...getChoices(workspace), ...patch, workspace }, true)
 }
 
 /** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
@@ -42,12 +46,13 @@ export function getFadingNarrationMode(id: string, progress: Readonly<Record<str
 /** Returns the narration mode for the displayed run. Presentations and demos ignore the learner's preference. */
 function getNarrationMode(workspace: Workspace): PausingMode {
   if (stopsAtPausePoints(workspace) || useUiStore.getState().isPresenting) return 'each'
+
   const { runs, shown } = workspace.player.getState()
   const entry = runs[shown]
-  const state = useLessonStore.getState()
-  const wantsNarration = state.workspace === workspace && state.wantsNarration === true
-  if (!workspace.isPreset || wantsNarration || !entry || !isBaseRun(entry)) return 'full'
+  const isPresetBaseRun = workspace.isPreset && entry !== undefined && isBaseRun(entry)
+  if (!isPresetBaseRun || getChoices(workspace).wantsNarration) return 'full'
   if (hasEditedPausePoints(entry, workspace.origin)) return 'each'
+
   const { telling, scenarios } = useLearnerProgress.getState()
   return telling === 'fading' ? getFadingNarrationMode(workspace.origin.id, scenarios) : telling
 }
@@ -64,9 +69,7 @@ export function syncNarrationMode(workspace: Workspace): () => void {
 }
 
 export function useIsGoalHintOpen(): boolean {
-  const workspace = useWorkspace()
-  const state = useLessonStore()
-  return state.workspace === workspace && state.isHintOpen === true
+  return getChoices(useWorkspace(), useLessonStore()).isHintOpen === true
 }
 
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
@@ -83,9 +86,7 @@ export function isLearnerGoalShown(workspace: Workspace): boolean {
   const { narration, runs, shown } = workspace.player.getState()
   if (getCurrentGoal(workspace)?.isExercise) return !useUiStore.getState().isPresenting || isGoalAttemptRun(runs[shown])
 
-  const state = useLessonStore.getState()
-  const chosen = state.workspace === workspace ? state.isGoalOpen : undefined
-  return chosen ?? narration === 'none'
+  return getChoices(workspace).isGoalOpen ?? narration === 'none'
 }
 
 export function useIsLearnerGoalShown(): boolean {

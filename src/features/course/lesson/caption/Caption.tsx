@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import type { PlayerStatus } from '#runtime/player/player.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
 import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
@@ -44,27 +45,28 @@ function NarrationCaption() {
   useHighlight(usePlayer())
   const { status, at } = usePlayerState()
   const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
-  // Only a caption that appears during playback is animated.
-  const [pausedText, setPausedText] = useState(text)
-  if (status !== 'playing' && text !== pausedText) setPausedText(text)
+  const isNew = useIsNewText(text, status)
   useScrollToCaption(undefined)
+
   const goal = useLearnerGoalText()
   const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
-  const hasStarted = at > startsAt
-  // In a presentation, the button must match what the next clicker press does.
   const isPresenting = useUiStore((ui) => ui.isPresenting)
-  if (goal && !hasStarted) {
+
+  if (goal && at <= startsAt) {
     return (
       <CaptionBox tone="plain" heading="Your turn" text={goal} action={<BigPlayButton />}>
         <GoalStatusBar />
       </CaptionBox>
     )
   }
+
+  // In a presentation, the button must match what the next clicker press does.
+  const offersFix = tone === 'broken' && !isPresenting && !goal
   return (
     <CaptionBox
-      action={tone === 'broken' && !isPresenting && !goal ? <ShowFixButton /> : <BigPlayButton />}
+      action={offersFix ? <ShowFixButton /> : <BigPlayButton />}
       tone={tone}
-      isNew={text !== pausedText}
+      isNew={isNew}
       heading={heading}
       headline={headline}
       text={text}
@@ -73,4 +75,11 @@ function NarrationCaption() {
       <GoalStatusBar />
     </CaptionBox>
   )
+}
+
+/** Returns true for a text that appeared during playback. Only such a caption is animated. */
+function useIsNewText(text: string, status: PlayerStatus): boolean {
+  const [pausedText, setPausedText] = useState(text)
+  if (status !== 'playing' && text !== pausedText) setPausedText(text)
+  return text !== pausedText
 }

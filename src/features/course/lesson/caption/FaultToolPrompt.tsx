@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { prepareAnswers } from '../result/useFaultAnswer.ts'
 import { CaptionBox } from './CaptionBox.tsx'
+import type { RunPlan } from '#core/engine/plan.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
@@ -9,6 +10,11 @@ import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { deactivateFaultTool } from '#ui/stage/tools/active-tool.ts'
 import type { FaultTool } from '#ui/state/stage-targets.ts'
+
+interface Instructions {
+  readonly task: string
+  readonly detail: string
+}
 
 const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; byTouch: string }>> = {
   drop: {
@@ -33,8 +39,11 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
 }
 
+const HIDDEN_LINKS_DETAIL =
+  'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
+
 /** The instructions while a diagram is the main figure, where a fault happens at the point that the user selects. */
-const diagramInstructions: Readonly<Record<FaultTool, { task: string; detail: string }>> = {
+const diagramInstructions: Readonly<Record<FaultTool, Instructions>> = {
   drop: {
     task: 'Select a message to drop.',
     detail: 'Select any arrow. To delay a message instead, drag the head of its arrow without a tool.',
@@ -58,39 +67,60 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   const hasOnlyNodes = useUiStore(({ toolTargets }) => toolTargets.every(({ kind }) => kind === 'node'))
   // Touch devices get instructions without keys and clicks.
   const isTouch = useMediaQuery('(pointer: coarse)')
+
   // If the whole page scrolls, bring the stage and its targets into view.
   useEffect(() => {
     document.querySelector('.page-stage')?.scrollIntoView({ block: 'nearest' })
   }, [])
   useEffect(() => prepareAnswers(player.run().plan), [player])
   useUnchangedCaptionHeight()
-  const onDiagram = useUiStore(({ hasArrows }) => (hasArrows ? diagramInstructions[tool] : undefined))
-  function getDetail(): string {
-    if (onDiagram && tool === 'drop' && !isTouch) return `${onDiagram.detail} A digit selects a numbered arrow.`
-    if (onDiagram) return onDiagram.detail
-    // A sandbox is about to send a request, if it can.
-    if (hasNoTargets && tool === 'drop' && isEndlessRun(player.run().plan)) return 'No message is in flight right now.'
-    if (hasNoTargets && tool === 'drop')
-      return isAsking
-        ? 'No message is in flight now. Cancel and answer the question to continue the run.'
-        : 'No more messages are in flight for the rest of this run.'
-    if (hasOnlyNodes && tool === 'cut')
-      return 'Links are hidden in this view. Draw a line across the whole cluster to partition it. Draw a second line to heal the partition.'
-    return instructions[tool][isTouch ? 'byTouch' : 'byMouse']
-  }
+
+  const isOnDiagram = useUiStore(({ hasArrows }) => hasArrows)
+  const { task, detail } = isOnDiagram
+    ? getDiagramInstructions(tool, isTouch)
+    : getGraphInstructions(tool, { plan: player.run().plan, isAsking, hasNoTargets, hasOnlyNodes, isTouch })
+
   return (
     <CaptionBox
       tone="plain"
-      text={(onDiagram ?? instructions[tool]).task}
+      text={task}
       action={
         <Button variant="outline" className="tool-cancel" onClick={() => deactivateFaultTool(player)}>
           Cancel {!isTouch && <span className="text-13 text-muted">Esc</span>}
         </Button>
       }
     >
-      <p className="caption-detail">{getDetail()}</p>
+      <p className="caption-detail">{detail}</p>
     </CaptionBox>
   )
+}
+
+interface Situation {
+  readonly plan: RunPlan
+  readonly isAsking: boolean
+  readonly hasNoTargets: boolean
+  readonly hasOnlyNodes: boolean
+  readonly isTouch: boolean
+}
+
+function getGraphInstructions(tool: FaultTool, situation: Situation): Instructions {
+  const { task, byTouch, byMouse } = instructions[tool]
+  if (tool === 'drop' && situation.hasNoTargets) return { task, detail: explainNoMessages(situation) }
+  if (tool === 'cut' && situation.hasOnlyNodes) return { task, detail: HIDDEN_LINKS_DETAIL }
+  return { task, detail: situation.isTouch ? byTouch : byMouse }
+}
+
+function getDiagramInstructions(tool: FaultTool, isTouch: boolean): Instructions {
+  const { task, detail } = diagramInstructions[tool]
+  const hasDigitKeys = tool === 'drop' && !isTouch
+  return { task, detail: hasDigitKeys ? `${detail} A digit selects a numbered arrow.` : detail }
+}
+
+function explainNoMessages({ plan, isAsking }: Situation): string {
+  // A sandbox is about to send a request, if it can.
+  if (isEndlessRun(plan)) return 'No message is in flight right now.'
+  if (isAsking) return 'No message is in flight now. Cancel and answer the question to continue the run.'
+  return 'No more messages are in flight for the rest of this run.'
 }
 
 /**

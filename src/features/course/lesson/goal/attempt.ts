@@ -46,7 +46,7 @@ export const isSampleSolution = (run: Run): boolean => sampleSolutions.has(run)
 function getAttemptedGoal(workspace: Workspace): GoalWithScenario | undefined {
   const entry = getShownRunEntry(workspace.player.session())
   const task = getCurrentGoal(workspace)
-  return task && entry.kind !== 'solution' && isAttempt(entry, workspace.origin, task) ? task : undefined
+  return task && isAttempt(entry, workspace.origin, task) ? task : undefined
 }
 
 /** Simulates one more step of the shown attempt. At its end, judges and reveals it, and returns true. */
@@ -114,9 +114,15 @@ function isAttempt(
   origin: Scenario,
   task: GoalWithScenario,
 ): boolean {
-  if (variant !== task.variant || (source?.origin ?? origin).id !== origin.id) return false
+  if (kind === 'solution') return false
+
+  const isSameScenario = (source?.origin ?? origin).id === origin.id
+  if (!isSameScenario || variant !== task.variant) return false
+
   // The original run gets a title when it is added again beside the learner's run.
-  if (title !== undefined && !isOriginal && kind !== 'attempt') return false
+  const hasOtherPurpose = title !== undefined && !isOriginal && kind !== 'attempt'
+  if (hasOtherPurpose) return false
+
   return findChangedLockedFields(run.plan.scenario, task.authored).length === 0
 }
 
@@ -140,16 +146,15 @@ export const startGoalAttempt = (workspace: Workspace): void => openGoalRun(work
 
 /** Returns the index of the run in which the learner changed something to reach the goal, or -1. Prefers the shown run. */
 export function findEditedAttemptIndex(workspace: Workspace): number {
-  const { runs, shown } = workspace.player.getState()
   const task = getCurrentGoal(workspace)
-  const matches = (entry: RunListEntry | undefined) =>
-    entry !== undefined &&
-    task !== undefined &&
-    !entry.isHidden &&
-    entry.kind !== 'solution' &&
-    isAttempt(entry, workspace.origin, task) &&
-    !isUntouched(entry.run, task)
-  return matches(runs[shown]) ? shown : runs.findLastIndex(matches)
+  if (!task) return -1
+
+  const isEditedAttempt = (entry: RunListEntry) =>
+    !entry.isHidden && isAttempt(entry, workspace.origin, task) && !isUntouched(entry.run, task)
+
+  const { runs, shown } = workspace.player.getState()
+  const shownEntry = runs[shown]
+  return shownEntry && isEditedAttempt(shownEntry) ? shown : runs.findLastIndex(isEditedAttempt)
 }
 
 /** Returns to the latest run that was opened to attempt the goal, or opens one. */

@@ -2,7 +2,7 @@ import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { withoutCaptions } from '#core/engine/scenario/parser.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
+import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -29,30 +29,34 @@ export interface GoalWithScenario {
   readonly startsAt?: Micros
 }
 
+type Exercise = Pick<GoalWithScenario, 'say' | 'reached' | 'hint' | 'part' | 'studentId' | 'startsAt'>
+
 const exercises = new WeakMap<Player, GoalWithScenario>()
 
 /** Assigns a lecturer's exercise to a workspace. The scenario and hint are taken from `source`. */
-export function assignExercise(
-  { player }: Workspace,
-  exercise: Pick<GoalWithScenario, 'say' | 'reached' | 'hint' | 'part' | 'studentId' | 'startsAt'>,
-  source: Workspace,
-): void {
+export function assignExercise({ player }: Workspace, exercise: Exercise, source: Workspace): void {
   const { run, variant } = source.player.getState().runs[0] ?? {}
   if (!run) return
-  const { scenario } = run.plan
+
+  const { plan } = run
   // Captions and stops describe the authored run, so drop them from an edited run.
-  const authored = isUneditedRun(run.plan) ? scenario : { ...withoutCaptions(scenario), stops: [] }
-  const { goal, reached, hint, because } = source.origin.lesson ?? {}
-  const isOriginal = isSameJsonValue(scenario, createRunPlan(source.origin, run.plan.protocol).scenario)
-  const isOwnGoal = isOriginal && exercise.studentId === undefined && isSameJsonValue(reached, exercise.reached)
+  const authored = isUneditedRun(plan) ? plan.scenario : { ...withoutCaptions(plan.scenario), stops: [] }
+
+  const { goal, hint, because } = source.origin.lesson ?? {}
   exercises.set(player, {
     hint: goal === exercise.say ? hint : undefined,
-    because: isOwnGoal ? because : undefined,
+    because: isLessonGoal(exercise, plan, source.origin) ? because : undefined,
     ...exercise,
     authored,
     variant,
     isExercise: true,
   })
+}
+
+/** Returns true if an exercise has the run and the conditions of the scenario's own goal. */
+function isLessonGoal({ studentId, reached }: Exercise, { scenario, protocol }: RunPlan, origin: Scenario): boolean {
+  const isOriginalRun = isSameJsonValue(scenario, createRunPlan(origin, protocol).scenario)
+  return isOriginalRun && studentId === undefined && isSameJsonValue(origin.lesson?.reached, reached)
 }
 
 /** Returns true if the student must enter their id before they can work on the exercise. */
@@ -65,8 +69,10 @@ export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
 export function getCurrentGoal({ player, origin }: Workspace): GoalWithScenario | undefined {
-  const { goal: say, reached, hint, because, solution } = origin.lesson ?? {}
   const exercise = exercises.get(player)
-  if (exercise || say === undefined || !reached) return exercise
+  if (exercise) return exercise
+
+  const { goal: say, reached, hint, because, solution } = origin.lesson ?? {}
+  if (say === undefined || !reached) return undefined
   return { say, reached, authored: origin, variant: undefined, hint, because, solution, isExercise: false }
 }

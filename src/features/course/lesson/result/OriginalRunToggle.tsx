@@ -1,8 +1,10 @@
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import type { Run } from '#runtime/run.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
 import { hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { findAuthoredAndEditedRuns, switchToRun, showRunWithoutEdits } from './original-run.ts'
 
@@ -14,16 +16,12 @@ export function OriginalRunToggle() {
   const { player } = workspace
   const { runs, shown, beside } = usePlayerState()
   const { authored, edited } = findAuthoredAndEditedRuns(workspace)
+  if (edited === undefined || beside) return null
+
+  const editedRun = runs[edited]?.run
+  if (!editedRun) return null
+
   const isAuthored = authored === shown
-  const run = runs[edited ?? -1]?.run
-  if (edited === undefined || !run || beside) return null
-  const edits = getUserScriptEdits(run.plan)
-  const editedLabel =
-    edits.length === 0 && hasFixApplied(run, workspace)
-      ? 'With the fix'
-      : edits.length > 0 && edits.every(({ intervention }) => workspace.sharedScript?.includes(intervention))
-        ? 'Shared run'
-        : 'Your run'
   return (
     <fieldset className="flex shrink-0 items-center rounded-card border border-line">
       <legend className="sr-only">Run to show</legend>
@@ -41,11 +39,19 @@ export function OriginalRunToggle() {
         aria-pressed={!isAuthored}
         onClick={() => (isAuthored ? switchToRun(player, edited) : openRuns())}
       >
-        {editedLabel}
+        {getEditedRunLabel(editedRun, workspace)}
       </Button>
       <Button variant="bare" aria-label="All runs" onClick={openRuns}>
         <Icon name="chevron" size={16} />
       </Button>
     </fieldset>
   )
+}
+
+function getEditedRunLabel(run: Run, workspace: Workspace): string {
+  const edits = getUserScriptEdits(run.plan)
+  if (edits.length === 0) return hasFixApplied(run, workspace) ? 'With the fix' : 'Your run'
+
+  const isFromLink = edits.every(({ intervention }) => workspace.sharedScript?.includes(intervention))
+  return isFromLink ? 'Shared run' : 'Your run'
 }

@@ -18,18 +18,26 @@ import { isGoalAttemptRun } from '../goal/current-goal.ts'
 /** Returns the edit whose result the caption shows, if there is one. */
 export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined {
   const { player } = workspace
-  const { plan } = player.run()
   // A manual schedule no longer fits if one move is left out.
-  const isManual = isEndlessRun(plan) ? player.world().isManual : usesManualDelivery(plan.scenario)
-  if (isManual) return undefined
+  if (isManual(player)) return undefined
   // A run that stops at a mistake in the code cannot show a result.
   if (player.run().timeline.codeError) return undefined
-  // A result would give away the answer to a demo's question. A lecture pauses only at those that do not.
-  const isAtSlide = hasSlides(workspace) && player.getState().status === 'paused'
-  if (isUneditedRun(plan) && isOutcomeHidden(player) && !isAtSlide) return undefined
+  if (wouldRevealAnswer(workspace)) return undefined
 
   const placedAt = getPlacedFault(player.session())?.at
   return findExplainedEdit(player.run(), player.getState().at, placedAt, getCaptionPlan(workspace))
+}
+
+function isManual(player: Player): boolean {
+  const { plan } = player.run()
+  return isEndlessRun(plan) ? player.world().isManual === true : usesManualDelivery(plan.scenario)
+}
+
+/** Returns true if a result would give away the answer to a demo's question. A lecture pauses only where it does not. */
+function wouldRevealAnswer(workspace: Workspace): boolean {
+  const { player } = workspace
+  const isAtSlide = hasSlides(workspace) && player.getState().status === 'paused'
+  return isUneditedRun(player.run().plan) && isOutcomeHidden(player) && !isAtSlide
 }
 
 /** Returns the plan whose edits have results. A demo of a scenario ends with the result of its own faults. */
@@ -48,25 +56,30 @@ export const getPresentedPlan = memoizeWeak((plan: RunPlan, workspace: Workspace
   const { beats, program, recording } = plan.scenario
   if (program || recording) return getExplainedPlan(plan)
 
-  if (!getShownRunSource(workspace).isPreset && !beats) {
-    const script = plan.authored.script.filter((entry) => !isFaultOrRepair(entry) && !isEndlessRun(plan))
-    return { ...plan, authored: { ...plan.authored, script } }
+  const isUserScenario = !getShownRunSource(workspace).isPreset && !beats
+  if (isUserScenario) {
+    const script = isEndlessRun(plan) ? [] : plan.authored.script.filter((entry) => !isFaultOrRepair(entry))
+    return withAuthoredScript(plan, script)
   }
 
-  const isScenarioDemo = !isEndlessRun(plan) && getUserPausePoints(plan).length > 0
-  return isScenarioDemo ? withOriginalScript(plan, workspace) : getExplainedPlan(plan)
+  return isScenarioDemo(plan) ? withOriginalScript(plan, workspace) : getExplainedPlan(plan)
 })
+
+const isScenarioDemo = (plan: RunPlan): boolean => !isEndlessRun(plan) && getUserPausePoints(plan).length > 0
 
 function isScenarioDemoOver(player: Player): boolean {
   const { plan } = player.run()
-  const isDemo = !isEndlessRun(plan) && isUneditedRun(plan) && getUserPausePoints(plan).length > 0
-  return isDemo && player.getState().at >= plan.endsAt
+  return isUneditedRun(plan) && isScenarioDemo(plan) && player.getState().at >= plan.endsAt
 }
 
 /** A pause point makes a demo's faults a part of the authored run. In the returned plan, they are edits again. */
 const withOriginalScript = memoizeWeak((plan: RunPlan, workspace: Workspace): RunPlan => {
   const { origin, variant } = getShownRunSource(workspace)
   const original = variant === undefined ? origin : applyScenarioVariant(origin, variant)
-  const { script } = createRunPlan(original, plan.protocol).scenario
-  return { ...plan, authored: { ...plan.authored, script } }
+  return withAuthoredScript(plan, createRunPlan(original, plan.protocol).scenario.script)
+})
+
+const withAuthoredScript = (plan: RunPlan, script: RunPlan['authored']['script']): RunPlan => ({
+  ...plan,
+  authored: { ...plan.authored, script },
 })

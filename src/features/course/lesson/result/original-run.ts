@@ -45,14 +45,11 @@ export function findAuthoredAndEditedRuns(workspace: Workspace): RunIndexes {
 export function showRunWithoutEdits(workspace: Workspace): void {
   const { player } = workspace
   const { authored } = findAuthoredAndEditedRuns(workspace)
-  if (authored !== undefined) switchToRun(player, authored)
-  else
-    addOriginalRun(
-      player,
-      hasFixApplied(player.run(), workspace)
-        ? player.run().derive(workspace.origin)
-        : deriveRunWithoutEdits(player.run()),
-    )
+  if (authored !== undefined) return switchToRun(player, authored)
+
+  const run = player.run()
+  const original = hasFixApplied(run, workspace) ? run.derive(workspace.origin) : deriveRunWithoutEdits(run)
+  addOriginalRun(player, original)
 }
 
 /** Returns the run with the user's edits removed, except for changes to its pause points (`stops`). */

@@ -51,18 +51,28 @@ export function askForPrediction(player: Player): void {
 }
 
 /** Describes whether the prediction was right. Returns `''` until a violation or the end of the run decides it. */
-export function describePredictionOutcome({ run, check, answer }: Prediction, player: Player): string {
-  if (run !== player.run()) return ''
+export function describePredictionOutcome(prediction: Prediction, player: Player): string {
+  if (prediction.run !== player.run()) return ''
+
+  const predicted = `You predicted “${prediction.answer}”`
+  return {
+    open: '',
+    right: `${predicted}, and you were right.`,
+    wrong: `${predicted}, but the outcome was different.`,
+    undecided: `${predicted}. The outcome was still undecided when the run ended.`,
+  }[judgePrediction(prediction, player)]
+}
+
+function judgePrediction({ run, check }: Prediction, player: Player): 'open' | 'right' | 'wrong' | 'undecided' {
   const { at, moment } = player.getState()
   const { violated, undecided } = getRunVerdictSummary(run, moment)
-  const isPredicted = (verdict: { readonly check: string }) => check === null || verdict.check === check
-  const right = `You predicted “${answer}”, and you were right.`
-  const wrong = `You predicted “${answer}”, but the outcome was different.`
-  if (violated.some(isPredicted)) return check === null ? wrong : right
-  if (at < run.plan.endsAt) return ''
-  if (undecided.some(isPredicted))
-    return `You predicted “${answer}”. The outcome was still undecided when the run ended.`
-  return check === null ? right : wrong
+  const expectsViolation = check !== null
+  const isRelevant = (verdict: { readonly check: string }) => !expectsViolation || verdict.check === check
+
+  if (violated.some(isRelevant)) return expectsViolation ? 'right' : 'wrong'
+  if (at < run.plan.endsAt) return 'open'
+  if (undecided.some(isRelevant)) return 'undecided'
+  return expectsViolation ? 'wrong' : 'right'
 }
 
 export function usePredictionFeedback(): string {

@@ -27,27 +27,16 @@ export function buildResultCaption(
   const heading = describeEdit(player, edit, isFromLink)
   const result = findLatestResult(player, answer)
   const isPending = result === undefined || result.kind === 'pending'
-  if (isPending && isPausedAt(player, edit))
-    return isPresenting
-      ? toPending('', heading)
-      : toPending(heading, 'The run is paused. Add more faults, or press Play.')
+  if (isPending && isPausedAt(player, edit)) return toPaused(heading, isPresenting)
 
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
-
-  const time = formatTime(result.since, player.run().plan)
-  if (hasMovedOn(player, result, answer)) {
-    if (isPending) return narrate(player, heading)
-    const text = getResultName(result, player) ? result.text : result.sentence
-    return {
-      ...narrate(player, heading, `Earlier, at ${time}. ${text}`),
-      result: { kind: result.kind, line: 'detail' },
-    }
-  }
+  if (hasMovedOn(player, result, answer)) return narrateAfter(player, result, heading)
   if (isPending) return toPending(heading, result.text, limit?.text)
 
   const withLimit = { ...result, remarks: result.remarks.concat(limit ?? []) }
-  return toCaption(player, withLimit, join(heading, isPast(player, result) && `Earlier result, at ${time}.`))
+  const age = isPast(player, result) && `Earlier result, at ${formatTime(result.since, player.run().plan)}.`
+  return toCaption(player, withLimit, join(heading, age))
 }
 
 /** Keeps the result of a dragged fault's previous place, so that the text holds still until the new one is known. */
@@ -88,6 +77,18 @@ const toPending = (heading: string, text: string, detail = ''): ResultCaptionMod
   detail,
   result: { kind: 'pending', line: 'text' },
 })
+
+const toPaused = (edit: string, isPresenting: boolean): ResultCaptionModel =>
+  isPresenting ? toPending('', edit) : toPending(edit, 'The run is paused. Add more faults, or press Play.')
+
+/** Returns the run's own caption, with an earlier result as its detail. */
+function narrateAfter(player: Player, result: Result, heading: string): ResultCaptionModel {
+  if (result.kind === 'pending') return narrate(player, heading)
+
+  const time = formatTime(result.since, player.run().plan)
+  const text = getResultName(result, player) ? result.text : result.sentence
+  return { ...narrate(player, heading, `Earlier, at ${time}. ${text}`), result: { kind: result.kind, line: 'detail' } }
+}
 
 /** Returns the run's own caption. A scenario keeps naming the edit, because its own story no longer applies. */
 function narrate(player: Player, heading: string, detail = ''): CaptionModel {

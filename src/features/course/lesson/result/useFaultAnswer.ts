@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
@@ -75,9 +76,7 @@ export function useFaultAnswer(explained: ExplainedEdit): FoundAnswer {
 /** Makes a sandbox reach its last result soon, while a scenario keeps its own pace. Both slow down for a lost write. */
 function usePacing(player: Player, answer: FaultAnswer | undefined): void {
   const { plan } = player.run()
-  const placed = getPlacedFault(player.session())
-  const resultAt = isEndlessRun(plan) ? answer?.results.at(-1)?.at : undefined
-  const expectedAt = placed && (resultAt ?? 0) <= placed.resultAt ? undefined : resultAt
+  const expectedAt = isEndlessRun(plan) ? findExpectedTime(player, answer) : undefined
   useEffect(() => player.expect(expectedAt), [player, expectedAt])
 
   const lostAt = answer?.results.find(({ kind }) => kind === 'lost-write')?.since
@@ -85,6 +84,15 @@ function usePacing(player: Player, answer: FaultAnswer | undefined): void {
     () => player.slowDown(lostAt === undefined ? [] : [getLossSlowMotion(lostAt, plan)]),
     [player, plan, lostAt],
   )
+}
+
+/** Returns the time of the last result, unless placing the fault has already taken the playhead that far. */
+function findExpectedTime(player: Player, answer: FaultAnswer | undefined): Micros | undefined {
+  const last = answer?.results.at(-1)
+  if (!last) return undefined
+
+  const placed = getPlacedFault(player.session())
+  return placed && last.at <= placed.resultAt ? undefined : last.at
 }
 
 function findEditResult(workspace: Workspace, received: Received | undefined) {

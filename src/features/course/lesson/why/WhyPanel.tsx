@@ -61,7 +61,8 @@ const describeSubject = (result: Result, player: Player): string =>
 /** Leaves out what the steps already say, which includes the faults that a result needs. */
 function listRemarks({ player, result, steps }: Why): readonly string[] {
   const remarks = result ? getShownRemarks(result, player) : []
-  const isTold = ({ kind, text }: Remark) => steps.some((step) => kind === 'blame' || step.text === text)
+  const isTold = ({ kind, text }: Remark) =>
+    kind === 'blame' ? steps.length > 0 : steps.some((step) => step.text === text)
   return remarks.filter((remark) => !isTold(remark)).map(({ text }) => text)
 }
 
