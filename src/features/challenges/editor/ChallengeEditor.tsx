@@ -22,7 +22,7 @@ import { RESERVED_TYPE_WARNING } from './code/message-lint.ts'
 import { challengeUrlParam } from './url-param.ts'
 import { findLinesSendingTypeField } from './tracing/line-events.ts'
 import { CodeEditor, DiagnosticList } from './code/CodeEditor.tsx'
-import { getStoredProgram, useStoredPrograms } from './programs/storage.ts'
+import { getStoredProgram, useStoredPrograms, type StoredProgram } from './programs/storage.ts'
 import { showEditorPanel, showPane, useChallengeEditorUi } from './ui-state.ts'
 import { StepSummary } from './tracing/StepSummary.tsx'
 import { EditorPanels, EditorToolbar, NotOwnAttemptNotice } from './EditorToolbar.tsx'
@@ -132,36 +132,48 @@ function ProgramEditorPane({
 /** Stores the last version of the program that ran, and the last one that passed its challenge with no known bug. */
 function useRecordProgress(context: EditingContext, grading: GradingState): void {
   const workspace = useWorkspace()
-  const { results, hasSearchFailure = false } = grading
+  const { results, hasSearchFailure: isRefuted = false } = grading
   const hasPassed = hasProgramPassedSoFar(grading)
   const hasFailed = results.some((run) => run && run.holds !== true)
-  const record = useStableCallback(
-    (current: Workspace, isSolution: boolean, isNoSolution: boolean, isRefuted: boolean) => {
-      const stored = getStoredProgram(context.key)
-      const played = getProgramText(current)
-      const isNew = isOwnChallengeAttempt(context) && stored?.refuted !== played
-      if (isRefuted && isNew)
-        updateStoredProgram(context, current, {
-          played,
-          refuted: played,
-          ...(stored?.solution === played && { solution: undefined }),
-        })
-      else if (isSolution && isNew && stored?.solution !== played)
-        updateStoredProgram(context, current, { played, solution: played })
-      // An earlier version of the checks may have passed this program.
-      else if (isNoSolution && stored?.solution === played)
-        updateStoredProgram(context, current, { played, solution: undefined })
-      else if (
-        stored?.text === played &&
-        (isOwnChallengeAttempt(context) ? stored.played !== played : !current.sharedScript)
-      )
-        updateStoredProgram(context, current, { played })
-    },
-  )
+
+  const record = useStableCallback((current: Workspace, grade: Grade) => {
+    const change = findProgressChange(context, current, grade)
+    if (change) updateStoredProgram(context, current, change)
+  })
   useEffect(
-    () => record(workspace, hasPassed, hasFailed, hasSearchFailure),
-    [workspace, hasPassed, hasFailed, hasSearchFailure, record],
+    () => record(workspace, { hasPassed, hasFailed, isRefuted }),
+    [workspace, hasPassed, hasFailed, isRefuted, record],
   )
+}
+
+interface Grade {
+  readonly hasPassed: boolean
+  readonly hasFailed: boolean
+  /** True if the test runs had no violation, but the bug search found one. */
+  readonly isRefuted: boolean
+}
+
+function findProgressChange(
+  context: EditingContext,
+  workspace: Workspace,
+  { hasPassed, hasFailed, isRefuted }: Grade,
+): Partial<StoredProgram> | undefined {
+  const stored = getStoredProgram(context.key)
+  const played = getProgramText(workspace)
+  const isOwn = isOwnChallengeAttempt(context)
+  const isStoredSolution = stored?.solution === played
+
+  if (isOwn && stored?.refuted !== played) {
+    if (isRefuted) return { played, refuted: played, ...(isStoredSolution && { solution: undefined }) }
+    if (hasPassed && !isStoredSolution) return { played, solution: played }
+  }
+
+  // An earlier version of the checks may have passed this program.
+  if (hasFailed && isStoredSolution) return { played, solution: undefined }
+  if (stored?.text !== played) return undefined
+
+  const needsUpdate = isOwn ? stored.played !== played : !workspace.sharedScript
+  return needsUpdate ? { played } : undefined
 }
 
 /** Returns at most one diagnostic per line: compile errors first, then run-time errors, then lint warnings. */

@@ -23,38 +23,58 @@ export function getFirstSession(player: Player): PlayerSession {
 
 /** Keeps the welcome run playing, and reveals the tools and the side panel when needed. Returns a cleanup function. */
 export function startOnboarding(player: Player): () => void {
-  const countEdits = () => getUserScriptEdits(player.run().plan).length
-  let { script } = player.run().plan
-  const updateStep = (): void => {
-    const { onboardingStep } = useUiStore.getState()
-    const { at, beside, status } = player.getState()
-    const growth = player.run().plan.script.length - script.length
-    script = player.run().plan.script
-    if (growth > 0) skipOnboardingFlag.write('yes')
-    if (beside || (onboardingStep === 'tools' && growth > 0)) return endOnboarding()
-    if (onboardingStep !== 'stage') return
-    if (growth !== 0) clearMissedGestures()
-    // Resume automatically, because the Play button is not shown yet.
-    if (growth !== 0 || (status === 'ended' && at < MAX_UNATTENDED_TIME)) player.play()
-  }
   const start = getFirstSession(player)
+  let { script } = player.run().plan
+  const onPlayerChange = () => {
+    const previous = script
+    script = player.run().plan.script
+    followRun(player, script.length - previous.length)
+  }
+
   player.play()
   const unsubscribes = [
     player.onFrame((at) => {
-      if (at >= IDLE_RESTART_TIME && countEdits() === 0 && useUiStore.getState().onboardingStep === 'stage')
-        player.setSession(start, true)
+      if (at >= IDLE_RESTART_TIME && isIdle(player)) player.setSession(start, true)
     }),
-    player.subscribe(updateStep),
-    useUiStore.subscribe(
-      ({ onboardingStep, tool, isPresenting, timeView, isInspectorOpen, drawer, menu }, previous) => {
-        if (onboardingStep === null) return
-        // Opening a drawer paused the run, and there is no Play button yet.
-        if (previous.drawer && !drawer && countEdits() === 0) player.play()
-        if (onboardingStep === 'stage' && previous.menu && !menu) clearSelection()
-        if (isPresenting || isInspectorOpen) endOnboarding()
-        else if (onboardingStep !== 'tools' && (tool || timeView !== 'lanes')) setOnboardingStep('tools')
-      },
-    ),
+    player.subscribe(onPlayerChange),
+    useUiStore.subscribe((ui, previous) => followUi(player, ui, previous)),
   ]
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
+}
+
+const hasEdits = (player: Player): boolean => getUserScriptEdits(player.run().plan).length > 0
+
+const isIdle = (player: Player): boolean => !hasEdits(player) && useUiStore.getState().onboardingStep === 'stage'
+
+/** `growth` is the number of entries that the script has just gained. It is negative after an undo. */
+function followRun(player: Player, growth: number): void {
+  const { onboardingStep } = useUiStore.getState()
+  const { at, beside, status } = player.getState()
+
+  if (growth > 0) skipOnboardingFlag.write('yes')
+  if (beside || (onboardingStep === 'tools' && growth > 0)) return endOnboarding()
+  if (onboardingStep !== 'stage') return
+
+  const isEdited = growth !== 0
+  if (isEdited) clearMissedGestures()
+  // Resume automatically, because the Play button is not shown yet.
+  if (isEdited || (status === 'ended' && at < MAX_UNATTENDED_TIME)) player.play()
+}
+
+type UiSnapshot = ReturnType<typeof useUiStore.getState>
+
+function followUi(player: Player, ui: UiSnapshot, previous: UiSnapshot): void {
+  const { onboardingStep } = ui
+  if (onboardingStep === null) return
+
+  const hasClosedDrawer = previous.drawer && !ui.drawer
+  // Opening a drawer paused the run, and there is no Play button yet.
+  if (hasClosedDrawer && !hasEdits(player)) player.play()
+
+  const hasClosedMenu = previous.menu && !ui.menu
+  if (hasClosedMenu && onboardingStep === 'stage') clearSelection()
+
+  const needsTools = ui.tool || ui.timeView !== 'lanes'
+  if (ui.isPresenting || ui.isInspectorOpen) endOnboarding()
+  else if (needsTools && onboardingStep !== 'tools') setOnboardingStep('tools')
 }

@@ -7,7 +7,12 @@ import { PageHeading } from '#ui/components/PageHeading.tsx'
 import { navigate } from '#ui/state/navigation.ts'
 import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '#ui/state/search.ts'
 import { searchNames } from '#features/course/catalog/search/loader.ts'
-import { groupSearchHits, matchesSearchQuery, searchSite } from '#features/course/catalog/search/search.ts'
+import {
+  groupSearchHits,
+  matchesSearchQuery,
+  searchSite,
+  type SiteSearchHit,
+} from '#features/course/catalog/search/search.ts'
 import { splitAtGlossaryTerms } from '#features/course/lesson/glossary/terms.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import { glossary } from '#features/course/lesson/glossary/glossary.ts'
@@ -43,33 +48,31 @@ const indexStatuses = {
   failed: 'The full text could not be downloaded, so only titles and summaries were searched.',
 }
 
+const NO_RESULTS = 'No results. Try another word, or browse the course or the algorithms.'
+const NO_EXACT_MATCH = 'No exact match. These results are the closest.'
+
 /** Searches the site and the user's saved work. Returns grouped results, and a notice if none match exactly. */
 function search(query: string, index: SiteIndexState, userWork: readonly SearchResultItem[]) {
   const hasText = typeof index !== 'string'
   const { hits, isApproximate, absence } = hasText ? searchSite(query, index) : searchNames(query)
   const own = userWork.filter(({ title, description }) => matchesSearchQuery(query, `${title} ${description}`))
+
+  // The user's own work replaces hits that are only approximate.
   const isOnlyOwn = own.length > 0 && isApproximate && absence === undefined
-  const groups: ResultGroup[] = groupSearchHits(isOnlyOwn ? [] : hits).map(({ name, hits: members }) => ({
-    title: resultGroups[name].title,
-    results: members.map((hit): SearchResultItem =>
-      Object.assign({ icon: resultGroups[name].icon, target: hit.excerpt?.link ?? hit.path }, hit),
-    ),
-  }))
-  const position = Number(hits.some(({ kind, match }) => kind === 'algorithm' && match === 'name'))
-  if (own.length > 0) groups.splice(position, 0, { title: 'Your work', results: own })
-  if (groups.length === 0)
-    return {
-      groups,
-      notice:
-        query.trim() === '' || !hasText
-          ? undefined
-          : 'No results. Try another word, or browse the course or the algorithms.',
-    }
-  return {
-    groups,
-    notice: absence ?? (isApproximate && !isOnlyOwn ? 'No exact match. These results are the closest.' : undefined),
-  }
+  const groups = toResultGroups(isOnlyOwn ? [] : hits)
+  const namesAlgorithm = hits.some(({ kind, match }) => kind === 'algorithm' && match === 'name')
+  if (own.length > 0) groups.splice(namesAlgorithm ? 1 : 0, 0, { title: 'Your work', results: own })
+
+  if (groups.length === 0) return { groups, notice: hasText && query.trim() !== '' ? NO_RESULTS : undefined }
+  return { groups, notice: absence ?? (isApproximate && !isOnlyOwn ? NO_EXACT_MATCH : undefined) }
 }
+
+const toResultGroups = (hits: readonly SiteSearchHit[]): ResultGroup[] =>
+  groupSearchHits(hits).map(({ name, hits: members }) => {
+    const { title, icon } = resultGroups[name]
+    const toItem = (hit: SiteSearchHit): SearchResultItem => ({ icon, target: hit.excerpt?.link ?? hit.path, ...hit })
+    return { title, results: members.map(toItem) }
+  })
 
 function openFirstResult({ groups }: ReturnType<typeof search>): void {
   const target = groups[0]?.results[0]?.target

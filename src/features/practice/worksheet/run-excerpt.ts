@@ -41,28 +41,45 @@ export function getRunDiagramEvents(plan: RunPlan, trace: readonly TraceEvent[])
   const actions: RunDiagramEvent[] = []
   const ends = new Map<number, TraceEventOf<'deliver' | 'undelivered'>>()
   const eventNames = new Map<number, string>()
-  const getLabel = ({ message }: Send) => getMessageLabel(plan.protocol, message)
   const stepsWithMessage = new Set(
-    trace.flatMap(({ kind, step }) => (kind === 'send' || kind === 'deliver' ? step : [])),
+    trace.filter(({ kind }) => kind === 'send' || kind === 'deliver').map(({ step }) => step),
   )
+
   for (const event of trace) {
     const { id, at, step } = event
     if (event.kind === 'deliver' || event.kind === 'undelivered') ends.set(event.send, event)
-    if (event.kind === 'note' && plan.protocol.laneLabels?.[event.note] !== undefined && 'event' in event.values) {
+
+    if (event.kind === 'note' && namesEvent(event, plan)) {
       eventNames.set(step, String(event.values['event']))
       if (!stepsWithMessage.has(step)) actions.push({ id, at, step, node: event.node, sends: [] })
     }
-    if (event.kind !== 'send' || event.messageId.copy > 0 || getLabel(event).routine) continue
-    const { node, messageId } = event
-    const last = actions.at(-1)
-    const isSameMessage = (other: Send) =>
-      other.messageId.type === messageId.type &&
-      other.messageId.to !== messageId.to &&
-      getLabel(other).text === getLabel(event).text
-    if (last?.step === step && last.node === node && last.sends.every(isSameMessage)) last.sends.push(event)
-    else actions.push({ id, at, step, node, sends: [event] })
+
+    if (event.kind === 'send' && isNotable(event, plan)) {
+      const last = actions.at(-1)
+      if (last && continuesBroadcast(event, last, plan)) last.sends.push(event)
+      else actions.push({ id, at, step, node: event.node, sends: [event] })
+    }
   }
   return { plan, actions, ends, eventNames }
+}
+
+const namesEvent = ({ note, values }: TraceEventOf<'note'>, { protocol }: RunPlan): boolean =>
+  protocol.laneLabels?.[note] !== undefined && 'event' in values
+
+function isNotable({ messageId, message }: Send, { protocol }: RunPlan): boolean {
+  const isDuplicate = messageId.copy > 0
+  return !isDuplicate && !getMessageLabel(protocol, message).routine
+}
+
+/** Returns true if `send` takes the message of `action` to one more node. */
+function continuesBroadcast(send: Send, action: RunDiagramEvent, { protocol }: RunPlan): boolean {
+  if (action.step !== send.step || action.node !== send.node) return false
+
+  const getText = ({ message }: Send) => getMessageLabel(protocol, message).text
+  const { type, to } = send.messageId
+  return action.sends.every(
+    (other) => other.messageId.type === type && other.messageId.to !== to && getText(other) === getText(send),
+  )
 }
 
 /** Returns an excerpt around `at` that is about as long as a diagram in an exam. */

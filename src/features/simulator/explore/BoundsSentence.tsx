@@ -27,6 +27,8 @@ interface BoundsProps {
   readonly explored: Case
 }
 
+type Part = readonly [key: string, menu: ReactNode]
+
 /** The phrase “from the start, with 3 servers and no faults”, in which each part is a menu. */
 export function BoundsSentence({ question, explored, punctuation }: BoundsProps & { punctuation: string }) {
   const { bounds, spec } = explored.problem
@@ -42,7 +44,8 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
     const first = FAULTS.find((name) => !faults.includes(name)) ?? 'crashes'
     focusWhenShown(() => document.querySelector(`.explore select[name="${first}"]`))
   }
-  const parts: (readonly [string, ReactNode])[] = [
+
+  const parts: Part[] = [
     ['start', <StartMenu key="start" {...{ question, explored }} />],
     ...(explored.healing ? [['heal', <HealMenu key="heal" {...{ question, explored }} />] as const] : []),
     ['servers', <ServerMenu key="servers" {...{ question, explored }} />],
@@ -52,16 +55,33 @@ export function BoundsSentence({ question, explored, punctuation }: BoundsProps 
     parts.push([
       'faults',
       <button key="faults" type="button" className="explore-menu" title="Allow faults" onClick={showAllFaults}>
-        {faults.length > 0 ? 'no other faults' : question.moment ? 'no new faults' : 'no faults'}
+        {describeUnlistedFaults(faults.length, question)}
       </button>,
     ])
+
+  return joinParts(parts, punctuation)
+}
+
+function describeUnlistedFaults(listedCount: number, { moment }: Question): string {
+  if (listedCount > 0) return 'no other faults'
+  return moment ? 'no new faults' : 'no faults'
+}
+
+/** Joins the parts as “a, with b, c and d”. */
+function joinParts(parts: readonly Part[], punctuation: string) {
   const last = parts.length - 1
-  return parts.map(([key, part], i) => (
+  const getPrefix = (index: number) => {
+    if (index === 1) return ' with '
+    return index === last ? ' and ' : ' '
+  }
+  const hasComma = (index: number) => index === 0 || index < last - 1
+
+  return parts.map(([key, part], index) => (
     <Fragment key={key}>
-      {i === 1 ? ' with ' : i === last ? ' and ' : ' '}
+      {getPrefix(index)}
       <span className="whitespace-nowrap">
         {part}
-        {i === last ? punctuation : (i === 0 || i < last - 1) && ','}
+        {index === last ? punctuation : hasComma(index) && ','}
       </span>
     </Fragment>
   ))

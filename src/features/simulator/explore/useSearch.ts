@@ -76,22 +76,29 @@ function useQuestion(): void {
   usePlayerState()
   const origin = getWitnessOrigin(player)
   const asked = useRef<{ readonly settings: string; readonly config: Config }>(undefined)
+
   useLayoutEffect(() => {
     const { question } = useExploration.getState()
-    const { plan } = player.run()
     const { config } = player.world()
-    const isUnchanged = [plan.config, asked.current?.config].some((other) => hasSameJsonText(other, config))
+    if (question && settings === asked.current?.settings) return
+
     const isWitness = question && origin?.sandbox === question.sandbox
-    if (question && (settings === asked.current?.settings || (isWitness && isUnchanged))) return
+    const knownConfigs = [player.run().plan.config, asked.current?.config]
+    if (isWitness && knownConfigs.some((known) => hasSameJsonText(known, config))) return
+
     asked.current = { settings, config }
-    const isChosen = question?.moment !== undefined && !question.moment.isDefault
-    const moment =
-      isChosen || isAfterFault(player)
-        ? { ...takeMoment(player), ...(!isChosen && { isDefault: true as const }) }
-        : undefined
+    const moment = takeStartMoment(player, question)
     useExploration.setState({ question: { sandbox: getAskedSandbox(player), moment, bounds: question?.bounds ?? {} } })
   }, [player, settings, origin])
+
   useLayoutEffect(() => () => useExploration.setState(useExploration.getInitialState(), true), [])
+}
+
+/** A question starts at the playhead if the user chose that for the previous one, or by default after a fault. */
+function takeStartMoment(player: Player, previous: Question | undefined): Moment | undefined {
+  const isChosen = previous?.moment !== undefined && !previous.moment.isDefault
+  if (isChosen) return takeMoment(player)
+  return isAfterFault(player) ? { ...takeMoment(player), isDefault: true } : undefined
 }
 
 /** Finds the shown run in the state graph, and again whenever the run changes. */

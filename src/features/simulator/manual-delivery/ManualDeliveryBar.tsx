@@ -24,37 +24,48 @@ export function ManualDeliveryBar() {
   const isTab = !useIsQueueAboveTabs()
   const isEmbedded = useUiStore((ui) => ui.isEmbedded)
   const isOpen = useUiStore((ui) => ui.isInspectorOpen && ui.tab === 'queue')
+
   useEffect(() => listenForDeliveryKeys(player), [player])
-  useEffect(() => {
-    const { tab: before, openTab } = useUiStore.getState()
-    // Explore lists the waiting messages itself.
-    if (!isTab || before === 'explore') return undefined
-    openTab('queue')
-    return () => {
-      if (useUiStore.getState().tab === 'queue') openTab(before)
-    }
-  }, [isTab])
-  const { status, messages, timers } = choices
-  const isQueueHidden = isTab && !isDocked && !(isExecution && isWide && !isPresenting)
+  useQueueTab(isTab)
+
   // Above the tabs, the queue shows the status itself.
-  if (!isTab || (status === undefined && !isQueueHidden)) return null
-  const summary =
-    messages.length > 0
-      ? countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')
-      : timers.length > 0
-        ? 'No message is waiting. Fire a timer to continue.'
-        : 'No message is waiting and no timer is running.'
+  if (!isTab) return null
+
+  const { status } = choices
+  const isQueueShown = isDocked || (isExecution && isWide && !isPresenting)
+  if (status === undefined && isQueueShown) return null
+
   return (
     <div className="manual-delivery-bar">
-      {status === undefined ? <p>{summary}</p> : <output>{status}</output>}
+      {status === undefined ? <p>{describeWaiting(choices)}</p> : <output>{status}</output>}
       {status === undefined && findOldestDeliverable(choices) && (
         <Button onClick={() => deliverOldestMessage(player)}>Deliver oldest</Button>
       )}
-      {isQueueHidden && !isEmbedded && (
+      {!isQueueShown && !isEmbedded && (
         <Button aria-expanded={isOpen} onClick={toggleQueueTab}>
           Queue
         </Button>
       )}
     </div>
   )
+}
+
+/** Selects the queue's tab while it has one, and then the previous tab again. */
+function useQueueTab(isTab: boolean): void {
+  useEffect(() => {
+    const { tab: before, openTab } = useUiStore.getState()
+    // Explore lists the waiting messages itself.
+    if (!isTab || before === 'explore') return undefined
+
+    openTab('queue')
+    return () => {
+      if (useUiStore.getState().tab === 'queue') openTab(before)
+    }
+  }, [isTab])
+}
+
+function describeWaiting({ messages, timers }: ReturnType<typeof useDeliveryChoices>): string {
+  if (messages.length > 0) return countWithNoun(messages.length, 'message is waiting.', 'messages are waiting.')
+  if (timers.length > 0) return 'No message is waiting. Fire a timer to continue.'
+  return 'No message is waiting and no timer is running.'
 }

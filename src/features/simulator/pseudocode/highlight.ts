@@ -47,28 +47,45 @@ export interface PseudocodeHighlight {
  * or for one `node`, returns those of the last step that was not routine.
  */
 export function getPseudocodeHighlight(player: Player, pseudocode: Pseudocode, node?: NodeId): PseudocodeHighlight {
-  const run = player.run()
-  const { status, at, moment } = player.getState()
   const caption = node === undefined ? getCaptionEvent(player) : undefined
   const followsCaption = caption !== undefined
+
+  const firing = findShownFiring(player, pseudocode, node, caption)
+  const runs = firing ? getHandlerRuns(firing, player.run().plan) : {}
+  const current = selectCurrentHandlers(runs)
+
+  if (!firing || firing.step < (caption?.step ?? 0))
+    return { step: undefined, followsCaption, runs: {}, current, main: current.at(-1) }
+
+  // The caption describes the last notable event of a step, which is usually in its last handler.
+  const noting = getNotingHandlers(firing, caption)
+  const main = current.find((index) => noting.includes(index)) ?? current.at(-1)
+  return { step: firing.step, followsCaption, runs, current, main }
+}
+
+function findShownFiring(
+  player: Player,
+  pseudocode: Pseudocode,
+  node: NodeId | undefined,
+  caption: TraceEvent | undefined,
+): ExecutedLines | undefined {
+  const { status, at, moment } = player.getState()
   const isShown = createNodeFilter(player, node)
   const isCandidate = (firing: ExecutedLines) => {
     const isPausedOn = status !== 'playing' && firing.step === moment.step && firing.at === at
     if (isPausedOn || firing.step === caption?.step) return firing.lines.size > 0
     return !firing.isRoutine && (!caption || firing.step < caption.step)
   }
-  const tracker = getPseudocodeTracker(run.timeline, pseudocode)
-  const firing = tracker.findLast(moment.step, (candidate) => isCandidate(candidate) && isShown(candidate))
-  const runs = firing ? getHandlerRuns(firing, run.plan) : {}
+
+  const tracker = getPseudocodeTracker(player.run().timeline, pseudocode)
+  return tracker.findLast(moment.step, (firing) => isCandidate(firing) && isShown(firing))
+}
+
+/** Returns the handlers that did more than routine work, or all of them if none did. */
+function selectCurrentHandlers(runs: PseudocodeHighlight['runs']): readonly number[] {
   const handlers = Object.keys(runs).map(Number)
   const significant = handlers.filter((index) => !runs[index]?.isRoutine)
-  const current = significant.length > 0 ? significant : handlers
-  if (!firing || firing.step < (caption?.step ?? 0))
-    return { step: undefined, followsCaption, runs: {}, current, main: current.at(-1) }
-  // The caption describes the last notable event of a step, which is usually in its last handler.
-  const noting = getNotingHandlers(firing, caption)
-  const main = current.find((index) => noting.includes(index)) ?? current.at(-1)
-  return { step: firing.step, followsCaption, runs, current, main }
+  return significant.length > 0 ? significant : handlers
 }
 
 /** Returns the event that the caption describes, however long ago it happened. */

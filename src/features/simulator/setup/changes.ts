@@ -78,22 +78,24 @@ export function getEditableScenario(workspace: Workspace): Scenario {
 export async function createCustomWorkspace(input: Scenario, previous: Workspace): Promise<Workspace> {
   const protocol = await loadProtocolFor(input)
   const before = previous.player.run().plan
+
   // An algorithm's name and request buttons do not fit another algorithm.
-  const isChanged = (name: string) => (input.knobs?.[name] ?? protocol.knobs[name]?.default) !== before.config[name]
-  const isOtherAlgorithm =
-    input.sandbox !== undefined &&
-    input.sandbox === before.scenario.sandbox &&
-    (protocol.id !== before.protocol.id || getAlgorithmKnobNames(protocol).some(isChanged))
-  const scenario = withDeletedServersListed(
-    isOtherAlgorithm ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input,
-    protocol,
-  )
+  const keepsSandbox = input.sandbox !== undefined && input.sandbox === before.scenario.sandbox
+  const isMislabeled = keepsSandbox && isOtherAlgorithm(input, protocol, before)
+  const scenario = withDeletedServersListed(isMislabeled ? { ...input, sandbox: CUSTOM_SANDBOX_ID } : input, protocol)
+
   const workspace = await createUserWorkspace(scenario, protocol)
   markWorkspaceSaved(workspace)
-  if (isSameCluster(workspace.player.run().plan, before))
-    workspace.player.moveNodes(previous.player.session().movedNodes)
-  if (scenario.sandbox !== undefined) workspace.player.play()
+
+  const { player } = workspace
+  if (isSameCluster(player.run().plan, before)) player.moveNodes(previous.player.session().movedNodes)
+  if (scenario.sandbox !== undefined) player.play()
   return { ...workspace, shareLinkHasCustomText: previous.shareLinkHasCustomText ?? false }
+}
+
+function isOtherAlgorithm({ knobs }: Scenario, protocol: Protocol, before: RunPlan): boolean {
+  const isChanged = (name: string) => (knobs?.[name] ?? protocol.knobs[name]?.default) !== before.config[name]
+  return protocol.id !== before.protocol.id || getAlgorithmKnobNames(protocol).some(isChanged)
 }
 
 const isSameCluster = (a: RunPlan, b: RunPlan): boolean =>

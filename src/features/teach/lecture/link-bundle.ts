@@ -18,29 +18,47 @@ import { runLongTask } from '#ui/state/scheduling/long-task.ts'
 /** Opens a link whose hash starts with `C`, which holds a lecture or a run. Throws `ShareLinkError`. */
 export async function openShareLinkBundle(link: string): Promise<Workspace> {
   if (!isLectureLink(link)) return openLinkedWorkspace(link)
+
   const linked = await decodeWithProgress(link)
-  const { lecture: current, part: currentPart, slide, answers } = useLecturePosition.getState()
+  const { lecture: current } = useLecturePosition.getState()
   // The browser's history may have had no room for the images of the current lecture.
   const lecture = current && isSameLecture(withoutImages(current), linked) ? current : linked
+
   const requested = parseLecturePartIndex(link)
   const partIndex = Math.max(requested, 0)
   const part = lecture.parts[partIndex]
   if (!part)
     throw new ShareLinkError('The link points to a part of the lecture that does not exist.', COPY_LINK_AGAIN_HINT)
-  // Restore the slide and answers when returning to the current part, e.g. with the Back button.
-  const isCurrent = currentPart === partIndex && current !== null && isSameLecture(current, lecture)
-  const workspace = await (isCurrent
+
+  const workspace = await openOrResumePart(lecture, partIndex)
+  const isWholeLecture = requested < 0
+  if (isWholeLecture) {
+    await openInEditor(lecture)
+    return workspace
+  }
+
+  const needsNotice = !part.goal && !useUiStore.getState().isPresenting
+  return needsNotice ? { ...workspace, ...getExerciseNotice(lecture) } : workspace
+}
+
+/** Restores the slide and answers when returning to the current part, e.g. with the Back button. */
+function openOrResumePart(lecture: Lecture, partIndex: number): Promise<Workspace> {
+  const { lecture: current, part, slide, answers } = useLecturePosition.getState()
+  const isCurrent = part === partIndex && current !== null && isSameLecture(current, lecture)
+  return isCurrent
     ? openLectureAtSlide(lecture, partIndex, () => slide ?? 0, answers)
-    : openLectureAtSlide(lecture, partIndex))
-  if (requested < 0) {
-    try {
-      await forEachWithProgress(lecture.parts, (item, _, task) => validateLecturePart(item, task))
-    } catch (error) {
-      throw toShareLinkError(error)
-    }
-    await (await import('./editor/store.ts')).editSharedLecture(lecture)
-  } else if (!part.goal && !useUiStore.getState().isPresenting) return { ...workspace, ...getExerciseNotice(lecture) }
-  return workspace
+    : openLectureAtSlide(lecture, partIndex)
+}
+
+async function openInEditor(lecture: Lecture): Promise<void> {
+  try {
+    await forEachWithProgress(lecture.parts, (part, _, task) => validateLecturePart(part, task))
+  } catch (error) {
+    throw toShareLinkError(error)
+  }
+
+  const { editSharedLecture } = await import('./editor/store.ts')
+  await editSharedLecture(lecture)
 }
 
 const decodeWithProgress = (link: string): Promise<Lecture> =>

@@ -64,28 +64,31 @@ function getSentFields(name: string, program: ParsedProgram): readonly string[] 
 function getReadFields(handler: SyntaxNode | undefined, { nodes, textOf }: ParsedProgram): readonly SyntaxNode[] {
   const [param] = getListItems(handler?.getChild('ParamList'))
   if (!handler || !param) return []
-  if (param.name === 'ObjectPattern') {
-    const plain = getListItems(param).filter((field) =>
-      ['Equals', 'Spread', '['].every((token) => !field.getChild(token)),
-    )
-    return plain.flatMap((field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [])
-  }
+  if (param.name === 'ObjectPattern') return getDestructuredFields(param)
+
   const references = nodes.filter(
     (node) => node.from >= param.to && node.to <= handler.to && textOf(node) === textOf(param),
   )
-  if (
-    references.some(
-      (node) =>
-        node.name === 'VariableDefinition' ||
-        isAssigned(node) ||
-        (node.parent?.from === node.from && isAssigned(node.parent)),
-    )
-  )
-    return []
-  return references.flatMap(({ parent, from }) =>
-    parent?.name === 'MemberExpression' && parent.from === from ? (parent.getChild('PropertyName') ?? []) : [],
-  )
+  if (references.some(isShadowedOrModified)) return []
+  return references.flatMap((reference) => findAccessedField(reference) ?? [])
 }
+
+/** Leaves out a field with a default value, a rest element and a computed key. */
+function getDestructuredFields(pattern: SyntaxNode): readonly SyntaxNode[] {
+  const isPlain = (field: SyntaxNode) => ['Equals', 'Spread', '['].every((token) => !field.getChild(token))
+  return getListItems(pattern)
+    .filter(isPlain)
+    .flatMap((field) => field.getChild('PropertyName') ?? field.getChild('VariableDefinition') ?? [])
+}
+
+function isShadowedOrModified(reference: SyntaxNode): boolean {
+  const isFieldAssigned = reference.parent?.from === reference.from && isAssigned(reference.parent)
+  return reference.name === 'VariableDefinition' || isAssigned(reference) || isFieldAssigned
+}
+
+/** Returns `field` in `reference.field`. */
+const findAccessedField = ({ parent, from }: SyntaxNode): SyntaxNode | null =>
+  parent?.name === 'MemberExpression' && parent.from === from ? parent.getChild('PropertyName') : null
 
 const isAssigned = (node: SyntaxNode | null): boolean =>
   node?.parent?.name === 'AssignmentExpression' && node.parent.from === node.from

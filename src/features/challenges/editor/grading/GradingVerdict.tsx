@@ -41,6 +41,9 @@ export function GradingVerdict({ challenge, grading, isStale, onShow, onTest }: 
   const { results, failure, error, undecided = [], searchKey, hasSearchFailure } = grading
   const status = getOverallStatus(grading)
   const count = results.filter(Boolean).length
+  // A violation is final only once its counterexample is known.
+  const isFinal = failure || (status !== 'broken' && count === GRADING_RUN_COUNT) || error
+
   return (
     <VerdictLayout
       status={isStale ? 'open' : status}
@@ -49,7 +52,7 @@ export function GradingVerdict({ challenge, grading, isStale, onShow, onTest }: 
     >
       {/* Announce only final results, not every update while typing. */}
       <p aria-live="polite" className="sr-only">
-        {!isStale && (failure || (status !== 'broken' && count === GRADING_RUN_COUNT) || error) && getHeadline(grading)}
+        {!isStale && isFinal && getHeadline(grading)}
       </p>
       <div inert={isStale} className={isStale ? 'opacity-40' : ''}>
         <div className="clear-both flex items-center gap-x-3 max-laptop:flex-wrap">

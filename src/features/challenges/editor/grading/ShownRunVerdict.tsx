@@ -16,19 +16,22 @@ export function ShownRunVerdict({
   grading: GradingState
 }) {
   const { origin, player, sharedScript } = useWorkspace()
-  const { canUndo } = usePlayerState()
+  const { canUndo: isEdited } = usePlayerState()
   const { plan } = player.run()
-  const number = canUndo ? 0 : results.findIndex((result) => result?.scenario === origin) + 1
+
+  const testIndex = isEdited ? -1 : results.findIndex((result) => result?.scenario === origin)
   // A link can hold a counterexample that the test runs and the search of this page do not find.
   const isFromLink = sharedScript !== undefined && sharedScript.length > 0
-  const userRun = useGradedRun(challenge, canUndo || isFromLink ? plan : undefined)
-  const graded = results[number - 1] ?? userRun
-  if (!graded || (!canUndo && origin === failure?.scenario)) return null
+  const userRun = useGradedRun(challenge, isEdited || isFromLink ? plan : undefined)
+
+  const graded = results[testIndex] ?? userRun
+  const isMinimalFailure = !isEdited && origin === failure?.scenario
+  if (!graded || isMinimalFailure) return null
+
   const why = (graded.violation ?? graded.verdicts.find(({ holds }) => holds === null))?.why
-  const label = number > 0 ? `Run ${number}:` : canUndo ? 'Result at the end of your run:' : 'The run from the link:'
   return (
     <p className="my-1 border-s-4 border-ink ps-2 leading-snug">
-      <strong>{label}</strong> {graded.holds === null && `Undecided. `}
+      <strong>{getRunLabel(testIndex, isEdited)}</strong> {graded.holds === null && `Undecided. `}
       {graded.holds || why === undefined ? 'All guarantees hold.' : humanizeIdsAndTimes(why, plan)}
       {graded.violation && (
         <button
@@ -41,6 +44,11 @@ export function ShownRunVerdict({
       )}
     </p>
   )
+}
+
+function getRunLabel(testIndex: number, isEdited: boolean): string {
+  if (testIndex >= 0) return `Run ${testIndex + 1}:`
+  return isEdited ? 'Result at the end of your run:' : 'The run from the link:'
 }
 
 function useGradedRun(challenge: CodingChallenge, plan: RunPlan | undefined): GradedRun | undefined {

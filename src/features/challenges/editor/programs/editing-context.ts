@@ -80,21 +80,26 @@ function inferContext(workspace: Workspace): EditingContext {
   const challenge = findChallengeForScenario(workspace.origin)
   // A link must not replace a stored custom challenge unless the user asks for it.
   const canBeOwn = challenge !== undefined && !differsFromStoredChallenge(challenge)
+
   const matchesScenario = ({ key, scenario }: StoredProgram) =>
     key === challenge?.id ? canBeOwn : (scenario as { id?: unknown } | null | undefined)?.id === workspace.origin.id
   const candidates = sortProgramsByRecency(useStoredPrograms.getState().programs).filter(matchesScenario)
   const stored = candidates.find(({ key }) => key === keyAtReload) ?? candidates.find(({ played }) => played === text)
   keyAtReload = null
-  if (stored)
-    return challenge?.id === stored.key
-      ? createChallengeContext(challenge)
-      : { key: stored.key, challenge, initialText: text }
-  if (!canBeOwn) return { key: createProgramKey(), challenge, initialText: text }
-  const own = createChallengeContext(challenge)
+
+  const isOwn = canBeOwn && (stored ? stored.key === challenge.id : startsOwnAttempt(workspace, challenge))
+  if (isOwn) return createChallengeContext(challenge)
+  return { key: stored?.key ?? createProgramKey(), challenge, initialText: text }
+}
+
+function startsOwnAttempt(workspace: Workspace, challenge: CodingChallenge): boolean {
+  const text = getProgramText(workspace)
+  const { key, initialText } = createChallengeContext(challenge)
+  if (text === initialText && !getStoredProgram(key)) return true
+
   // In a lecture, and in the link to a custom challenge, the starter program opens the user's own attempt.
-  const isAssignment = isLectureWorkspace(workspace) || (challenge.isCustom && hasNoWorkloadOrScript(workspace.origin))
-  const isOwn = (text === own.initialText && !getStoredProgram(own.key)) || (text === challenge.starter && isAssignment)
-  return isOwn ? own : { key: createProgramKey(), challenge, initialText: text }
+  const isChallengeLink = challenge.isCustom === true && hasNoWorkloadOrScript(workspace.origin)
+  return text === challenge.starter && (isLectureWorkspace(workspace) || isChallengeLink)
 }
 
 export function updateStoredProgram(

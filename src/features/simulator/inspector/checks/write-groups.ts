@@ -1,5 +1,7 @@
 import { countWithNoun } from '#lib/format-text.ts'
 import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeState } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
 import type { CollectionVisual, CollectionItemStatus } from '#core/engine/protocol/visuals.ts'
@@ -32,51 +34,32 @@ export interface WritesByReplica {
   readonly replicas: readonly ReplicaWriteStatesRow[]
 }
 
-interface MutableSpan extends WriteGroup {
+interface MutableSpan {
   readonly texts: string[]
   readonly ops: string[]
+  readonly status: WriteGroup['status']
   readonly states: ReplicaWriteStatesRow['states']
+}
+
+interface ServerLog {
+  readonly node: NodeState
+  readonly byOp: ReadonlyMap<string, CollectionItemStatus>
 }
 
 /** Returns which server stores which client writes, or `undefined` if the servers have no log. */
 export function getWritesByReplica(player: Player): WritesByReplica | undefined {
-  const run = player.run()
-  const { plan } = run
-  const servers = player.world().nodes.flatMap(({ state, client }) => (client ? [] : [state]))
+  const { plan } = player.run()
+  const servers = player
+    .world()
+    .nodes.filter(({ client }) => !client)
+    .map(({ state }) => state)
+  if (!servers.some((node) => hasLogEntries(node, plan))) return undefined
+
   const hidden = getSpoilerHiddenNodes(player)
   const visible = servers.filter(({ id }) => !hidden.nodes.has(id))
-  const hasLog = servers.some((node) =>
-    getCachedNodeCollections(plan.protocol, node).some(({ key, items }) => key === 'log' && items.length > 0),
-  )
-  if (!hasLog) return undefined
-  const statuses = run.writeStatusesAt(player.getState().moment)
-  const logs = visible.map((node) => ({ node, byOp: getItemStates(getCachedNodeCollections(plan.protocol, node)) }))
-  // Writes to different shards have no common order, so a span need not be consecutive.
-  const isSharded = servers.some((node) =>
-    getCachedNodeVisuals(plan.protocol, node).some((visual) => visual.is === 'group'),
-  )
-  const spans: MutableSpan[] = []
-  for (const { op, calledAt } of player.world().operations) {
-    const durability = statuses.get(op.id)
-    if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
-    // Hide the at-risk status while a question is pending, because it could reveal the answer.
-    const status = durability.status === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.status
-    const liveOn = new Set(durability.liveOn)
-    const inactiveOn = new Set(durability.inactiveOn)
-    const states = logs.map(({ node, byOp }): CollectionItemStatus | undefined => {
-      if (!liveOn.has(node.id) && !inactiveOn.has(node.id)) return undefined
-      return byOp.get(op.id) ?? (liveOn.has(node.id) || node.up === 'down' ? 'plain' : 'out')
-    })
-    const match = (isSharded ? spans : spans.slice(-1)).find(
-      (span) => span.status === status && span.states.every((state, i) => state === states[i]),
-    )
-    if (isRequestTooNewToShow(calledAt, player) && !match) continue
-    const text = formatRequest(op, plan)
-    if (match) {
-      match.texts.push(text)
-      match.ops.push(op.id)
-    } else spans.push({ op: op.id, ops: [op.id], text, texts: [text], status, states })
-  }
+  const isSharded = servers.some((node) => showsShards(node, plan))
+  const spans = groupWrites(player, visible, isSharded)
+
   return {
     spans: spans.map(({ ops, texts, status }) => ({ op: ops.at(-1) ?? '', ops, text: formatSpan(texts), status })),
     replicas: visible.map(({ id, up }, index) => ({
@@ -86,6 +69,54 @@ export function getWritesByReplica(player: Player): WritesByReplica | undefined 
       states: spans.map(({ states }) => states[index]),
     })),
   }
+}
+
+const hasLogEntries = (node: NodeState, { protocol }: RunPlan): boolean =>
+  getCachedNodeCollections(protocol, node).some(({ key, items }) => key === 'log' && items.length > 0)
+
+const showsShards = (node: NodeState, { protocol }: RunPlan): boolean =>
+  getCachedNodeVisuals(protocol, node).some((visual) => visual.is === 'group')
+
+function groupWrites(player: Player, servers: readonly NodeState[], isSharded: boolean): readonly MutableSpan[] {
+  const run = player.run()
+  const { plan } = run
+  const statuses = run.writeStatusesAt(player.getState().moment)
+  const logs = servers.map((node) => ({ node, byOp: getItemStates(getCachedNodeCollections(plan.protocol, node)) }))
+
+  const spans: MutableSpan[] = []
+  for (const { op, calledAt } of player.world().operations) {
+    const durability = statuses.get(op.id)
+    if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
+
+    // Hide the at-risk status while a question is pending, because it could reveal the answer.
+    const status = durability.status === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.status
+    const states = getCopyStates(op.id, durability, logs)
+
+    // Writes to different shards have no common order, so a span need not be consecutive.
+    const candidates = isSharded ? spans : spans.slice(-1)
+    const match = candidates.find(
+      (span) => span.status === status && span.states.every((state, i) => state === states[i]),
+    )
+
+    if (match) {
+      match.texts.push(formatRequest(op, plan))
+      match.ops.push(op.id)
+    } else if (!isRequestTooNewToShow(calledAt, player)) {
+      spans.push({ ops: [op.id], texts: [formatRequest(op, plan)], status, states })
+    }
+  }
+  return spans
+}
+
+/** Returns the state of a write on each server, or `undefined` where it is missing. */
+function getCopyStates(op: string, durability: WriteDurability, logs: readonly ServerLog[]): MutableSpan['states'] {
+  const liveOn = new Set(durability.liveOn)
+  const inactiveOn = new Set(durability.inactiveOn)
+
+  return logs.map(({ node, byOp }) => {
+    if (!liveOn.has(node.id) && !inactiveOn.has(node.id)) return undefined
+    return byOp.get(op) ?? (liveOn.has(node.id) || node.up === 'down' ? 'plain' : 'out')
+  })
 }
 
 /** Maps each operation id to its entry's status on a node. If it is in several collections, the first wins. */

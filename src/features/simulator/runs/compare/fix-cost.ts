@@ -1,5 +1,6 @@
 import { isUneditedRun, scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
+import type { Protocol } from '#core/engine/protocol.ts'
 import type { Run } from '#runtime/run.ts'
 import { metricsAt, getCostOfFix } from '#runtime/verdicts.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
@@ -15,8 +16,13 @@ export interface FixCostSummary {
   readonly text: string
   /** The two numbers quoted in `text`: without the fix and with it. */
   readonly bars?: readonly [CostBar, CostBar]
+  readonly metric?: CostMetric
+}
+
+interface CostMetric {
+  readonly name: string
   /** The metric's values without the fix and with it. */
-  readonly metric?: { readonly name: string; readonly numbers: readonly [number, number] }
+  readonly numbers: readonly [number, number]
 }
 
 interface CostBar {
@@ -34,32 +40,39 @@ export function computeFixCost(
 ): FixCostSummary | undefined {
   const fix = origin.variants?.find(({ id }) => id === 'fixed')
   const { protocol } = broken.plan
-  const [before, after] = [broken, fixed].map(getFinalMetrics)
-  const cost = fix && getCostOfFix(fix, protocol, before ?? {}, after ?? {})
+  const [before = {}, after = {}] = [broken, fixed].map(getFinalMetrics)
+  const cost = fix && getCostOfFix(fix, protocol, before, after)
   if (!fix?.price || !cost) return undefined
+
   // The author's text is only valid for the unedited scenario and its fix.
   const isAuthored =
     isUneditedRun(broken.plan) &&
     scenariosProduceSameRun(broken.plan.authored, createRunPlan(origin, protocol).scenario)
   if ('words' in cost) return isAuthored ? { text: cost.words } : undefined
-  const { name, unit } = cost
   if (cost.broken === null || cost.fixed === null) return undefined
-  const numbers = [cost.broken, cost.fixed] as const
-  const metric = { name, numbers }
-  if (isAuthored && 'says' in fix.price && fix.price.says !== undefined) {
-    const text = fix.price.says
-    const bars = getBarsFromText(text, numbers, unit)
-    return { text, metric, ...(bars && { bars }) }
-  }
-  if (higherIsBetter.has(name) ? cost.fixed >= cost.broken : cost.fixed <= cost.broken) return undefined
-  const [first, second] = numbers.map((value) => ({ value, text: withUnit(formatNumber(value), unit) }))
-  if (!first || !second) return undefined
-  const change = `${second.text} instead of ${first.text}`
+
+  const metric: CostMetric = { name: cost.name, numbers: [cost.broken, cost.fixed] }
+  const text = isAuthored && 'says' in fix.price ? fix.price.says : undefined
+  if (text === undefined) return describeMeasuredCost(metric, cost.unit, protocol)
+
+  const bars = getBarsFromText(text, metric.numbers, cost.unit)
+  return { text, metric, ...(bars && { bars }) }
+}
+
+/** Returns `undefined` unless the fix makes the metric worse. */
+function describeMeasuredCost(metric: CostMetric, unit: string, protocol: Protocol): FixCostSummary | undefined {
+  const { name } = metric
+  const [before, after] = metric.numbers
+  const isNoWorse = higherIsBetter.has(name) ? after >= before : after <= before
+  if (isNoWorse) return undefined
+
+  const toBar = (value: number): CostBar => ({ value, text: withUnit(formatNumber(value), unit) })
+  const change = `${toBar(after).text} instead of ${toBar(before).text}`
   const text =
     name === 'ackLatencyMs'
       ? `A typical write now takes ${change}.`
       : `${getMetricName(name, protocol.metrics)}: ${change}.`
-  return { text, metric, bars: [first, second] }
+  return { text, metric, bars: [toBar(before), toBar(after)] }
 }
 
 function getFinalMetrics(run: Run) {

@@ -61,25 +61,42 @@ function checkIntervention(
 ): readonly Warning[] {
   if (intervention.do === 'op')
     return [...checkRecipient(intervention, path, scenario), ...checkKey(intervention, path, protocol)]
-  if ('type' in intervention && intervention.type !== undefined) {
-    const types = getHandledMessageTypes(protocol)
-    const type = JSON.stringify(intervention.type)
-    if (!types.includes(intervention.type))
-      return warn(`${path}.type`, `is ${type}, which no node ever sends. Expected ${formatAllowedValues(types)}.`)
-  }
-  if (intervention.do === 'partition' && intervention.sides.filter(({ length }) => length > 0).length < 2)
-    return warn(
-      `${path}.sides`,
-      'has nodes on only one side, so the partition has no effect. Put nodes on at least two sides.',
-    )
-  if (
-    'from' in intervention &&
-    intervention.from !== undefined &&
-    intervention.to !== undefined &&
-    isSameNodeId(intervention.from, intervention.to)
+
+  return [
+    ...checkMessageType(intervention, path, protocol),
+    ...checkSides(intervention, path),
+    ...checkLinkEnds(intervention, path),
+  ]
+}
+
+function checkMessageType(intervention: Intervention, path: string, protocol: Protocol): readonly Warning[] {
+  if (!('type' in intervention) || intervention.type === undefined) return []
+
+  const types = getHandledMessageTypes(protocol)
+  if (types.includes(intervention.type)) return []
+
+  const type = JSON.stringify(intervention.type)
+  return warn(`${path}.type`, `is ${type}, which no node ever sends. Expected ${formatAllowedValues(types)}.`)
+}
+
+function checkSides(intervention: Intervention, path: string): readonly Warning[] {
+  if (intervention.do !== 'partition') return []
+
+  const sidesWithNodes = intervention.sides.filter(({ length }) => length > 0)
+  if (sidesWithNodes.length >= 2) return []
+
+  return warn(
+    `${path}.sides`,
+    'has nodes on only one side, so the partition has no effect. Put nodes on at least two sides.',
   )
-    return warn(`${path}.to`, 'is the same node as “from”. Use a different node.')
-  return []
+}
+
+function checkLinkEnds(intervention: Intervention, path: string): readonly Warning[] {
+  if (!('from' in intervention)) return []
+
+  const { from, to } = intervention
+  const isLoop = from !== undefined && to !== undefined && isSameNodeId(from, to)
+  return isLoop ? warn(`${path}.to`, 'is the same node as “from”. Use a different node.') : []
 }
 
 function checkNoteId(note: string, path: string, { noteTemplates }: Protocol): readonly Warning[] {

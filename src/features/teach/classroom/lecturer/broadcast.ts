@@ -95,14 +95,11 @@ function buildBroadcast(workspace: Workspace, inbox: LecturerInbox): BroadcastCo
   const run = workspace.player.run()
   const { moment, stop, status, speed } = workspace.player.getState()
   const part = partLinks.get(run)
-  const current = getCurrentExercise(workspace)
-  const exerciseLink = current && getRoomExerciseLink(current)
-  const exercise = current && exerciseLink !== undefined ? { id: current.id, link: exerciseLink } : undefined
+  const exercise = getBroadcastExercise(workspace)
   const slide = getTextSlide(workspace)
   if (slide || part === undefined) return { slide: slide && withoutImageData(slide), exercise }
-  const { asked, isOpen = false } = (!exercise && getCurrentQuestion(workspace)) || {}
-  const link = asked && tryCreateRoomLink(() => createPollQuestionLink(part, asked.stop, !isOpen))
-  const counts = asked ? getVoteCounts(asked, inbox) : []
+
+  const question = exercise ? undefined : getBroadcastQuestion(workspace, part, inbox)
   return {
     part,
     moment: {
@@ -111,12 +108,30 @@ function buildBroadcast(workspace: Workspace, inbox: LecturerInbox): BroadcastCo
       isPlaying: status === 'playing',
       speed,
     },
-    question:
-      asked && link !== undefined
-        ? { id: asked.id, link, options: counts.length, votes: isOpen ? undefined : counts }
-        : undefined,
+    question,
     exercise,
   }
+}
+
+function getBroadcastExercise(workspace: Workspace): BroadcastContent['exercise'] {
+  const exercise = getCurrentExercise(workspace)
+  if (!exercise) return undefined
+
+  const link = getRoomExerciseLink(exercise)
+  return link === undefined ? undefined : { id: exercise.id, link }
+}
+
+/** The votes are sent only after voting has closed. */
+function getBroadcastQuestion(workspace: Workspace, part: string, inbox: LecturerInbox): BroadcastContent['question'] {
+  const current = getCurrentQuestion(workspace)
+  if (!current) return undefined
+
+  const { asked, isOpen } = current
+  const link = tryCreateRoomLink(() => createPollQuestionLink(part, asked.stop, !isOpen))
+  if (link === undefined) return undefined
+
+  const counts = getVoteCounts(asked, inbox)
+  return { id: asked.id, link, options: counts.length, votes: isOpen ? undefined : counts }
 }
 
 /** Records a newly shown question or exercise in the room. Marks a poll as closed once it has ended with votes. */

@@ -27,39 +27,61 @@ export function StudentView() {
 /** Switches a student's screen to each new question or exercise, unless the student has a side panel open. */
 function useAutoNavigate(phone: StudentPhoneState | null): void {
   const workspace = useWorkspace()
-  const opener = useWorkspaceOpener()
-  const { question, exercise, moment } = phone?.broadcast ?? {}
   const handedIn = phone?.session.handIns.some((submission) => submission.exercise === findRoomExercise(workspace)?.id)
   // Students leave the form open after they have handed in.
   const isBusy = useUiStore(({ drawer }) => drawer !== null && !(drawer === 'handIn' && handedIn))
+
+  useShowNewQuestion(phone?.broadcast, isBusy)
+  useShowLecturerView(phone?.broadcast)
+  useOpenNewExercise(phone?.broadcast, isBusy)
+}
+
+type Broadcast = StudentPhoneState['broadcast'] | undefined
+
+function useShowNewQuestion(broadcast: Broadcast, isBusy: boolean): void {
   const showQuestion = useStableCallback(() => {
     if (!isBusy) useStudentViewStore.setState({ isInFront: true, isGivingWay: false, practiceId: null })
   })
+
+  const question = broadcast?.question
   const openQuestionId = question && !question.votes ? question.id : undefined
   useEffect(() => {
     if (openQuestionId !== undefined) showQuestion()
   }, [openQuestionId, showQuestion])
-  // A student who follows the lecturer sees a title or text slide on the room page.
-  const isTextSlide = phone?.broadcast?.slide !== undefined
+}
+
+const followsLecturer = (): boolean => useStudentViewStore.getState().lab === 'following'
+
+/** A student who follows the lecturer sees a title or text slide on the room page, and playback in the simulator. */
+function useShowLecturerView(broadcast: Broadcast): void {
+  const isTextSlide = broadcast?.slide !== undefined
   useEffect(() => {
-    if (isTextSlide && useStudentViewStore.getState().lab === 'following')
-      useStudentViewStore.setState({ isInFront: true, isGivingWay: false })
+    if (isTextSlide && followsLecturer()) useStudentViewStore.setState({ isInFront: true, isGivingWay: false })
   }, [isTextSlide])
-  const isPlaying = moment?.isPlaying === true
+
+  const isPlaying = broadcast?.moment?.isPlaying === true
   useEffect(() => {
-    if (isPlaying && useStudentViewStore.getState().lab === 'following')
-      useStudentViewStore.setState({ isInFront: false })
+    if (isPlaying && followsLecturer()) useStudentViewStore.setState({ isInFront: false })
   }, [isPlaying])
+}
+
+function useOpenNewExercise(broadcast: Broadcast, isBusy: boolean): void {
+  const workspace = useWorkspace()
+  const opener = useWorkspaceOpener()
+  const exercise = broadcast?.exercise
+
   const announceExercise = useStableCallback((id: number | null) => {
     const { announcedId, exercises, lab, practiceId } = useStudentViewStore.getState()
     if (id === announcedId) return
     useStudentViewStore.setState({ announcedId: id })
+
     // If the lecturer returns to an earlier exercise, do not interrupt a student who is working.
     const isWorking = lab === 'own' || practiceId !== null
-    if (exercise && !(isWorking && exercises.some((opened) => opened.id === id)))
-      void openRoomExercise(exercise, workspace, opener)
+    if (isWorking && exercises.some((opened) => opened.id === id)) return
+    if (exercise) void openRoomExercise(exercise, workspace, opener)
   })
-  const exerciseId = phone?.broadcast && !isBusy ? (exercise?.id ?? null) : undefined
+
+  const exerciseId = broadcast && !isBusy ? (exercise?.id ?? null) : undefined
   useEffect(() => {
     if (exerciseId !== undefined) announceExercise(exerciseId)
   }, [exerciseId, announceExercise])

@@ -29,22 +29,29 @@ function seekToLecturer(
   isTakingOver: boolean,
 ): void {
   if (!moment) return
+
   const run = player.run()
   const target = simulateToTimeAndStep(run.timeline, Math.min(moment.at, run.plan.endsAt), moment.steps)
   const isPlaying = moment.isPlaying && !isTakingOver
-  const state = player.getState()
+
   // Do not seek backwards during playback just because the message was delayed.
-  if (isPlaying && state.status === 'playing' && state.speed === moment.speed && state.at >= target.at) return
+  const { status, speed, at } = player.getState()
+  const isPlayingAlong = isPlaying && status === 'playing' && speed === moment.speed
+  if (isPlayingAlong && at >= target.at) return
+
   const stops = locateAllPausePoints(run)
   const shown = isTakingOver ? undefined : stops.find(({ index }) => index === moment.stop)
   const isAsking = question !== undefined && !question.votes
+
   // Mark stops as passed, so that playback pauses only at the next question.
-  const passed = stops.filter((located) =>
-    located === shown ? !isAsking : located.stop.ask === undefined || !isMomentAfter(located.moment, target),
-  )
-  const answers = new Map<string, PausePointAnswer>(
-    passed.map((located) => [getPausePointAnswerKey(located.stop), (located === shown ? choice : undefined) ?? 'skip']),
-  )
+  const answers = new Map<string, PausePointAnswer>()
+  for (const located of stops) {
+    const key = getPausePointAnswerKey(located.stop)
+    const isLaterQuestion = located.stop.ask !== undefined && isMomentAfter(located.moment, target)
+    if (located === shown && !isAsking) answers.set(key, choice ?? 'skip')
+    if (located !== shown && !isLaterQuestion) answers.set(key, 'skip')
+  }
+
   const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
   player.setSession(setPlayhead(shown ? showPausePoint(session, shown) : session, target), isPlaying)
 }
