@@ -71,35 +71,35 @@ async function buildContent({ path, title, description }: SitePage): Promise<Rea
 
 /** The simulator's layout, with the scenario's thumbnail in place of the stage. A sandbox has no picture of its run. */
 async function buildSimulatorPage(page: PrerenderedPage): Promise<ReactNode> {
-  const { kind, path, shownTitle, description, picture = '' } = page
+  const { kind, shownTitle, description, picture = '' } = page
   const scenario = await loadPageScenario(page)
   const sandbox = scenario?.sandbox === undefined ? undefined : await loadAlgorithmSandbox(scenario.sandbox)
-  const card = scenarioCards.get(picture)
-  const isChallenge = kind === 'challenge'
+  const card = kind === 'scenario' ? scenarioCards.get(picture) : undefined
+
   return (
     <SimulatorPlaceholder
-      kind={
-        kind === 'algorithm'
-          ? 'sandbox'
-          : (kind === 'scenario' && card) || path === '/simulator/'
-            ? 'scenario'
-            : 'other'
-      }
+      kind={getPlaceholderKind(page, card !== undefined)}
       title={shownTitle}
-      parent={
-        kind === 'algorithm'
-          ? algorithmsPage
-          : getScenarioParentLink(findChapter('watch', picture || (path.split('/')[2] ?? '')), isChallenge)
-      }
+      parent={getParentPage(page)}
       caption={description}
       hasDiagram={scenario !== undefined && hasTwoFigures(scenario)}
       hasSettings={sandbox?.settings !== undefined}
     >
-      {card && kind === 'scenario' && (
-        <ScenarioThumbnail id={card.id} className="w-full max-w-[min(40rem,80dvh)] border-0!" />
-      )}
+      {card && <ScenarioThumbnail id={card.id} className="w-full max-w-[min(40rem,80dvh)] border-0!" />}
     </SimulatorPlaceholder>
   )
+}
+
+function getPlaceholderKind({ kind, path }: PrerenderedPage, hasCard: boolean) {
+  if (kind === 'algorithm') return 'sandbox'
+  return hasCard || path === '/simulator/' ? 'scenario' : 'other'
+}
+
+function getParentPage({ kind, path, picture = '' }: PrerenderedPage) {
+  if (kind === 'algorithm') return algorithmsPage
+
+  const id = picture || (path.split('/')[2] ?? '')
+  return getScenarioParentLink(findChapter('watch', id), kind === 'challenge')
 }
 
 /** Loads the run of a scenario's or algorithm's page. Challenges and recordings load their runs together with the app. */

@@ -29,34 +29,49 @@ interface CallContext {
 /** Returns each client's calls, ordered by end time. A late response is listed in addition to its timeout. */
 export function getClientCalls(
   plan: RunPlan,
-  { at, operations }: WorldSnapshot,
+  world: WorldSnapshot,
   context: CallContext,
 ): ReadonlyMap<string, readonly TimelineClientCall[]> {
   const getSemantics = createOpKindLookup(plan.protocol)
-  // A write gets one round trip to replicate before it is shown as at risk.
-  const settledBefore = at - 2 * getMedianServerDelay(plan)
-  const observations = operations.filter(
-    (record) => !context.writeStatuses.has(record.op.id) || opKindObservesState(getSemantics(record)),
-  )
-  const violating = new Set(context.violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
-  const isBad = ({ op, returnedAt = at }: OperationRecord): boolean => {
-    if (context.isOutcomeHidden) return false
-    const writeStatus = context.writeStatuses.get(op.id)?.status
-    return violating.has(op.id) || writeStatus === 'lost' || (writeStatus === 'atRisk' && returnedAt <= settledBefore)
-  }
+  const isBad = createHarmTest(plan, world, context)
+
   const calls = new Map<string, TimelineClientCall[]>()
-  for (const record of operations) {
+  for (const record of world.operations) {
     const { op, client, calledAt, returnedAt = Infinity, outcome, late } = record
     const semantics = getSemantics(record)
-    const response = getResponseStatus(record, semantics)
-    const status = outcome === 'open' ? 'waits' : response === 'ok' && isBad(record) ? 'bad' : response
+    const response = outcome === 'open' ? 'waits' : getResponseStatus(record, semantics)
+    const status = response === 'ok' && isBad(record) ? 'bad' : response
+
     const clientCalls = calls.get(client) ?? []
     calls.set(client, clientCalls)
     // A call that the client did not wait for has no timeout to show.
     if (!late || wasResponseAwaited(record)) clientCalls.push({ op: op.id, from: calledAt, to: returnedAt, status })
     if (late) clientCalls.push({ op: op.id, from: late.at, to: late.at, status: getResponseStatus(late, semantics) })
   }
+
   return new Map([...calls].map(([client, clientCalls]) => [client, clientCalls.toSorted((a, b) => a.to - b.to)]))
+}
+
+/** Returns a test for whether a call violated a guarantee, or its write is lost or at risk. */
+function createHarmTest(
+  plan: RunPlan,
+  { at, operations }: WorldSnapshot,
+  { writeStatuses, violated, isOutcomeHidden }: CallContext,
+): (record: OperationRecord) => boolean {
+  if (isOutcomeHidden) return () => false
+
+  const getSemantics = createOpKindLookup(plan.protocol)
+  const observations = operations.filter(
+    (record) => !writeStatuses.has(record.op.id) || opKindObservesState(getSemantics(record)),
+  )
+  const violating = new Set(violated.flatMap(({ evidence }) => findViolatingOps(evidence, observations)))
+  // A write gets one round trip to replicate before it is shown as at risk.
+  const settledBefore = at - 2 * getMedianServerDelay(plan)
+
+  return ({ op, returnedAt = at }) => {
+    const status = writeStatuses.get(op.id)?.status
+    return violating.has(op.id) || status === 'lost' || (status === 'atRisk' && returnedAt <= settledBefore)
+  }
 }
 
 const getResponseStatus = (

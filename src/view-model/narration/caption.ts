@@ -80,35 +80,56 @@ export function findSteppedEvent(
  */
 export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStatus): StageCaption {
   const { plan } = run
-  const cue = captionCueAt(plan, moment.at)
-  if (cue) {
-    const caption = getPlainCaption(cue.text)
-    const from = getPreviousCaptionTime(plan, cue)
-    const violation = cue.isBroken
-      ? getViolations(run, moment).find((verdict) => since(verdict) <= cue.at && since(verdict) >= from)
-      : undefined
-    return violation ? { ...caption, ...describeViolation(violation, run, moment, caption.text) } : caption
-  }
-  if (getCaptionCues(plan).length > 0) return getPlainCaption(plan.scenario.question)
+  if (getCaptionCues(plan).length > 0) return getAuthoredCaption(run, moment)
+
   const events = getRecentNarratedEvents(run, moment, 8)
-  const latestEvent = events.find(({ kind }) => kind !== 'return')
-  const isOver = moment.at >= plan.endsAt
-  const violation = isOver ? getWorstViolation(run, moment) : getViolations(run, moment)[0]
-  if (violation && (isOver || since(violation) >= (latestEvent?.at ?? 0)))
-    return getViolationCaption(violation, run, moment)
+  const violation = findCaptionedViolation(run, moment, events)
+  if (violation) return getViolationCaption(violation, run, moment)
+
   const stepped = findSteppedEvent(run, moment, status)
   if (stepped) return getPlainCaption(narrateEvent(stepped, { plan, trace: run.timeline.trace }))
+
   const [last] = events
-  if (last) {
-    const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
-    return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
-  }
+  if (!last) return getPlainCaption(getOpeningText(run, moment))
+
+  const isOld = isEndlessRun(plan) && isCaptionStale(run, last, moment)
+  return { ...getEventCaption(last, run), heading: isOld ? formatEarlierHeading(last, run) : '' }
+}
+
+function getAuthoredCaption(run: Run, moment: RunMoment): StageCaption {
+  const cue = captionCueAt(run.plan, moment.at)
+  if (!cue) return getPlainCaption(run.plan.scenario.question)
+
+  const caption = getPlainCaption(cue.text)
+  if (!cue.isBroken) return caption
+
+  const from = getPreviousCaptionTime(run.plan, cue)
+  const violation = getViolations(run, moment).find((verdict) => from <= since(verdict) && since(verdict) <= cue.at)
+  return violation ? { ...caption, ...describeViolation(violation, run, moment, cue.text) } : caption
+}
+
+/** Returns the worst violation at the end of the run, and before that the newest one, until a later event replaces it. */
+function findCaptionedViolation(
+  run: Run,
+  moment: RunMoment,
+  recentEvents: readonly TraceEvent[],
+): ReadableVerdict | undefined {
+  if (moment.at >= run.plan.endsAt) return getWorstViolation(run, moment)
+
+  const [newest] = getViolations(run, moment)
+  const latestEventAt = recentEvents.find(({ kind }) => kind !== 'return')?.at ?? 0
+  return newest && since(newest) >= latestEventAt ? newest : undefined
+}
+
+/** Returns the text that is shown before the first event. */
+function getOpeningText({ plan }: Run, moment: RunMoment): string {
   // A sandbox's summary describes the original.
-  if (offers(plan.protocol, 'original')) return getPlainCaption('This run uses changed code.')
-  if (isRunUneditedUpTo(plan, moment.at)) return getPlainCaption(plan.authored.question)
-  // If the user renamed the run, show its title.
+  if (offers(plan.protocol, 'original')) return 'This run uses changed code.'
+  if (isRunUneditedUpTo(plan, moment.at)) return plan.authored.question
+
   const { title } = plan.scenario
-  return getPlainCaption(title === plan.authored.title ? 'Nothing has happened yet.' : title)
+  const isRenamed = title !== plan.authored.title
+  return isRenamed ? title : 'Nothing has happened yet.'
 }
 
 export const getPlainCaption = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })

@@ -1,5 +1,5 @@
 import { getFirstEditTime } from '#core/engine/scenario/user-edits.ts'
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getCachedNodeVisuals } from '#view-model/scene/protocol-view-cache.ts'
@@ -29,24 +29,23 @@ const MAX_SERVERS = 12
  * Lists every way to crash k servers, and whether it loses a shard (Cidon et al. 2013, "Copysets").
  * Returns `undefined` unless the run is sharded and its script consists of k simultaneous crashes.
  */
-export const getCrashCombinations = memoizeWeak(({ plan, timeline }: Run): CrashCombinationOutcomes | undefined => {
+export const getCrashCombinations = memoizeWeak((run: Run): CrashCombinationOutcomes | undefined => {
+  const { plan } = run
   const crashes = plan.script.filter((intervention) => intervention.do === 'crash')
-  const servers = plan.nodes.flatMap(({ id, client }) => (client ? [] : id))
-  const currentlyCrashed = servers.filter((id) => crashes.some(({ node }) => node === id))
+  const servers = plan.nodes.filter(({ client }) => !client).map(({ id }) => id)
   const [first] = crashes
-  const isSimultaneous = crashes.every(({ atMs }) => atMs === first?.atMs) && currentlyCrashed.length === crashes.length
+  if (!first || crashes.length < 2 || servers.length > MAX_SERVERS) return undefined
+
+  const currentlyCrashed = servers.filter((id) => crashes.some(({ node }) => node === id))
+  const isSimultaneous = crashes.every(({ atMs }) => atMs === first.atMs) && currentlyCrashed.length === crashes.length
   // Another fault could remove a server from the cluster, so that it lacks the replicas assigned to it.
   const hasOnlyCrashes = crashes.length === plan.script.length && getFirstEditTime(plan) > 0
-  if (!first || crashes.length < 2 || !isSimultaneous || !hasOnlyCrashes || servers.length > MAX_SERVERS)
-    return undefined
-  const before = Math.max(0, Math.min(msToMicros(first.atMs), plan.endsAt) - 1)
-  timeline.advanceTo(before)
-  const shards = timeline
-    .worldAt(timeline.momentAt(before))
-    .nodes.flatMap(({ state }) => (state.up === 'up' ? getCachedNodeVisuals(plan.protocol, state) : []))
-    .flatMap((visual) => (visual.is === 'group' ? [visual.nodeIds] : []))
+  if (!isSimultaneous || !hasOnlyCrashes) return undefined
+
+  const shards = listShardHostsBefore(run, msToMicros(first.atMs))
   const choices = subsets(servers, crashes.length)
   if (shards.length === 0 || choices.length > MAX_COMBINATIONS) return undefined
+
   const combinations = choices.map((crashed) => ({
     crashed,
     isFatal: shards.some((hosts) => hosts.every((id) => crashed.includes(id))),
@@ -54,6 +53,19 @@ export const getCrashCombinations = memoizeWeak(({ plan, timeline }: Run): Crash
   }))
   return { servers, crashes, combinations: combinations.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal)) }
 })
+
+/** Returns the servers that store each shard just before `at`. */
+function listShardHostsBefore({ plan, timeline }: Run, at: Micros): readonly (readonly NodeId[])[] {
+  const before = Math.max(0, Math.min(at, plan.endsAt) - 1)
+  timeline.advanceTo(before)
+
+  return timeline
+    .worldAt(timeline.momentAt(before))
+    .nodes.filter(({ state }) => state.up === 'up')
+    .flatMap(({ state }) => getCachedNodeVisuals(plan.protocol, state))
+    .filter((visual) => visual.is === 'group')
+    .map(({ nodeIds }) => nodeIds)
+}
 
 const subsets = (ids: readonly NodeId[], count: number): readonly (readonly NodeId[])[] =>
   count === 0 ? [[]] : ids.flatMap((id, i) => subsets(ids.slice(i + 1), count - 1).map((rest) => [id].concat(rest)))

@@ -46,30 +46,40 @@ export function describeUnmetRequirement(unmet: UnmetGoalRequirement): string {
   if (unmet.is === 'atRisk')
     return 'The replicas have diverged by the end of the run, so acknowledged writes could still be lost.'
   if (unmet.whyUndecided !== undefined) return `“${title}” is undecided. ${unmet.whyUndecided}`
-  if (unmet.is === 'violated')
-    return `Your run also violates “${title || unmet.check}”, which holds in the original run.`
-  if (unmet.is === 'setting') {
-    // Drop the list of options in parentheses after the title.
-    const [setting = ''] = (title || unmet.name).split(' (')
-    if (typeof unmet.value !== 'boolean')
-      return `“${setting}” must be set to “${String(unmet.value)}” for the whole run.`
-    return `“${setting}” must be ${unmet.value ? 'on' : 'off'} for the whole run.`
+
+  switch (unmet.is) {
+    case 'violated':
+      return `Your run also violates “${title || unmet.check}”, which holds in the original run.`
+    case 'setting':
+      return describeRequiredSetting(title || unmet.name, unmet.value)
+    case 'expected':
+      return describeUnmetCondition(unmet)
   }
-  const { condition, actual } = unmet
+}
+
+function describeRequiredSetting(title: string, value: unknown): string {
+  // Drop the list of options in parentheses after the title.
+  const [setting = ''] = title.split(' (')
+  if (typeof value === 'boolean') return `“${setting}” must be ${value ? 'on' : 'off'} for the whole run.`
+  return `“${setting}” must be set to “${String(value)}” for the whole run.`
+}
+
+function describeUnmetCondition({ condition, actual, title }: UnmetGoalRequirement & { is: 'expected' }): string {
   const value = formatNumber(actual)
-  const hasNoValue = 'measure' in condition && actual === null
-  if (hasNoValue && condition.nothing !== undefined) return condition.nothing
-  if (hasNoValue && (condition.missed ?? '{came}').includes('{came}'))
-    return `This run has no data for the metric “${getMetricLabel(condition.measure, [{ id: condition.measure, title: unmet.title }])}”.`
-  if (condition.missed !== undefined) return fillTemplate(condition.missed, { came: value })
+  const authored = condition.missed === undefined ? undefined : fillTemplate(condition.missed, { came: value })
+
   if ('check' in condition) {
-    const guarantee = title || condition.check
-    return condition.holds
-      ? `“${guarantee}” must hold until the end of the run.`
-      : `“${guarantee}” must be violated at the end of the run.`
+    const expected = condition.holds ? 'hold until' : 'be violated at'
+    return authored ?? `“${title || condition.check}” must ${expected} the end of the run.`
   }
-  const { measure: id, min, max } = condition
-  return `${getMetricLabel(id, [{ id, title: unmet.title }])}: ${value}. The goal is ${describeRange(min, max)}.`
+
+  const { measure: id, min, max, missed, nothing } = condition
+  const metric = getMetricLabel(id, [{ id, title }])
+  if (actual === null && nothing !== undefined) return nothing
+
+  const needsValue = missed === undefined || missed.includes('{came}')
+  if (actual === null && needsValue) return `This run has no data for the metric “${metric}”.`
+  return authored ?? `${metric}: ${value}. The goal is ${describeRange(min, max)}.`
 }
 
 function describeRange(min: number | undefined, max: number | undefined): string {

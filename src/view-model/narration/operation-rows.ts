@@ -177,25 +177,37 @@ function describeLateEffect({ record, plan, isRead, durability, isOver }: Operat
 }
 
 function describeWriteLocation(
-  { copies, targetCopies, liveOn, inactiveOn, status }: WriteDurability,
+  durability: WriteDurability,
   semantics: OpSemantics | undefined,
   down: ReadonlySet<string>,
   name: (id: string) => string,
 ): string {
+  const { copies, inactiveOn, status } = durability
   if (status === 'overwritten' && copies === 0)
     return semantics === 'add' ? 'later removed' : 'overwritten by another write'
+
   const downNodes = inactiveOn.filter((id) => down.has(id))
-  const onDisk = `on disk at ${formatList(downNodes.map(name))}`
+  const onDisk = downNodes.length > 0 ? `on disk at ${formatList(downNodes.map(name))}` : undefined
+
   if (copies > 0) {
-    const isNamed = copies === 1 && (targetCopies === 1 || status !== 'none')
-    const isOnly = isNamed && targetCopies > 1 && downNodes.length === 0
-    const node = name(liveOn[0] ?? '')
-    const named = isOnly ? `on ${node} only` : `on ${node}`
-    const running = isNamed ? named : `on ${copies} of ${targetCopies}`
-    const where = downNodes.length > 0 ? `${running}, and ${onDisk}` : running
+    const running = describeLiveCopies(durability, onDisk !== undefined, name)
+    const where = onDisk ? `${running}, and ${onDisk}` : running
     return status === 'overwritten' ? `overwritten, but still ${where}` : where
   }
-  if (downNodes.length > 0) return onDisk
+
+  if (onDisk) return onDisk
   if (inactiveOn.length > 0) return `stored on ${formatList(inactiveOn.map(name))} but not in use`
   return status === 'none' ? '' : 'not on any server'
+}
+
+function describeLiveCopies(
+  { copies, targetCopies, liveOn, status }: WriteDurability,
+  hasDiskCopy: boolean,
+  name: (id: string) => string,
+): string {
+  const isNamed = copies === 1 && (targetCopies === 1 || status !== 'none')
+  if (!isNamed) return `on ${copies} of ${targetCopies}`
+
+  const node = name(liveOn[0] ?? '')
+  return targetCopies > 1 && !hasDiskCopy ? `on ${node} only` : `on ${node}`
 }

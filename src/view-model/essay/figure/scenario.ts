@@ -19,25 +19,31 @@ export function buildFigureScenario(
     path: sets,
     value: of[String(setting[name])],
   }))
-  const variant = (chosen.find(({ path }) => path === 'variant') ?? { value: figure.variant }).value
-  const authored = typeof variant === 'string' ? applyScenarioVariant(base, variant) : base
-  const bare = omit(withoutNarration(authored, 'subtitle', 'model', 'card'), 'stakes', 'logs')
-  let draft = applyJsonMergePatch(
-    applyJsonMergePatch(bare, { expect: [], question: base.title, stage: figure.stage ?? null }),
-    figure.change ?? {},
-  )
+  const variantChoice = chosen.find(({ path }) => path === 'variant')
+  const variant = variantChoice ? variantChoice.value : figure.variant
+
+  let draft = createDraft(figure, base, variant)
   for (const { path, value } of chosen) if (path !== 'variant') draft = updateAtPath(draft, path, () => value)
   for (const [name, { sets, adds }] of Object.entries(figure.numbers)) {
     const value = Number(setting[name])
     for (const path of sets) draft = updateAtPath(draft, path, () => value)
     for (const path of adds) draft = updateAtPath(draft, path, (before) => expectNumber(before, path) + value)
   }
+
   const scenario = parseScenario(draft)
   if (scenario.protocol !== base.protocol || scenario.program) {
     const expected = `the protocol of ${base.id}. Choose a scenario that uses the protocol you want`
     throw new ScenarioError('protocol', 'a different protocol', expected)
   }
   return withPositions(scenario, figure)
+}
+
+/** Returns the base scenario without its lesson, and with the figure's fixed changes. */
+function createDraft(figure: EssayFigure, base: Scenario, variant: unknown): unknown {
+  const authored = typeof variant === 'string' ? applyScenarioVariant(base, variant) : base
+  const bare = omit(withoutNarration(authored, 'subtitle', 'model', 'card'), 'stakes', 'logs')
+  const staged = applyJsonMergePatch(bare, { expect: [], question: base.title, stage: figure.stage ?? null })
+  return applyJsonMergePatch(staged, figure.change ?? {})
 }
 
 /** Returns the time that a figure shows first, clamped to the run. Throws `ScenarioError`. */

@@ -4,6 +4,7 @@ import type { Verdict } from '#core/checkers/verdict.ts'
 import { msToMicros, type Micros, type NodeState, type Protocol } from '#core/engine/protocol.ts'
 import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
@@ -109,50 +110,58 @@ const isFault = (entry: Intervention): boolean => interventionStartsFault(entry)
 
 const BRIEF_PARTITION_MS = 3
 
-function getScriptSteps(run: RunWithServerSteps): readonly TracedStep[] {
+const getScriptSteps = (run: RunWithServerSteps): readonly TracedStep[] =>
+  run.plan.script.flatMap((intervention, line) =>
+    intervention.do === 'op' ? [] : getScriptStep(intervention, line, run),
+  )
+
+function getScriptStep(intervention: Intervention, line: number, run: RunWithServerSteps): TracedStep {
   const { plan, trace } = run
-  const firstReplay = plan.script.findIndex((intervention) => intervention.do === 'replay')
-  return plan.script.flatMap((intervention, line): readonly TracedStep[] => {
-    if (intervention.do === 'op') return []
-    const at = msToMicros(intervention.atMs)
-    const applied = trace.find((event) => event.kind === 'script' && event.line === line)
-    const id = applied?.at === at ? applied.id : -1
+  const at = msToMicros(intervention.atMs)
+  const applied = trace.find((event) => event.kind === 'script' && event.line === line)
+  const id = applied?.at === at ? applied.id : -1
+
+  if (intervention.do === 'timeout') return { at, id, kind: 'fault', summary: describeTimeout(intervention, id, run) }
+
+  if (intervention.do === 'replay') {
     const replayed = trace.find((event) => event.kind === 'deliver' && trace[event.send]?.cause === id)
-    if (intervention.do === 'replay' && replayed?.kind === 'deliver') {
-      const arrival = describeAnomalousDelivery(replayed, intervention.lostOnly ? 'late' : 'replayed', run)
-      return [
-        {
-          at,
-          id: replayed.id,
-          kind: 'cause',
-          summary:
-            line === firstReplay ? `${arrival} An asynchronous network allows this, even during a partition.` : arrival,
-        },
-      ]
-    }
-    if (intervention.do === 'timeout')
-      return [{ at, id, kind: 'fault', summary: describeTimeout(intervention, id, run) }]
-    const count = trace.filter((event) => event.kind === 'undelivered' && event.cause === id).length
-    const next = plan.script.slice(line + 1).find((other) => other.do === 'partition' || other.do === 'heal')
-    // A partition that ends at once would seem to have no effect.
-    if (intervention.do === 'partition' && count > 0 && next && next.atMs - intervention.atMs <= BRIEF_PARTITION_MS)
-      return [
-        {
-          at,
-          id,
-          kind: 'fault',
-          summary: `${describeIntervention(intervention, plan)}, which drops ${formatCount(count, 'message')} in flight`,
-        },
-      ]
-    // Name the type of the message that a fault such as "drop the next message" hit.
-    const hit = trace[applied?.cause ?? -1]
-    const isUntyped = hit?.kind === 'send' && !('nth' in intervention)
-    const summary = describeIntervention(
-      isUntyped ? ({ ...intervention, type: hit.messageId.type } as Intervention) : intervention,
-      plan,
-    )
-    return [{ at, id, summary, kind: isFault(intervention) ? 'fault' : 'recovery' }]
-  })
+    if (replayed?.kind === 'deliver')
+      return { at, id: replayed.id, kind: 'cause', summary: describeReplay(intervention, line, replayed, run) }
+  }
+
+  // A partition that ends at once would seem to have no effect.
+  const dropped = trace.filter((event) => event.kind === 'undelivered' && event.cause === id).length
+  if (dropped > 0 && isBriefPartition(intervention, plan.script.slice(line + 1))) {
+    const summary = `${describeIntervention(intervention, plan)}, which drops ${formatCount(dropped, 'message')} in flight`
+    return { at, id, kind: 'fault', summary }
+  }
+
+  const summary = describeIntervention(withHitType(intervention, trace[applied?.cause ?? -1]), plan)
+  return { at, id, summary, kind: isFault(intervention) ? 'fault' : 'recovery' }
+}
+
+function describeReplay(
+  { lostOnly }: InterventionOf<'replay'>,
+  line: number,
+  delivery: TraceEventOf<'deliver'>,
+  run: RunWithServerSteps,
+): string {
+  const arrival = describeAnomalousDelivery(delivery, lostOnly ? 'late' : 'replayed', run)
+  const isFirst = line === run.plan.script.findIndex((intervention) => intervention.do === 'replay')
+  return isFirst ? `${arrival} An asynchronous network allows this, even during a partition.` : arrival
+}
+
+function isBriefPartition(intervention: Intervention, later: readonly Intervention[]): boolean {
+  if (intervention.do !== 'partition') return false
+
+  const end = later.find((other) => other.do === 'partition' || other.do === 'heal')
+  return end !== undefined && end.atMs - intervention.atMs <= BRIEF_PARTITION_MS
+}
+
+/** Names the type of the message that a fault such as "drop the next message" hit. */
+function withHitType(intervention: Intervention, hit: TraceEvent | undefined): Intervention {
+  if (hit?.kind !== 'send' || 'nth' in intervention) return intervention
+  return { ...intervention, type: hit.messageId.type } as Intervention
 }
 
 /** Describes a timer that the script line with trace id `cause` fires, and the election that it starts. */
@@ -177,26 +186,37 @@ function getRequestSteps(
   run: RunWithServerSteps,
   { evidence }: Verdict,
 ): readonly TracedStep[] {
-  const { op, calledAt, callId, returnedAt, returnId = 0, outcome, value } = record
+  const { op, calledAt, callId, returnedAt, returnId = 0, outcome } = record
   const { plan } = run
-  const client = getNodeName(plan, record.client)
   const { to = '', ...request } = op
+  const client = getNodeName(plan, record.client)
   const requestText = `${client} sends ${getNodeName(plan, to)} a request: ${formatRequest(request, plan)}`
   const call = { at: calledAt, id: callId, summary: requestText, kind: 'request' } as const
+
   // A client that gives up affects nothing, unless the violation is about unanswered requests.
   const isCulpritUnanswered = run.operations.some(
     (other) => other.op.id === evidence.operations?.[0] && other.outcome !== 'ok',
   )
   if (returnedAt === undefined || (outcome === 'unknown' && !isCulpritUnanswered)) return [call]
+
+  return [call, { at: returnedAt, id: returnId, summary: describeResponse(record, run), kind: 'request' }]
+}
+
+function describeResponse(record: OperationRecord, run: RunWithServerSteps): string {
+  const { op, outcome, value } = record
+  const { plan } = run
+  const client = getNodeName(plan, record.client)
+  if (outcome === 'failed') return `${client}’s request is rejected`
+  if (outcome !== 'ok') return `${client} gets no response and gives up`
+
   const isRead =
     op.op === 'read' || plan.protocol.operations.some((spec) => spec.op === op.op && spec.changes === false)
   const hasValue = isRead || (value !== undefined && value !== null)
   const response = hasValue ? `${client} receives ${quoteValue(value)}` : `${client} gets an OK`
+
+  const { to = '' } = op
   const responder = findRespondingStep(run, record)?.event.node ?? to
-  const ok = responder === to ? response : `${response} from ${getNodeName(plan, responder)}`
-  const failure = outcome === 'failed' ? `${client}’s request is rejected` : `${client} gets no response and gives up`
-  const summary = outcome === 'ok' ? ok : failure
-  return [call, { at: returnedAt, id: returnId, summary, kind: 'request' }]
+  return responder === to ? response : `${response} from ${getNodeName(plan, responder)}`
 }
 
 /** Describes an election. If the violation is about leaders, also names the senders of the messages that it counted. */

@@ -50,27 +50,38 @@ export function paintNodeEvents(pen: DrawingBackend, input: PaintInput, labels: 
 export function placeNoteLabels(input: PaintInput, labels: LabelPlacer): void {
   const { model, coords, now } = input
   if (input.isDense || !lanesHaveRoomForLabels(input)) return
+
   const marks = model.marksBetween(coords.left / coords.scale, Math.min(now, coords.right / coords.scale))
-  const getLabel = ({ event }: SpaceTimeEventMarker) =>
-    model.bars.repeats.has(event.id) || event.kind === 'timer'
-      ? ''
-      : (coords.isFigure ? getFigureLabel : getProtocolNoteLabel)(event, model)
-  const blocks = [...groupBy(marks, ({ event, node }) => `${event.step} ${node}`).values()].flatMap((step) => {
-    const [{ event, node }] = step as [SpaceTimeEventMarker]
-    const name = findNamedEvent(model, event.id)?.name
-    const lines = step.flatMap((mark) => getLabel(mark).split('\n')).filter((line) => line !== '' && line !== name)
-    const kind = step.map((mark) => getLabelKind(mark.event, model)).findLast(Boolean)
-    const block = { event, node, text: lines.join('\n'), isName: false, kind, hasName: name !== undefined }
-    return name === undefined ? [block] : [{ ...block, text: name, isName: true }, block]
-  })
-  const labeled = blocks.filter(({ text }) => text !== '')
-  const rows = groupBy(labeled, ({ isName, node }) => `${isName} ${node}`)
-  for (const row of [...rows.values()].toSorted(([a], [b]) => Number(b?.isName) - Number(a?.isName)))
+  const steps = groupBy(marks, ({ event, node }) => `${event.step} ${node}`)
+  const blocks = [...steps.values()].flatMap((step) => getLabelBlocks(input, step)).filter(({ text }) => text !== '')
+
+  const rows = groupBy(blocks, ({ isName, node }) => `${isName} ${node}`)
+  const namesFirst = [...rows.values()].toSorted(([a], [b]) => Number(b?.isName) - Number(a?.isName))
+  for (const row of namesFirst)
     for (const [i, block] of row.entries()) {
       const getBorder = (other: LabelBlock | undefined) =>
         other && ((other.event.at + block.event.at) / 2) * coords.scale
       placeBlock(input, labels, block, [getBorder(row[i - 1]) ?? -Infinity, getBorder(row[i + 1]) ?? Infinity])
     }
+}
+
+/** Returns one block for the name of a node's step, if it has one, and one for its other labels. */
+function getLabelBlocks(input: PaintInput, step: readonly SpaceTimeEventMarker[]): readonly LabelBlock[] {
+  const { model } = input
+  const [{ event, node }] = step as [SpaceTimeEventMarker]
+  const name = findNamedEvent(model, event.id)?.name
+  const lines = step
+    .flatMap((mark) => getNoteLabel(input, mark.event).split('\n'))
+    .filter((line) => line !== '' && line !== name)
+  const kind = step.map((mark) => getLabelKind(mark.event, model)).findLast(Boolean)
+
+  const block = { event, node, text: lines.join('\n'), isName: false, kind, hasName: name !== undefined }
+  return name === undefined ? [block] : [{ ...block, text: name, isName: true }, block]
+}
+
+function getNoteLabel({ model, coords }: PaintInput, event: TraceEvent): string {
+  if (model.bars.repeats.has(event.id) || event.kind === 'timer') return ''
+  return coords.isFigure ? getFigureLabel(event, model) : getProtocolNoteLabel(event, model)
 }
 
 interface LabelBlock extends SpaceTimeEventMarker {
