@@ -66,17 +66,26 @@ class ModelMonitor {
   }
 
   private add(event: TraceEvent): void {
-    const { facts } = this
-    const { protocol, plan, servers } = facts
-    const entry = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+    const entry = event.kind === 'script' && event.applied ? this.facts.plan.script[event.line] : undefined
     if (entry?.do === 'set') {
       this.checkSettingChange(event, entry)
-      facts.config = withSettingChange(facts.config, entry)
-      facts.model = getSystemAssumptions(protocol, facts.config, servers.size)
+      this.applySettingChange(entry)
     }
     if (entry?.do === 'manual' && entry.on) this.checkManualDelivery(event)
+
     this.nodes.add(event)
     this.links.add(event)
+    this.checkProtocolAssumptions(event)
+  }
+
+  private applySettingChange(change: SettingChange): void {
+    const { facts } = this
+    facts.config = withSettingChange(facts.config, change)
+    facts.model = getSystemAssumptions(facts.protocol, facts.config, facts.servers.size)
+  }
+
+  private checkProtocolAssumptions(event: TraceEvent): void {
+    const { facts } = this
     const found = this.checkOwnAssumptions?.(event, {
       time: formatMicrosAsMs(event.at),
       config: facts.config,
@@ -84,6 +93,7 @@ class ModelMonitor {
         (facts.outages.get(node)?.at(-1)?.endsAt ?? -Infinity) > event.at - msToMicros(withinMs),
     })
     if (!found) return
+
     const departure = typeof found === 'string' ? { kind: 'own', text: found } : { kind: found.breaks, ...found }
     facts.departures.push({ ...departure, at: event.at, step: event.step })
   }

@@ -15,6 +15,7 @@ export function withWriteLossTimes(getDurability: WriteDurabilityGetter): WriteD
     const { operations, inputAt, at, endsAt } = input
     const writes = new Map(getDurability(input))
     const lossTimes = lossTimesFor(inputAt ?? input)
+
     // Cached, because many writes are often lost at the same time.
     const cache = new Map<Micros, DurabilityByWrite>()
     const writesAt = (time: Micros): DurabilityByWrite => {
@@ -22,15 +23,22 @@ export function withWriteLossTimes(getDurability: WriteDurabilityGetter): WriteD
       cache.set(time, found)
       return found
     }
+
+    const findLossTime = (id: string, discardedAt: Micros): Micros => {
+      const key = `${id} ${discardedAt}`
+      const isLost = (time: Micros): boolean => writesAt(time).get(id)?.status === 'lost'
+      const lostAt = lossTimes.get(key) ?? findFirstTime(isLost, discardedAt, at)
+      lossTimes.set(key, lostAt)
+      return lostAt
+    }
+
     for (const { op, returnedAt = 0 } of operations) {
       const write = writes.get(op.id)
       if (write?.status !== 'lost') continue
-      const from = Math.max(write.lostBy?.at ?? 0, returnedAt)
-      const key = `${op.id} ${from}`
-      const isLost = (time: Micros): boolean => writesAt(time).get(op.id)?.status === 'lost'
-      const lostAt = write.isOutOfReach ? endsAt : (lossTimes.get(key) ?? findFirstTime(isLost, from, at))
-      if (!write.isOutOfReach) lossTimes.set(key, lostAt)
-      writes.set(op.id, { ...write, lostAt, discardedAt: from })
+
+      const discardedAt = Math.max(write.lostBy?.at ?? 0, returnedAt)
+      const lostAt = write.isOutOfReach ? endsAt : findLossTime(op.id, discardedAt)
+      writes.set(op.id, { ...write, lostAt, discardedAt })
     }
     return writes
   }

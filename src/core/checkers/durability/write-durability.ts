@@ -346,30 +346,41 @@ function findSupersededDiscardedWrites(
   registers: ReadonlyMap<string, OperationRecord>,
 ): ReadonlySet<string> {
   const held = new Map<NodeId, Set<string>>()
-  const found = new Set<string>()
+  const isSuperseded = (record: OperationRecord): boolean =>
+    [...held.values()].some((ops) => [...ops].some((op) => mayOverwriteWrite(registers.get(op), record)))
+
+  const superseded = new Set<string>()
   const waiting = writes.toSorted((a, b) => b.discardTrace - a.discardTrace)
-  const checkUntil = (trace: number): void => {
+  const checkDiscardsBefore = (trace: number): void => {
     for (let next = waiting.at(-1); next && next.discardTrace < trace; next = waiting.at(-1)) {
       waiting.pop()
-      const { record } = next
-      const isReplaced = [...held.values()].some((ops) =>
-        [...ops].some((op) => mayOverwriteWrite(registers.get(op), record)),
-      )
-      if (isReplaced) found.add(record.op.id)
+      if (isSuperseded(next.record)) superseded.add(next.record.op.id)
     }
   }
-  for (const { event, removed, added } of listStoredWriteChanges(changeLog)) {
-    checkUntil(event.traceId)
-    const ops = held.get(event.node) ?? new Set()
-    held.set(event.node, ops)
-    // A value on disk still supersedes older values while its server is down.
-    if (event.type === 'wipe' || event.type === 'restart') ops.clear()
-    else if (event.type !== 'crash') for (const op of removed) ops.delete(op)
-    // A copy that is stored under another key overwrites nothing.
-    for (const { op, key } of added) if (registers.get(op)?.op.key === key) ops.add(op)
+
+  for (const change of listStoredWriteChanges(changeLog)) {
+    checkDiscardsBefore(change.event.traceId)
+    updateHeldWrites(held, change, registers)
   }
-  checkUntil(Infinity)
-  return found
+  checkDiscardsBefore(Infinity)
+  return superseded
+}
+
+/** Applies a change to `held`, which has the ids of the register writes that each server stores. */
+function updateHeldWrites(
+  held: Map<NodeId, Set<string>>,
+  { event, removed, added }: StoredWritesChangeStep,
+  registers: ReadonlyMap<string, OperationRecord>,
+): void {
+  const ops = held.get(event.node) ?? new Set()
+  held.set(event.node, ops)
+
+  // A value on disk still supersedes older values while its server is down.
+  if (event.type === 'wipe' || event.type === 'restart') ops.clear()
+  else if (event.type !== 'crash') for (const op of removed) ops.delete(op)
+
+  // A copy that is stored under another key overwrites nothing.
+  for (const { op, key } of added) if (registers.get(op)?.op.key === key) ops.add(op)
 }
 
 /** Returns true if `writer` may overwrite `record`: it has the same key, and did not succeed before `record` began. */

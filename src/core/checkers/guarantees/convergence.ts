@@ -2,6 +2,7 @@ import { offers } from '#core/engine/capabilities.ts'
 import { capitalize, countWithNoun, formatAll, joinWithAnd } from '#lib/format-text.ts'
 import { groupBy } from '#lib/lists.ts'
 import type { ReplicaEntry, RunStepReducer, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { OperationRecord } from '#core/engine/world.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
 import { findLatestDiscardByWrite, type StoredWritesHistory } from '../reducers/stored-writes.ts'
 import { isEntryLiveOnReplica } from '../reducers/stored-writes-diff.ts'
@@ -205,20 +206,24 @@ function evidenceOf(
   { operations }: CheckerInput,
   changeLog: StoredWritesHistory,
 ): VerdictEvidence {
-  const ops = [...new Set(gaps.flatMap(({ copy }) => copy.op ?? []))]
-  const records = operations.filter(({ op }) => ops.includes(op.id))
-  const [first] = records
+  const ids = new Set(gaps.map(({ copy }) => copy.op))
+  const records = operations.filter(({ op }) => ids.has(op.id))
   const nodes = [...new Set(gaps.flatMap(({ lacking }) => lacking))]
-  const discard = first && findLatestDiscardByWrite(changeLog, [first.op.id]).get(first.op.id)
-  // Point to the discard if a server that lacks the write once had it, otherwise to the write itself.
-  const wasDiscarded = discard !== undefined && nodes.includes(discard.node)
-  const trace = wasDiscarded ? discard.traceId : (first?.returnId ?? first?.callId)
+  const trace = records[0] && findTraceOfGap(records[0], nodes, changeLog)
+
   return {
     ...(records.length > 0 && { operations: records.map(({ op }) => op.id) }),
     nodes,
     entries: gaps.map(({ copy }) => `${copy.key} = ${formatValueForVerdict(copy.value)}`),
     ...(trace !== undefined && { trace }),
   }
+}
+
+/** Points to the discard if a server that lacks the write once had it, otherwise to the write itself. */
+function findTraceOfGap(write: OperationRecord, lacking: readonly NodeId[], changeLog: StoredWritesHistory): number {
+  const discard = findLatestDiscardByWrite(changeLog, [write.op.id]).get(write.op.id)
+  if (discard && lacking.includes(discard.node)) return discard.traceId
+  return write.returnId ?? write.callId
 }
 
 /** Finds a key whose writes two replicas store in different orders. Assumes that neither lacks a write. */

@@ -3,7 +3,7 @@ import type { RunStepReducer, Protocol } from '#core/engine/protocol.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 import type { InstalledVersionsByKey } from '../reducers/version-order.ts'
 import { runToOperationHistory } from '../history/run-history.ts'
-import { getViolatedLevels } from '../isolation/anomalies.ts'
+import { getViolatedLevels, type IsolationAnomaly } from '../isolation/anomalies.ts'
 import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'
 import { isLevelRuledOut, type IsolationLevel } from '../isolation/levels.ts'
 import type { IsolationResult } from '../isolation/result.ts'
@@ -61,24 +61,26 @@ export const createIsolationChecker = (
   check: (input) => checkLevel(level, getIsolation(input), input),
 })
 
-function checkLevel(level: IsolationLevel, isolation: IsolationResult, { operations }: CheckerInput): CheckerFinding {
+function checkLevel(level: IsolationLevel, isolation: IsolationResult, input: CheckerInput): CheckerFinding {
   const { anomalies, holds, why, whyIncomplete } = isolation
   const worst = anomalies.find((anomaly) => isLevelRuledOut(level, getViolatedLevels([anomaly])))
-  if (worst === undefined || satisfiesIsolationLevel(isolation, level)) {
-    if (whyIncomplete) return { holds: null, why: whyIncomplete }
-    return holds === null
-      ? { holds, why }
-      : { holds: true, why: 'No transaction observed an anomaly that this isolation level forbids.' }
-  }
-  const culprit = operations.find(({ returnId }) => returnId === worst.at)
+  if (worst && !satisfiesIsolationLevel(isolation, level)) return reportAnomaly(worst, input)
+
+  if (whyIncomplete) return { holds: null, why: whyIncomplete }
+  if (holds === null) return { holds, why }
+  return { holds: true, why: 'No transaction observed an anomaly that this isolation level forbids.' }
+}
+
+function reportAnomaly(anomaly: IsolationAnomaly, { operations }: CheckerInput): CheckerFinding {
+  const culprit = operations.find(({ returnId }) => returnId === anomaly.at)
   const evidence: VerdictEvidence = {
-    operations: worst.transactions,
+    operations: anomaly.transactions,
     ...(culprit?.returnId !== undefined && { trace: culprit.returnId }),
   }
   return {
     holds: false,
     ...(culprit?.returnedAt !== undefined && { at: culprit.returnedAt }),
-    why: `${capitalize(worst.called ?? worst.type)}: ${worst.why}`,
+    why: `${capitalize(anomaly.called ?? anomaly.type)}: ${anomaly.why}`,
     evidence,
   }
 }

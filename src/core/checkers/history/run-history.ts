@@ -47,24 +47,38 @@ export function requestsToHistoryCalls(
 /** Infers the server-chosen key of a write that got no response, from a read that returned its value. */
 export function inferWriteKeys(operations: readonly OperationRecord[], protocol: Protocol): readonly OperationRecord[] {
   const kindOf = createOpKindLookup(protocol)
-  const isWrite = (record: OperationRecord): boolean => kindOf(record) === 'write'
-  if (!operations.some((record) => record.op.key === undefined && isWrite(record))) return operations
-  const known = new Set(operations.filter(isWrite).map(({ op }) => JSON.stringify([op.value, op.key])))
-  /** For each value, the keys under which it was read although no known write put it there. */
-  const keysByValue = new Map<string, string[]>()
-  for (const record of operations) {
-    const { key } = record.op
-    const pair = JSON.stringify([record.value, key])
-    if (kindOf(record) !== 'read' || key === undefined || known.has(pair)) continue
-    known.add(pair)
-    const value = JSON.stringify(record.value)
-    keysByValue.set(value, [...(keysByValue.get(value) ?? []), key])
-  }
+  const isKeylessWrite = (record: OperationRecord): boolean => record.op.key === undefined && kindOf(record) === 'write'
+  if (!operations.some(isKeylessWrite)) return operations
+
+  const keysByValue = findUnexplainedKeys(
+    operations.filter((record) => kindOf(record) === 'read'),
+    operations.filter((record) => kindOf(record) === 'write'),
+  )
   return operations.map((record) => {
-    if (record.op.key !== undefined || !isWrite(record)) return record
+    if (!isKeylessWrite(record)) return record
+
     const key = keysByValue.get(JSON.stringify(record.op.value))?.shift()
     return key === undefined ? record : { ...record, op: { ...record.op, key } }
   })
+}
+
+/** Maps the JSON of each value to the keys under which it was read although no known write put it there. */
+function findUnexplainedKeys(
+  reads: readonly OperationRecord[],
+  writes: readonly OperationRecord[],
+): ReadonlyMap<string, string[]> {
+  const known = new Set(writes.map(({ op }) => JSON.stringify([op.value, op.key])))
+  const keysByValue = new Map<string, string[]>()
+
+  for (const { op, value } of reads) {
+    const pair = JSON.stringify([value, op.key])
+    if (op.key === undefined || known.has(pair)) continue
+
+    known.add(pair)
+    const json = JSON.stringify(value)
+    keysByValue.set(json, [...(keysByValue.get(json) ?? []), op.key])
+  }
+  return keysByValue
 }
 
 function toCall(record: OperationRecord, kind: OpSemantics, process: string, of?: string): HistoryCall {

@@ -9,6 +9,7 @@ import {
   type LinearizabilityResult,
   type LinearizabilityVerdict,
 } from './result.ts'
+import type { SearchLimits } from './search/search.ts'
 
 export interface LinearizabilityOptions {
   /** The maximum number of search states to visit per key before the check gives up. */
@@ -82,20 +83,14 @@ function checkObject(
   problem: LinearizabilityProblem,
   { limit = LIMIT, onProgress }: LinearizabilityOptions,
 ): ObjectResult {
-  const { initial, model, calls } = problem
+  const { calls } = problem
   const reason = whyUncheckable(problem)
   if (reason !== null) return { holds: null, why: reason }
-  const bounds = { limit, onProgress }
-  const zoneChecker = createFastChecker(problem)
-  let check = zoneChecker ?? createWingGongChecker(problem, bounds)
-  let result = check(Infinity)
-  // An unknown initial value may equal a value written later. The zone test misses that case, so search.
-  if (zoneChecker !== null && result.holds === false && initial === 'any' && model !== 'set') {
-    check = createWingGongChecker(problem, bounds)
-    result = check(Infinity)
-  }
+
+  const { check, result } = checkAllCalls(problem, { limit, onProgress })
   if (result.holds === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
   if (result.holds) return { holds: true, order: result.getOrder().map((i) => (calls[i] as HistoryCall).id) }
+
   const first = findFirstViolatingResponse(check, result, calls)
   if (first === null) return { holds: null, why: describeLimitExceeded(problem, limit) }
   return {
@@ -104,6 +99,20 @@ function checkObject(
     culprit: calls.find(({ end }) => end === first.at) as HistoryCall,
     conflict: first.conflict?.map((i) => calls[i] as HistoryCall) ?? null,
   }
+}
+
+/** Uses a fast checker if it can decide, and otherwise the search. Returns that checker and its result. */
+function checkAllCalls(problem: LinearizabilityProblem, bounds: SearchLimits) {
+  const fastChecker = createFastChecker(problem)
+  if (fastChecker) {
+    const result = fastChecker(Infinity)
+    // An unknown initial value may equal a value written later. The zone test misses that case.
+    const needsSearch = result.holds === false && problem.initial === 'any' && problem.model !== 'set'
+    if (!needsSearch) return { check: fastChecker, result }
+  }
+
+  const search = createWingGongChecker(problem, bounds)
+  return { check: search, result: search(Infinity) }
 }
 
 function combineResults(results: readonly ObjectResult[]): LinearizabilityVerdict {

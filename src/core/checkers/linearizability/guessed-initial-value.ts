@@ -70,23 +70,26 @@ function findBestInitial(
   const failsAt = (result: LinearizabilityVerdict): number =>
     result.holds === false ? (calls.find(({ id }) => id === result.culprit)?.end ?? Infinity) : Infinity
   // Only a call that starts before the first change has completed can observe the initial value.
-  const changedAt = calls.reduce(
-    (at, call) =>
-      call.outcome === 'ok' && !isReadCall(call) && !isRejectedCasOrLockCall(call) ? Math.min(at, call.end) : at,
-    Infinity,
-  )
+  const changedAt = calls.filter(isCompletedChange).reduce((at, { end }) => Math.min(at, end), Infinity)
+
   let best: ReturnType<typeof findBestInitial> = { result: guessed }
   const tried = new Set([toJsonWithEdn(EXPLICIT_NULL)])
   for (const call of calls) {
-    if (best.result.holds !== false || call.start > Math.min(changedAt, failsAt(best.result))) break
+    if (best.result.holds !== false) break
+    if (call.start > Math.min(changedAt, failsAt(best.result))) break
+
     const value = observedBy(makeExplicit(call))
     if (value === undefined || tried.has(toJsonWithEdn(value))) continue
     tried.add(toJsonWithEdn(value))
+
     const result = decideObjectLinearizability(model, { value }, calls.map(makeExplicit))
     if (failsAt(result) > failsAt(best.result)) best = { value, result }
   }
   return best
 }
+
+const isCompletedChange = (call: HistoryCall): boolean =>
+  call.outcome === 'ok' && !isReadCall(call) && !isRejectedCasOrLockCall(call)
 
 function observedBy(call: HistoryCall): Value | undefined {
   if (call.outcome === 'failed' || call.kind === 'write') return undefined
@@ -98,22 +101,27 @@ function createInconclusiveResult(
   history: OperationHistory,
   initialValues: ReadonlyMap<string, Value>,
 ): LinearizabilityVerdict {
-  const values = [...new Set(initialValues.values())]
-  const holdsIf = [
-    ...(values.length === 1 && values[0] !== OTHER ? values : []).map((value): HistoryInitialValue => ({ value })),
-    'any' as const,
-  ].find((initial) => decideLinearizability({ ...history, initial }).holds)
+  const holdsIf = listInitialsToSuggest(initialValues).find(
+    (initial) => decideLinearizability({ ...history, initial }).holds,
+  )
+  return { holds: null, why: describeDependenceOnInitial(initialValues), ...(holdsIf && { holdsIf }) }
+}
+
+/** A specific value can be suggested only if all keys need the same one. */
+function listInitialsToSuggest(initialValues: ReadonlyMap<string, Value>): readonly HistoryInitialValue[] {
+  const [value, ...others] = new Set(initialValues.values())
+  const isSpecific = value !== undefined && value !== OTHER && others.length === 0
+  return isSpecific ? [{ value }, 'any'] : ['any']
+}
+
+function describeDependenceOnInitial(initialValues: ReadonlyMap<string, Value>): string {
   const [[key, value] = ['', null]] = initialValues
+  const name = key || 'the register'
+
   const others = initialValues.size - 1
-  const more =
-    others === 0
-      ? ''
-      : `, and ${others} more ${others === 1 ? 'key with a suitable value' : 'keys with suitable values'}`
-  return {
-    holds: null,
-    why: `The result depends on the initial value, which the file does not state. The history is not linearizable if ${key || 'the register'} started empty. It is linearizable if ${key || 'the register'} started with ${abbreviateValue(value)}${more}.`,
-    ...(holdsIf && { holdsIf }),
-  }
+  const otherKeys = others === 1 ? 'key with a suitable value' : 'keys with suitable values'
+  const more = others === 0 ? '' : `, and ${others} more ${otherKeys}`
+  return `The result depends on the initial value, which the file does not state. The history is not linearizable if ${name} started empty. It is linearizable if ${name} started with ${abbreviateValue(value)}${more}.`
 }
 
 /** Explains why a violation in an excerpt is not certain. */

@@ -29,25 +29,37 @@ const NEVER: Interval = [Infinity, Infinity]
  * Sezgin & Vafeiadis, CONCUR 2013).
  */
 export function createQueueChecker(problem: LinearizabilityProblem): PrefixChecker | null {
-  const { model, initial, calls } = problem
+  const { initial, calls } = problem
   const initialItems = initial === 'any' ? [] : valueAsList(initial.value).map((value) => JSON.stringify(value))
-  const enqueued = calls.flatMap(({ kind, input }) => (kind === 'enqueue' ? [JSON.stringify(input)] : []))
-  if (new Set([...initialItems, ...enqueued]).size < initialItems.length + enqueued.length) return null
-  return (until): PrefixResult => {
-    const started = calls.filter(({ start }) => start <= until)
-    const spans = getSpans(started, until)
-    const elements = matchElements(started, spans, initialItems)
-    const found =
-      'conflict' in elements ? elements : linearize(elements, findEmptyDequeues(started, spans), model === 'fifo-queue')
-    if (!('conflict' in found)) return { holds: true, getOrder: () => found }
-    const ends = found.conflict.map((index) => started[index]?.end ?? Infinity).filter((end) => end <= until)
-    return {
-      holds: false,
-      from: -Infinity,
-      to: found.isTentative ? Infinity : Math.max(...ends),
-      conflict: found.conflict,
-    }
-  }
+  const enqueued = calls.filter(({ kind }) => kind === 'enqueue').map(({ input }) => JSON.stringify(input))
+
+  const items = [...initialItems, ...enqueued]
+  if (new Set(items).size < items.length) return null
+  return (until) => checkPrefix(problem, initialItems, until)
+}
+
+function checkPrefix(
+  { model, calls }: LinearizabilityProblem,
+  initialItems: readonly string[],
+  until: number,
+): PrefixResult {
+  const started = calls.filter(({ start }) => start <= until)
+  const spans = getSpans(started, until)
+  const elements = matchElements(started, spans, initialItems)
+  if ('conflict' in elements) return toPrefixResult(elements, started, until)
+
+  const order = linearize(elements, findEmptyDequeues(started, spans), model === 'fifo-queue')
+  if ('conflict' in order) return toPrefixResult(order, started, until)
+  return { holds: true, getOrder: () => order }
+}
+
+function toPrefixResult(
+  { conflict, isTentative }: Violation,
+  calls: readonly HistoryCall[],
+  until: number,
+): PrefixResult {
+  const ends = conflict.map((index) => calls[index]?.end ?? Infinity).filter((end) => end <= until)
+  return { holds: false, from: -Infinity, to: isTentative ? Infinity : Math.max(...ends), conflict }
 }
 
 /** Returns each call's interval, with event times renumbered 0, 2, 4, … to leave a gap between any two events. */

@@ -29,24 +29,37 @@ export function createInvariantMonitor(invariant: Invariant<any>): RunStepReduce
       const { violation: first, unresolved } = monitor
       // If violations cannot be resolved, the first one is final.
       if (first !== undefined && !invariant.isResolved) return monitor
+
       const { state, violation: detected } = invariant.step(monitor.state, event, before, after, config, effects)
       // No property constrains a Byzantine server. Its statechart only shows what a correct one would do.
       const violation = after.byzantine ? undefined : detected
-      if (first === undefined && violation === undefined)
-        return state === monitor.state ? monitor : { state, unresolved }
+      const hasAlwaysHeld = first === undefined && violation === undefined
+      if (hasAlwaysHeld) return state === monitor.state ? monitor : { state, unresolved }
+
       const isUnresolved = (found: DetectedViolation): boolean =>
         !found.nodes.includes(after.id) || !invariant.isResolved?.(found, before, after, state)
       const remaining = unresolved.every(isUnresolved) ? unresolved : unresolved.filter(isUnresolved)
-      if (violation !== undefined && !remaining.some(isSameViolation(violation))) {
-        const { at, traceId, from } = event
-        const found = { ...violation, at, trace: traceId, byMessage: from !== undefined }
-        return { state, violation: first ?? found, unresolved: [...remaining, found] }
-      }
-      if (state === monitor.state && remaining === unresolved) return monitor
-      const isOver = remaining.length === 0 && unresolved.length > 0
-      return { ...monitor, state, unresolved: remaining, ...(isOver && { until: event.at }) }
+
+      const isNew = violation !== undefined && !remaining.some(isSameViolation(violation))
+      if (!isNew) return withRemaining(monitor, state, remaining, event.at)
+
+      const found = { ...violation, at: event.at, trace: event.traceId, byMessage: event.from !== undefined }
+      return { state, violation: first ?? found, unresolved: [...remaining, found] }
     },
   }
+}
+
+/** Updates a monitor after a step that may have resolved violations, but added none. */
+function withRemaining(
+  monitor: InvariantMonitorState,
+  state: unknown,
+  remaining: readonly DetectedViolation[],
+  at: Micros,
+): InvariantMonitorState {
+  if (state === monitor.state && remaining === monitor.unresolved) return monitor
+
+  const hasResolvedLast = remaining.length === 0 && monitor.unresolved.length > 0
+  return { ...monitor, state, unresolved: remaining, ...(hasResolvedLast && { until: at }) }
 }
 
 /** Returns a test for whether another invariant violation involves the same nodes and log entries. */

@@ -26,26 +26,31 @@ export function createStoredWritesReducer(diffReplica: StoredWritesDiffFn): RunS
     start: () => ({ changedAt: 0, latest: undefined, latestRemoval: undefined }),
     step(log, event, before, after) {
       const diff = diffReplica(before, after)
-      if (!diff && event.type !== 'wipe' && diskOf(before) === diskOf(after)) return log
       const removed = diff ? subtractReplicaEntries(diff.removed, diff.added) : NONE
       const added = diff ? subtractReplicaEntries(diff.added, diff.removed) : NONE
-      const { at, node, type, from, traceId, isRemoval } = event
-      if (removed.length + added.length > 0 || type === 'wipe') {
-        const latest = {
-          event: isRemoval ? { at, node, type, traceId, isRemoval } : { at, node, type, traceId, from },
-          // Changes are retained for the whole run, and `map` and `slice` allocate no spare capacity.
-          removed: removed.length === 0 ? NONE : removed.map(({ op }) => op),
-          added: added.length === 0 ? NONE : added.slice(),
-          previous: log.latest,
-        }
-        const latestRemoval = removed.length === 0 ? log.latestRemoval : { ...latest, previous: log.latestRemoval }
-        return { changedAt: at, latest, latestRemoval }
-      }
-      return diskOf(before) === diskOf(after)
-        ? log
-        : { changedAt: at, latest: log.latest, latestRemoval: log.latestRemoval }
+      if (removed.length + added.length > 0 || event.type === 'wipe') return withChange(log, event, removed, added)
+
+      if (diskOf(before) === diskOf(after)) return log
+      return { changedAt: event.at, latest: log.latest, latestRemoval: log.latestRemoval }
     },
   }
+}
+
+function withChange(
+  log: StoredWritesHistory,
+  { at, node, type, from, traceId, isRemoval }: HandledNodeEvent,
+  removed: readonly AddedCopy[],
+  added: readonly AddedCopy[],
+): StoredWritesHistory {
+  const latest = {
+    event: isRemoval ? { at, node, type, traceId, isRemoval } : { at, node, type, traceId, from },
+    // Changes are retained for the whole run, and `map` and `slice` allocate no spare capacity.
+    removed: removed.length === 0 ? NONE : removed.map(({ op }) => op),
+    added: added.length === 0 ? NONE : added.slice(),
+    previous: log.latest,
+  }
+  const latestRemoval = removed.length === 0 ? log.latestRemoval : { ...latest, previous: log.latestRemoval }
+  return { changedAt: at, latest, latestRemoval }
 }
 
 const NONE: readonly never[] = []

@@ -42,28 +42,48 @@ function addSessionEdges({ steps }: SequentialProblem, precedence: PrecedenceGra
 }
 
 /** Orders a collection read after the writes that it contains (in list order) and before those that it lacks. */
-function addCollectionEdges({ object, reads, writes, writerOf }: ReadsFromRelation, precedence: PrecedenceGraph): void {
-  const { collectionReads, kind } = object
-  const isList = kind === 'list'
-  const firstMissing = writes.map((processWrites) => createMissingFinder(processWrites, object))
+function addCollectionEdges(relation: ReadsFromRelation, precedence: PrecedenceGraph): void {
+  const { object, reads, writes } = relation
+  const missingFinders = writes.map((processWrites) => createMissingFinder(processWrites, object))
   /** How many leading elements of the longest list already have their ordering edges. */
   let known = 0
+
   for (const read of reads.filter(({ call }) => isCollectionRead(call))) {
-    const elements = getReadElements(read.call)
-    const prefixLength = collectionReads.prefixLength(read.call)
-    let last: SequentialCall | undefined
-    for (let i = isList ? Math.max(Math.min(known, prefixLength) - 1, 0) : 0; i < elements.length; i++) {
-      const write = writerOf(elements[i] as Value)
-      if (write === undefined) continue
-      if (isList && last) precedence.add({ from: last, to: write, witness: read })
-      if (!isList) precedence.add({ from: write, to: read })
-      last = write
-    }
-    if (isList) known = Math.max(known, prefixLength)
-    for (const missing of firstMissing) {
-      const to = missing(read)
+    if (object.kind === 'list') {
+      const prefixLength = object.collectionReads.prefixLength(read.call)
+      addListOrderEdges(read, Math.min(known, prefixLength), relation, precedence)
+      known = Math.max(known, prefixLength)
+    } else addSetMemberEdges(read, relation, precedence)
+
+    for (const findFirstMissing of missingFinders) {
+      const to = findFirstMissing(read)
       if (to) precedence.add({ from: read, to })
     }
+  }
+}
+
+/** Orders the writes in a list as `read` returned them. The first `known` elements are already ordered. */
+function addListOrderEdges(
+  read: SequentialCall,
+  known: number,
+  { writerOf }: ReadsFromRelation,
+  precedence: PrecedenceGraph,
+): void {
+  const elements = getReadElements(read.call)
+  let last: SequentialCall | undefined
+  for (let i = Math.max(known - 1, 0); i < elements.length; i++) {
+    const write = writerOf(elements[i] as Value)
+    if (write === undefined) continue
+
+    if (last) precedence.add({ from: last, to: write, witness: read })
+    last = write
+  }
+}
+
+function addSetMemberEdges(read: SequentialCall, { writerOf }: ReadsFromRelation, precedence: PrecedenceGraph): void {
+  for (const element of getReadElements(read.call)) {
+    const write = writerOf(element)
+    if (write !== undefined) precedence.add({ from: write, to: read })
   }
 }
 

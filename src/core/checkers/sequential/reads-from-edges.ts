@@ -34,37 +34,50 @@ export function addReadsFromEdges(readsFrom: ReadsFromRelation, precedence: Prec
 
 const laterOf = (a: SequentialCall | undefined, b: SequentialCall): SequentialCall => (a && a.index > b.index ? a : b)
 
-/**
- * Adds edges so that no write falls between a read and the write W that it observed: a write before the read must
- * precede W, and a write after W must follow the read. Returns true if an edge was added.
- */
-export function addNoInterveningWriteEdges(
-  { writes, reads, readersOf }: ReadsFromPairs,
-  precedence: PrecedenceGraph,
-): boolean {
+/** Adds edges so that no write falls between a read and the write that it observed. Returns true if it added any. */
+export function addNoInterveningWriteEdges(pairs: ReadsFromPairs, precedence: PrecedenceGraph): boolean {
+  const addedEarlier = orderEarlierWrites(pairs, precedence)
+  const addedLater = orderLaterWrites(pairs, precedence)
+  return addedEarlier || addedLater
+}
+
+/** A write that precedes a read must also precede the write that the read observed. */
+function orderEarlierWrites({ writes, reads }: ReadsFromPairs, precedence: PrecedenceGraph): boolean {
   let changed = false
-  const lastBefore = (step: SequentialCall, process: number): SequentialCall | undefined =>
-    lastUpTo(writes[process] ?? [], precedence.clocks[step.id]?.[process] ?? 0)
-  for (const [read, write] of reads) {
+  for (const [read, observed] of reads) {
     for (let process = 0; process < writes.length; process++) {
-      const other = lastBefore(read, process)
-      if (other === undefined || other === write) continue
-      const edge = { from: other, to: write, witness: read, premise: [other, read] } as const
-      if (precedence.add(edge)) changed = true
+      const earlier = findLastWriteBefore(read, process, writes, precedence)
+      if (earlier === undefined || earlier === observed) continue
+
+      if (precedence.add({ from: earlier, to: observed, witness: read, premise: [earlier, read] })) changed = true
     }
   }
+  return changed
+}
+
+/** A write that follows an observed write must also follow the reads that observed it. */
+function orderLaterWrites({ writes, readersOf }: ReadsFromPairs, precedence: PrecedenceGraph): boolean {
+  let changed = false
   for (const processWrites of writes) {
-    for (const write of processWrites) {
+    for (const later of processWrites) {
       for (let process = 0; process < writes.length; process++) {
-        const other = lastBefore(write, process)
-        if (other === undefined || other === write) continue
-        for (const read of readersOf.get(other)?.values() ?? [])
-          if (precedence.add({ from: read, to: write, premise: [other, write] })) changed = true
+        const observed = findLastWriteBefore(later, process, writes, precedence)
+        if (observed === undefined || observed === later) continue
+
+        for (const read of readersOf.get(observed)?.values() ?? [])
+          if (precedence.add({ from: read, to: later, premise: [observed, later] })) changed = true
       }
     }
   }
   return changed
 }
+
+const findLastWriteBefore = (
+  step: SequentialCall,
+  process: number,
+  writes: ReadsFromPairs['writes'],
+  { clocks }: PrecedenceGraph,
+): SequentialCall | undefined => lastUpTo(writes[process] ?? [], clocks[step.id]?.[process] ?? 0)
 
 /** Returns the last call in `steps` (the calls of one process, in program order) with an index below `count`. */
 const lastUpTo = (steps: readonly SequentialCall[], count: number): SequentialCall | undefined =>

@@ -34,19 +34,29 @@ export function findWriteOrderViolation(
 ): ConsistencyViolation | undefined {
   const isList = object.kind === 'list'
   if (!isList && !isSetOrMultiset(object.kind)) return undefined
+
   const writers = mapValuesToUniqueWriter(object)
   const reads = getCollectionReadIndex(object)
   const predecessors = required(object, reads)
+
+  const checkElement = (read: HistoryCall, element: Value, index: number): ConsistencyViolation | undefined => {
+    const write = writers.get(toComparablePrimitive(element))
+    if (!write) return undefined
+
+    for (const call of predecessors.get(write) ?? []) {
+      const violation = check({ write, read, index, reads }, call)
+      if (violation) return violation
+    }
+    return undefined
+  }
+
   let checkedPrefix = 0
   for (const read of object.reads.filter(isCollectionRead)) {
     const elements = getReadElements(read)
     const prefixLength = reads.prefixLength(read)
     for (let i = Math.min(checkedPrefix, prefixLength); i < elements.length; i++) {
-      const write = writers.get(toComparablePrimitive(elements[i] as Value))
-      for (const call of (write && predecessors.get(write)) ?? []) {
-        const violation = check({ write: write as HistoryCall, read, index: isList ? i : Infinity, reads }, call)
-        if (violation) return violation
-      }
+      const violation = checkElement(read, elements[i] as Value, isList ? i : Infinity)
+      if (violation) return violation
     }
     // A list prefix that passed once does not need to be checked again.
     if (isList) checkedPrefix = Math.max(checkedPrefix, prefixLength)

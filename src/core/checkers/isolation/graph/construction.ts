@@ -24,21 +24,34 @@ export function buildDependencyGraph(analysis: TxnHistoryIndex, versions: Versio
   const builder = new DependencyGraphBuilder(analysis.txns.length)
   const anomalies: IsolationAnomaly[] = []
   const lineages: RegisterVersionGraph[] = []
+
   for (const key of analysis.keys) {
     const knownOrder = versions?.get(key)
     if (analysis.selects.length > 0)
       lineages.push(knownOrder ? buildKnownVersionGraph(key, knownOrder, analysis) : inferVersionGraph(key, analysis))
+
     if (knownOrder) addKnownOrderEdges(key, knownOrder, analysis, builder)
-    else if (analysis.isListAppend)
-      addListEdges(analysis.listOrders.get(key) ?? inferListVersionOrder(key, []), analysis, builder)
-    else {
-      const cycle = addRegisterEdges(key, analysis, builder)
-      if (cycle.length > 0) anomalies.push(createCyclicVersionsAnomaly(key, cycle))
-    }
+    else anomalies.push(...addInferredOrderEdges(key, analysis, builder))
   }
+
   anomalies.push(...addPredicateEdges(lineages, analysis, builder))
   addTimeEdges(analysis.txns.filter(mayHaveCommitted), builder)
   return { graph: builder.build(), anomalies }
+}
+
+/** Adds the edges of a key whose version order follows only from the reads. Returns an anomaly if it is cyclic. */
+function addInferredOrderEdges(
+  key: string,
+  analysis: TxnHistoryIndex,
+  builder: DependencyGraphBuilder,
+): readonly IsolationAnomaly[] {
+  if (analysis.isListAppend) {
+    addListEdges(analysis.listOrders.get(key) ?? inferListVersionOrder(key, []), analysis, builder)
+    return []
+  }
+
+  const cycle = addRegisterEdges(key, analysis, builder)
+  return cycle.length > 0 ? [createCyclicVersionsAnomaly(key, cycle)] : []
 }
 
 function addTimeEdges(txns: readonly Txn[], builder: DependencyGraphBuilder): void {

@@ -43,26 +43,31 @@ export function addRegisterEdges(
 
 export function inferRegisterVersions(key: string, analysis: TxnHistoryIndex): RegisterVersions {
   const initial = analysis.initial(key)
-  const visible = getUniqueUnabortedWrites(key, analysis).filter(
-    ({ isFinal, value }) =>
-      isFinal && (initial === undefined || toComparableValueKey(value) !== toComparableValueKey(initial)),
-  )
+  const isInitial = (value: Value): boolean =>
+    initial !== undefined && toComparableValueKey(value) === toComparableValueKey(initial)
+
+  const visible = getUniqueUnabortedWrites(key, analysis).filter(({ isFinal, value }) => isFinal && !isInitial(value))
   const writes = new Map(visible.map((write) => [toComparableValueKey(write.value), write]))
+  const isVersion = (value: Value): boolean => writes.has(toComparableValueKey(value)) || isInitial(value)
+
   const reads = (analysis.reads.get(key) ?? []).filter(({ output }) => analysis.writes.isUnambiguous(key, output))
-  const isKnown = (token: ComparableValueKey): boolean =>
-    writes.has(token) || (initial !== undefined && token === toComparableValueKey(initial))
-  const tokenReadBy = new Map(
-    reads
-      .filter(({ isConsistent, output }) => isConsistent && isKnown(toComparableValueKey(output)))
-      .map(({ txn, output }) => [txn, toComparableValueKey(output)]),
-  )
-  const predecessors = new Map(
-    visible.flatMap(({ txn, value }): readonly (readonly [ComparableValueKey, ComparableValueKey])[] => {
-      const seen = tokenReadBy.get(txn)
-      return seen === undefined || seen === toComparableValueKey(value) ? [] : [[toComparableValueKey(value), seen]]
-    }),
-  )
-  return { key, writes, predecessors, initial, reads }
+  const versionReads = reads.filter(({ isConsistent, output }) => isConsistent && isVersion(output))
+  return { key, writes, predecessors: inferPredecessors(visible, versionReads), initial, reads }
+}
+
+function inferPredecessors(
+  writes: readonly TxnWrite[],
+  reads: readonly ObservedTxnRead[],
+): RegisterVersions['predecessors'] {
+  const versionReadBy = new Map(reads.map(({ txn, output }) => [txn, toComparableValueKey(output)]))
+
+  const predecessors = new Map<ComparableValueKey, ComparableValueKey>()
+  for (const { txn, value } of writes) {
+    const written = toComparableValueKey(value)
+    const seen = versionReadBy.get(txn)
+    if (seen !== undefined && seen !== written) predecessors.set(written, seen)
+  }
+  return predecessors
 }
 
 function findVersionCycle(
@@ -90,17 +95,20 @@ function addOrderEdges(
   const first = initial === undefined ? undefined : toComparableValueKey(initial)
   const successors = groupBy(writes.values(), ({ value }) => predecessors.get(toComparableValueKey(value)) ?? first)
   const readers = groupBy(reads, ({ output }) => toComparableValueKey(output))
+
   for (const [token, next] of successors) {
     if (token === undefined) continue
-    const overwritten = writes.get(token)
+
     const targets = txnWritesToHubTargets(next)
     const hub = builder.addHub(dependencyFlags.rw, targets)
     for (const { txn, output } of readers.get(token) ?? []) {
       builder.addHubEdge(txn.index, hub, 0, { key, seen: output, at: txn.end })
     }
-    for (const { to, evidence } of overwritten ? targets : []) {
-      const { txn, value } = overwritten as TxnWrite
-      builder.addEdge(txn.index, to, dependencyFlags.ww, { key, overwritten: value, ...evidence })
+
+    const write = writes.get(token)
+    if (!write) continue
+    for (const { to, evidence } of targets) {
+      builder.addEdge(write.txn.index, to, dependencyFlags.ww, { key, overwritten: write.value, ...evidence })
     }
   }
 }

@@ -53,9 +53,9 @@ export function indexTxnHistory(
   const observed = isListAppend
     ? [...listOrders.values()].flatMap(getObservedElements)
     : [...reads.values()].flat().map((read) => ({ key: read.key, value: read.output, read }))
-  const initials = new Map(
-    [...reads].map(([key, keyReads]) => [key, inferInitial(keyReads, writes, isListAppend, isInitialAssumed)]),
-  )
+  const inferInitial = (keyReads: readonly ObservedTxnRead[]) =>
+    isListAppend ? inferInitialList(keyReads, writes) : inferInitialRegister(keyReads, writes, isInitialAssumed)
+  const initials = new Map([...reads].map(([key, keyReads]) => [key, inferInitial(keyReads)]))
   return {
     isListAppend,
     txns,
@@ -78,29 +78,34 @@ const getObservedElements = ({ key, elements, firstReads, extraValues }: ListVer
   ...extraValues.values(),
 ]
 
+/** Infers a list's initial value: the prefix of its earliest read that no transaction wrote. */
+function inferInitialList(reads: readonly ObservedTxnRead[], writes: TxnWriteIndex): Value | undefined {
+  const [witness] = getConsistentReadsByStart(reads)
+  if (!witness) return undefined
+
+  const elements = getListReadOutput(witness)
+  const firstWritten = elements.findIndex((value) => writes.findAll(witness.key, value).length > 0)
+  return firstWritten < 0 ? witness.output : elements.slice(0, firstWritten)
+}
+
 /**
- * Infers a key's initial value from the earliest read of a value (or list prefix) that no transaction wrote. A register
- * read that starts after a write has committed is ignored, unless it returns null or `acceptsLateRead` is set.
+ * Infers a register's initial value from the earliest read of a value that no transaction wrote. A read that starts
+ * after a write has committed is ignored, unless it returns null or `acceptsLateRead` is set.
  * Accepting such a read makes it a stale read, which is less severe than a read of a never-written value.
  */
-function inferInitial(
+function inferInitialRegister(
   reads: readonly ObservedTxnRead[],
   writes: TxnWriteIndex,
-  isListAppend: boolean,
   acceptsLateRead: boolean,
 ): Value | undefined {
-  const { key } = reads[0] as ObservedTxnRead
-  const isUnwritten = (value: Value): boolean => writes.findAll(key, value).length === 0
-  const byStart = reads.filter(({ isConsistent }) => isConsistent).toSorted((a, b) => a.txn.start - b.txn.start)
-  const witness = isListAppend ? byStart[0] : byStart.find(({ output }) => isUnwritten(output))
-  if (witness === undefined) return undefined
-  if (isListAppend) {
-    const firstWritten = getListReadOutput(witness).findIndex((value) => !isUnwritten(value))
-    return firstWritten < 0 ? witness.output : getListReadOutput(witness).slice(0, firstWritten)
-  }
+  const witness = getConsistentReadsByStart(reads).find(({ key, output }) => writes.findAll(key, output).length === 0)
+  if (!witness) return undefined
   if (acceptsLateRead || witness.output === null) return witness.output
-  const followsWrite = (writes.byKey.get(key) ?? []).some(
-    ({ txn }) => txn.outcome === 'ok' && txn.end < witness.txn.start,
-  )
-  return followsWrite ? undefined : witness.output
+
+  const keyWrites = writes.byKey.get(witness.key) ?? []
+  const isLate = keyWrites.some(({ txn }) => txn.outcome === 'ok' && txn.end < witness.txn.start)
+  return isLate ? undefined : witness.output
 }
+
+const getConsistentReadsByStart = (reads: readonly ObservedTxnRead[]): readonly ObservedTxnRead[] =>
+  reads.filter(({ isConsistent }) => isConsistent).toSorted((a, b) => a.txn.start - b.txn.start)

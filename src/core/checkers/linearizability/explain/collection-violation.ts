@@ -74,26 +74,32 @@ function explainOverwritten({ prefix, culprit }: NonLinearizableContext, seen: r
 }
 
 function explainMissing(prefix: LinearizabilityProblem, culprit: HistoryCall, seen: readonly Value[]): string | null {
-  const baseWrites = findBaseWrites(prefix, seen)
-  const isLast = prefix.model === 'list' && culprit.output !== null && !Array.isArray(culprit.output)
-  if (isLast) return null
-  // The call must have completed before the read, or before the write of an element in the read.
-  const isBefore = (call: HistoryCall): boolean =>
-    call.end < culprit.start || seen.some((piece) => isWrittenAfter(prefix, piece, call) && !isInitial(prefix, piece))
-  const lost = prefix.calls.find(
-    (call) =>
-      (call.kind === 'append' || call.kind === 'add') &&
-      !seen.some((piece) => isSameCallValue(piece, call.input)) &&
-      isBefore(call) &&
-      baseWrites.every(({ end }) => end < call.start),
-  )
+  const readsOnlyLast = prefix.model === 'list' && culprit.output !== null && !Array.isArray(culprit.output)
+  if (readsOnlyLast) return null
+
+  const lost = findLostUpdate(prefix, culprit, seen)
   if (lost === undefined) return null
+
   const next = seen.find((piece) => isWrittenAfter(prefix, piece, lost))
   const since =
     lost.end < culprit.start || next === undefined
       ? 'before that read started'
       : `before the operation that added ${abbreviateValue(next)} started`
   return `the result is missing ${describeCallWithoutKey(lost)}, which had completed ${describeCompletionTime(lost)}, ${since}`
+}
+
+/** Finds an append or add that `read` must contain, but does not. */
+function findLostUpdate(prefix: LinearizabilityProblem, read: HistoryCall, seen: readonly Value[]) {
+  const baseWrites = findBaseWrites(prefix, seen)
+  const isSeen = ({ input }: HistoryCall) => seen.some((piece) => isSameCallValue(piece, input))
+  const precedesRead = ({ end }: HistoryCall) => end < read.start
+  const precedesSeenWrite = (call: HistoryCall) =>
+    seen.some((piece) => isWrittenAfter(prefix, piece, call) && !isInitial(prefix, piece))
+  const followsBaseWrites = ({ start }: HistoryCall) => baseWrites.every(({ end }) => end < start)
+
+  return prefix.calls
+    .filter(({ kind }) => kind === 'append' || kind === 'add')
+    .find((call) => !isSeen(call) && (precedesRead(call) || precedesSeenWrite(call)) && followsBaseWrites(call))
 }
 
 function explainMissingCopy(
@@ -131,20 +137,29 @@ function explainIncompatibleRead(
   const others = getCounterexample().filter((call) => call !== culprit && isReadCall(call))
   for (const other of others) {
     const otherSeen = splitIntoPieces(prefix, other.output)
-    if (otherSeen === null) continue
-    const bases = findBaseWrites(prefix, seen)
-    const otherBases = findBaseWrites(prefix, otherSeen)
-    if (bases.length + otherBases.length > 2 || bases[0] !== otherBases[0]) continue
+    if (otherSeen === null || !haveSameBase(prefix, seen, otherSeen)) continue
+
     const response = `${describeCallWithoutKey(other)} returned ${abbreviateValue(other.output)} ${describeCompletionTime(other)}`
-    const [shorter, longer] = otherSeen.length < seen.length ? [otherSeen, seen] : [seen, otherSeen]
-    const isCompatible = isSetOrMultiset(prefix.model)
-      ? shorter.every((piece) => countOf(shorter, piece) <= countOf(longer, piece))
-      : shorter.every((piece, i) => isSameCallValue(piece, longer[i] as Value))
-    if (!isCompatible) return `${response}, and neither result is an extension of the other`
-    if (otherSeen.length > seen.length && other.end < culprit.start)
-      return `${response}, before that read started, and elements are never removed`
+    if (!areCompatible(prefix, seen, otherSeen)) return `${response}, and neither result is an extension of the other`
+
+    const hasShrunk = otherSeen.length > seen.length && other.end < culprit.start
+    if (hasShrunk) return `${response}, before that read started, and elements are never removed`
   }
   return null
+}
+
+/** Returns true if two results must start with the same write, or neither starts with a write. */
+function haveSameBase(problem: LinearizabilityProblem, a: readonly Value[], b: readonly Value[]): boolean {
+  const basesOfA = findBaseWrites(problem, a)
+  const basesOfB = findBaseWrites(problem, b)
+  return basesOfA.length + basesOfB.length <= 2 && basesOfA[0] === basesOfB[0]
+}
+
+/** Returns true if one result is a subset of the other or, where order matters, a prefix of it. */
+function areCompatible({ model }: LinearizabilityProblem, a: readonly Value[], b: readonly Value[]): boolean {
+  const [shorter, longer] = b.length < a.length ? [b, a] : [a, b]
+  if (isSetOrMultiset(model)) return shorter.every((piece) => countOf(shorter, piece) <= countOf(longer, piece))
+  return shorter.every((piece, i) => isSameCallValue(piece, longer[i] as Value))
 }
 
 /** Splits the list or string that a read returned into the written pieces. Null if a part was never written. */

@@ -30,6 +30,7 @@ export function explainRegisterViolation(context: NonLinearizableContext): strin
     explainStaleRead(observation) ??
     explainConsumedByCas(observation, writers.length + Number(mayBeInitial)) ??
     explainReadInversion(observation) ??
+    explainReappearedValue(observation) ??
     explainDisagreeingReads(context)
   )
 }
@@ -62,26 +63,32 @@ const filterCounterexample = (
 
 /** Explains a new-old inversion: an earlier read had already returned a newer value. */
 function explainReadInversion(observation: Observation): string | null {
-  const { getCounterexample, writers, culprit, seen } = observation
-  const isOtherRead = (call: HistoryCall) =>
-    isReadCall(call) && call.end < culprit.start && !isSameCallValue(call.output, seen)
+  const { writers, seen } = observation
+  const followsWriters = ({ start }: HistoryCall) => writers.every(({ end }) => end < start)
   const newer = lastToEnd(
-    filterCounterexample(observation, (call) => isOtherRead(call) && writers.every(({ end }) => end < call.start)),
+    filterCounterexample(observation, (call) => isEarlierReadOfOtherValue(call, observation) && followsWriters(call)),
   )
-  if (newer !== undefined)
-    return `${describeCallWithoutKey(newer)} had already returned the newer value ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and no client ${formatWriteVerbPhrase(seen)} after that`
+  if (newer === undefined) return null
+
+  return `${describeCallWithoutKey(newer)} had already returned the newer value ${abbreviateValue(newer.output)} ${describeCompletionTime(newer)}, and no client ${formatWriteVerbPhrase(seen)} after that`
+}
+
+/** Explains a value that was written at most once, but was read both before and after another value. */
+function explainReappearedValue(observation: Observation): string | null {
+  const { getCounterexample, writers, seen } = observation
   if (writers.length > 1) return null
-  for (const between of filterCounterexample(observation, isOtherRead)) {
-    const before = lastToEnd(
-      getCounterexample().filter(
-        (call) => isReadCall(call) && isSameCallValue(call.output, seen) && call.end < between.start,
-      ),
-    )
+
+  const readsSeenValue = (call: HistoryCall) => isReadCall(call) && isSameCallValue(call.output, seen)
+  for (const between of filterCounterexample(observation, (call) => isEarlierReadOfOtherValue(call, observation))) {
+    const before = lastToEnd(getCounterexample().filter((call) => readsSeenValue(call) && call.end < between.start))
     if (before !== undefined)
       return `${describeCallWithoutKey(before)} had returned ${abbreviateValue(seen)}, then ${describeCallWithoutKey(between)} had returned the newer value ${abbreviateValue(between.output)}, and no client ${formatWriteVerbPhrase(seen)} again`
   }
   return null
 }
+
+const isEarlierReadOfOtherValue = (call: HistoryCall, { culprit, seen }: Observation): boolean =>
+  isReadCall(call) && call.end < culprit.start && !isSameCallValue(call.output, seen)
 
 /** Explains a stale read: the value was written `times` times, and a compare-and-set replaced it each time. */
 function explainConsumedByCas({ prefix: { calls }, culprit, seen }: Observation, times: number): string | null {

@@ -254,33 +254,50 @@ class Search {
       if ((candidates[i] as number) >= call) candidates[i] = candidates[i + 1] as number
   }
 
+  /** Lists the calls that are linearized in `ref`, in their order. */
   private orderTo(ref: number): readonly number[] {
-    const path: number[] = []
-    for (let node = ref; node !== -1; node = this.configurations.parent(node)) path.push(node)
-    const { completed, pending } = this.input
+    const { configurations, input } = this
     const order: number[] = []
     let previousGaps: ReadonlySet<number> = new Set()
-    let top = 0
-    for (const node of path.toReversed()) {
-      const move = this.configurations.move(node)
-      if (move >= 0) order.push(completed.calls[move] as number)
-      else if (move <= -2) {
-        const { calls } = pending[-2 - move] as EquivalentPendingCalls
-        order.push(
-          calls[(this.pendingCounts.counts(this.configurations.pending(node))[-2 - move] as number) - 1] as number,
-        )
+    let previousTop = 0
+
+    for (const node of this.pathTo(ref)) {
+      const move = configurations.move(node)
+      if (move >= 0) order.push(input.completed.calls[move] as number)
+      else if (move !== NO_CALL) order.push(this.lastPendingCall(node, -2 - move))
+
+      // The read-only calls that followed the move are not recorded, but they are no longer left to linearize.
+      const gaps = this.gapsOf(node)
+      const top = configurations.top(node)
+      const addIfLinearized = (call: number) => {
+        if (call !== move && !gaps.has(call)) order.push(input.completed.calls[call] as number)
       }
-      const gaps = new Set<number>()
-      for (let i = 0; i < this.configurations.gapCount(node); i++) gaps.add(this.configurations.gap(node, i))
-      for (const gap of previousGaps) if (gap !== move && !gaps.has(gap)) order.push(completed.calls[gap] as number)
-      const nextTop = this.configurations.top(node)
-      for (let call = top; call < nextTop; call++) {
-        if (call !== move && !gaps.has(call)) order.push(completed.calls[call] as number)
-      }
+      for (const call of previousGaps) addIfLinearized(call)
+      for (let call = previousTop; call < top; call++) addIfLinearized(call)
+
       previousGaps = gaps
-      top = nextTop
+      previousTop = top
     }
     return order
+  }
+
+  private pathTo(ref: number): readonly number[] {
+    const path: number[] = []
+    for (let node = ref; node !== -1; node = this.configurations.parent(node)) path.push(node)
+    return path.toReversed()
+  }
+
+  /** Returns the last call of a group of pending calls that is linearized in `ref`. */
+  private lastPendingCall(ref: number, group: number): number {
+    const { calls } = this.input.pending[group] as EquivalentPendingCalls
+    const count = this.pendingCounts.counts(this.configurations.pending(ref))[group] as number
+    return calls[count - 1] as number
+  }
+
+  private gapsOf(ref: number): ReadonlySet<number> {
+    const gaps = new Set<number>()
+    for (let i = 0; i < this.configurations.gapCount(ref); i++) gaps.add(this.configurations.gap(ref, i))
+    return gaps
   }
 }
 

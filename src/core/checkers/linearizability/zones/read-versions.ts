@@ -44,39 +44,62 @@ function decodeRegister(problem: LinearizabilityProblem): VersionsByRead | null 
 const readsUnwritten = (call: HistoryCall, writers: UniqueWriters): boolean =>
   isReadCall(call) && call.output !== null && writers.find(call.output) === undefined
 
+/** The data needed to trace the result of a read back to the calls that wrote its parts. */
+interface Decoder<Initial> {
+  readonly initialValue: Initial
+  readonly writers: UniqueWriters
+  readonly versions: ReadValuePrefixTree
+}
+
+interface StringDecoder extends Decoder<string> {
+  readonly calls: readonly HistoryCall[]
+  /** The distinct lengths of the written pieces. */
+  readonly lengths: readonly number[]
+}
+
 function decodeText(problem: LinearizabilityProblem): VersionsByRead | null {
   const { initial, calls } = problem
   const writers = UniqueWriters.of(calls, ({ input }) => valueAsText(input))
   if (writers === null || initial === 'any') return null
+
   const initialValue = valueAsText(initial.value)
   const pieces = calls.filter((call) => !isReadCall(call)).map(({ input }) => valueAsText(input))
   if (!isPrefixFree(initialValue === '' ? pieces : [...pieces, initialValue])) return null
+
   const lengths = [...new Set(pieces.map(({ length }) => length))]
   const versions = new ReadValuePrefixTree()
+  const decoder = { initialValue, writers, versions, calls, lengths }
   const cache = new Map<string, number>()
-  const parse = (text: string): number => {
-    let version = text.startsWith(initialValue) ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
-    for (let offset = version === INITIAL_VERSION ? initialValue.length : 0; offset < text.length;) {
-      const writer = findWriterAt(text, offset, lengths, writers)
-      if (writer === undefined) return IMPOSSIBLE_READ_VERSION
-      const { kind, input } = calls[writer] as HistoryCall
-      if (kind === 'append') version = versions.afterAppend(version, writer)
-      else version = offset === 0 ? versions.afterWrite(writer) : IMPOSSIBLE_READ_VERSION
-      if (version === IMPOSSIBLE_READ_VERSION) return version
-      offset += valueAsText(input).length
-    }
-    return version
-  }
   return {
     versions,
     readVersions: mapReads(calls, ({ output }) => {
       if (!doesReadRevealState(problem, output)) return ANY_VALUE_READ_VERSION
       const text = valueAsText(output)
-      const version = cache.get(text) ?? parse(text)
+      const version = cache.get(text) ?? findVersionOfText(text, decoder)
       cache.set(text, version)
       return version
     }),
   }
+}
+
+/** A text must consist of the initial value or one write, followed by appends. */
+function findVersionOfText(text: string, { initialValue, writers, versions, calls, lengths }: StringDecoder): number {
+  const hasInitialPrefix = text.startsWith(initialValue)
+  let version = hasInitialPrefix ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
+  let offset = hasInitialPrefix ? initialValue.length : 0
+
+  while (offset < text.length) {
+    const writer = findWriterAt(text, offset, lengths, writers)
+    if (writer === undefined) return IMPOSSIBLE_READ_VERSION
+
+    const { kind, input } = calls[writer] as HistoryCall
+    if (kind === 'append') version = versions.afterAppend(version, writer)
+    else version = offset === 0 ? versions.afterWrite(writer) : IMPOSSIBLE_READ_VERSION
+    if (version === IMPOSSIBLE_READ_VERSION) return version
+
+    offset += valueAsText(input).length
+  }
+  return version
 }
 
 /** Returns true if no piece is empty or a prefix of another, so a string splits into them in only one way. */
@@ -101,34 +124,44 @@ function findWriterAt(
 function decodeList({ initial, calls }: LinearizabilityProblem): VersionsByRead | null {
   const writers = UniqueWriters.of(calls, ({ input }) => input)
   if (writers === null || initial === 'any') return null
+
   const initialValue = valueAsList(initial.value)
   if (initialValue.some((element) => writers.find(element) !== undefined)) return null
+
   const versions = new ReadValuePrefixTree()
-  const decodeWhole = (elements: readonly Value[]): number => {
-    const hasInitialPrefix = initialValue.every(
-      (element, i) => i < elements.length && isSameScalarOrList(element, elements[i] as Value),
-    )
-    let version = hasInitialPrefix ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
-    for (let i = initialValue.length; i < elements.length && version !== IMPOSSIBLE_READ_VERSION; i++) {
-      const writer = writers.find(elements[i] as Value)
-      version = writer === undefined ? IMPOSSIBLE_READ_VERSION : versions.afterAppend(version, writer)
-    }
-    return version
-  }
-  const decodeLast = (element: Value): number => {
-    const writer = writers.find(element)
-    if (writer !== undefined) return LAST_ELEMENT_READ_VERSION_BASE - writer
-    const lastInitial = initialValue.at(-1)
-    return lastInitial !== undefined && isSameScalarOrList(lastInitial, element)
-      ? INITIAL_VERSION
-      : IMPOSSIBLE_READ_VERSION
-  }
+  const decoder = { initialValue, writers, versions }
   return {
     versions,
-    readVersions: mapReads(calls, ({ output }) =>
-      output === null || Array.isArray(output) ? decodeWhole(valueAsList(output)) : decodeLast(output),
-    ),
+    readVersions: mapReads(calls, ({ output }) => {
+      const isWholeList = output === null || Array.isArray(output)
+      return isWholeList ? findVersionOfList(valueAsList(output), decoder) : findVersionOfLastElement(output, decoder)
+    }),
   }
+}
+
+/** A list must consist of the initial elements, followed by appends. */
+function findVersionOfList(list: readonly Value[], { initialValue, writers, versions }: Decoder<readonly Value[]>) {
+  const hasInitialPrefix = initialValue.every(
+    (element, i) => i < list.length && isSameScalarOrList(element, list[i] as Value),
+  )
+  if (!hasInitialPrefix) return IMPOSSIBLE_READ_VERSION
+
+  let version = INITIAL_VERSION
+  for (let i = initialValue.length; i < list.length; i++) {
+    const writer = writers.find(list[i] as Value)
+    if (writer === undefined) return IMPOSSIBLE_READ_VERSION
+    version = versions.afterAppend(version, writer)
+  }
+  return version
+}
+
+function findVersionOfLastElement(element: Value, { initialValue, writers }: Decoder<readonly Value[]>): number {
+  const writer = writers.find(element)
+  if (writer !== undefined) return LAST_ELEMENT_READ_VERSION_BASE - writer
+
+  const lastInitial = initialValue.at(-1)
+  const isInitial = lastInitial !== undefined && isSameScalarOrList(lastInitial, element)
+  return isInitial ? INITIAL_VERSION : IMPOSSIBLE_READ_VERSION
 }
 
 const mapReads = (calls: readonly HistoryCall[], decode: (read: HistoryCall) => number): Int32Array =>
