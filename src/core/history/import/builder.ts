@@ -128,32 +128,49 @@ function buildCall(draft: ClassifiedHistoryOp, process: string, context: Context
   }
 }
 
-function parseValues(draft: ClassifiedHistoryOp, { model, nameKey }: Context): Pick<HistoryCall, 'input' | 'output'> {
-  const { raw, kind, input, output } = draft
-  if (kind === 'cas' && !(Array.isArray(input) && input.length === 2)) {
+type CallValues = Pick<HistoryCall, 'input' | 'output'>
+
+function parseValues(draft: ClassifiedHistoryOp, context: Context): CallValues {
+  const { kind, input, output } = draft
+  assertValueTypes(draft, context.model)
+
+  if (kind === 'txn') return parseTxnValues(draft, context)
+  if (kind !== 'read' && kind !== 'dequeue') return { input, output }
+
+  const members = isSetModel(context.model) ? getEdnSetMembers(output) : undefined
+  // Ignore a read's input, because some clients copy the result into it.
+  return { input: null, output: members ?? output }
+}
+
+function assertValueTypes(draft: ClassifiedHistoryOp, model: HistoryModelName): void {
+  const { raw, kind, input } = draft
+  const isPair = Array.isArray(input) && input.length === 2
+  if (kind === 'cas' && !isPair) {
     const found = `found ${toCanonicalEdn(input)} for a cas`
     throw historyErrorAtOp(raw, 'v', found, 'a pair of the expected value and the new value')
   }
+
   const mismatch = findValueTypeError(draft, model)
   if (mismatch) throw historyErrorAtOp(raw, kind === 'read' ? 'out' : 'v', ...mismatch)
-  // Ignore a read's input, because some clients copy the result into it.
-  if (kind === 'read' || kind === 'dequeue')
-    return { input: null, output: (isSetModel(model) ? getEdnSetMembers(output) : undefined) ?? output }
-  if (kind !== 'txn') return { input, output }
+}
+
+function parseTxnValues({ raw, input, output }: ClassifiedHistoryOp, { model, nameKey }: Context): CallValues {
+  const allowed = modelTraits[model].steps ?? []
   const parseSteps = (value: Value, field: 'v' | 'out'): Value => {
-    const allowed = modelTraits[model].steps ?? []
     const steps = parseTxnSteps(value, allowed, nameKey)
     if (steps) return steps
+
     const hint = model === 'list-append' ? ', in which reads return lists' : ''
     const expected = `a list of steps [${allowed.join(' or ')}, key, value] for the ${model} model${hint}`
     throw historyErrorAtOp(raw, field, 'found an invalid transaction', expected)
   }
-  const content = {
+
+  const values = {
     input: parseSteps(input ?? output, 'v'),
     output: output === null ? null : parseSteps(output, 'out'),
   }
   if (input !== null && output !== null) assertSameTxnSteps(raw, input, output)
-  return content
+  return values
 }
 
 /** Normalizes an initial value. A multi-register accepts pairs, a map, or one value for all keys. */

@@ -60,30 +60,42 @@ const invalidValue = (op: RawHistoryOp, field: 'v' | 'out', value: Value, expect
   )
 
 function splitOp(op: RawHistoryOp): readonly Part[] {
-  const { f, input, output, outcome } = op
-  if (f === 'debug-topic-partitions') return []
+  const { f } = op
+  if (f === 'send' || f === 'poll' || f === 'txn') return parseSteps(op)
+  if (f === 'assign' || f === 'subscribe') return [{ kind: f, key: '', input: parseKeys(op), output: null }]
   if (f === 'crash') return [{ kind: f, key: '', input: null, output: null }]
-  if (f === 'assign' || f === 'subscribe') {
-    const keys = Array.isArray(input) ? asListOrEmpty(input) : input === null ? [] : getEdnSetMembers(input)
-    if (!keys) throw invalidValue(op, 'v', input, 'a list of keys')
-    return [{ kind: f, key: '', input: keys.map(nameKey), output: null }]
-  }
-  if (f !== 'send' && f !== 'poll' && f !== 'txn') {
-    const expected = 'one of send, poll, txn, assign, subscribe, crash'
-    throw historyErrorAtOp(op, 'f', `found ${f ?? 'no function'} in a kafka history`, expected)
-  }
+  if (f === 'debug-topic-partitions') return []
+
+  const expected = 'one of send, poll, txn, assign, subscribe, crash'
+  throw historyErrorAtOp(op, 'f', `found ${f ?? 'no function'} in a kafka history`, expected)
+}
+
+function parseKeys(op: RawHistoryOp): readonly string[] {
+  const { input } = op
+  if (input === null) return []
+
+  const keys = Array.isArray(input) ? asListOrEmpty(input) : getEdnSetMembers(input)
+  if (!keys) throw invalidValue(op, 'v', input, 'a list of keys')
+  return keys.map(nameKey)
+}
+
+function parseSteps(op: RawHistoryOp): readonly Part[] {
+  const { input, output, outcome } = op
   const steps = asListOrEmpty(input)
-  const results = asListOrEmpty(output)
-  const isStep = (step: Value) =>
-    getStepName(step) === 'poll' || (getStepName(step) === 'send' && asListOrEmpty(step).length === 3)
   if (steps.length === 0 || !steps.every(isStep))
     throw invalidValue(op, 'v', input, '[[:send key message]] or [[:poll]]')
+
+  const results = asListOrEmpty(output)
   if (outcome === 'ok' && !isSameList(steps.map(getStepName), results.map(getStepName)))
     throw completionMismatchError(op, toCanonicalEdn(output), `the results of ${toCanonicalEdn(input)}`)
+
   return steps.flatMap((step, i) =>
     getStepName(step) === 'send' ? parseSend(op, step, results[i]) : parsePoll(op, results[i]),
   )
 }
+
+const isStep = (step: Value): boolean =>
+  getStepName(step) === 'poll' || (getStepName(step) === 'send' && asListOrEmpty(step).length === 3)
 
 const isEntry = (value: Value | undefined): value is readonly [offset: number, message: Value] =>
   Array.isArray(value) && value.length === 2 && Number.isSafeInteger(value[0])

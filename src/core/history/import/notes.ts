@@ -45,28 +45,38 @@ export function describeIgnoredFields(ignored: ReadonlySet<string>): readonly st
 }
 
 /** Returns notes for the user on the responses and initial values that the check reinterprets or ignores. */
-export function getReinterpretedValueNotes(history: OperationHistory): readonly string[] {
+export const getReinterpretedValueNotes = (history: OperationHistory): readonly string[] => [
+  ...getResponseNotes(history),
+  ...getInitialValueNotes(history),
+]
+
+function getResponseNotes(history: OperationHistory): readonly string[] {
   const { model, initial, calls } = history
   const succeeded = calls.filter(({ outcome }) => outcome === 'ok')
   const reads = succeeded.filter(({ kind }) => kind === 'read')
-  const readsWhere = (models: readonly OperationHistory['model'][], predicate: (output: Value) => boolean) =>
-    models.includes(model) ? reads.filter(({ output }) => predicate(output)) : []
-  const initialValue = initial === 'any' ? undefined : initial.value
-  const ignoresInitial = modelIgnoresInitialValue(model) && initialValue !== null
-  const needsNumber = model.endsWith('counter') && typeof initialValue !== 'number' && initialValue !== undefined
-  const needsList = /list|queue|set|broadcast/.test(model) && !Array.isArray(initialValue ?? [])
-  const nilStrings = readsWhere(initial === 'any' ? [] : ['kv'], (output) => output === null)
-  const singleValues = readsWhere(['list'], (output) => output !== null && !Array.isArray(output))
-  const emptyTxns = succeeded.filter(
-    ({ kind, input, output }) => kind === 'txn' && output === null && hasReadStep(input),
-  )
+  const txns = succeeded.filter(({ kind }) => kind === 'txn')
+
   const nilReads = uncheckedNilReads(history)
+  const nilStrings = model === 'kv' && initial !== 'any' ? reads.filter(({ output }) => output === null) : []
+  const singleValues = model === 'list' ? reads.filter(({ output }) => output !== null && !Array.isArray(output)) : []
+  const emptyTxns = txns.filter(({ input, output }) => output === null && hasReadStep(input))
+
   return [
     ...buildNote(nilReads, 'A read of nil is not checked, because it can stand for any value here, as in Knossos'),
     ...buildNote(nilStrings, 'A read of nil counts as the empty string'),
     ...buildNote(singleValues, 'A read that returns a single value counts as a read of the last element'),
     ...buildNote(emptyTxns, 'If a transaction’s completion has no value, its reads are not checked'),
-    ...(ignoresInitial ? [`The ${model} model ignores the initial value.`] : []),
+  ]
+}
+
+function getInitialValueNotes({ model, initial }: OperationHistory): readonly string[] {
+  const value = initial === 'any' ? undefined : initial.value
+  const isIgnored = modelIgnoresInitialValue(model) && value !== null
+  const needsList = /list|queue|set|broadcast/.test(model) && !Array.isArray(value ?? [])
+  const needsNumber = model.endsWith('counter') && typeof value !== 'number' && value !== undefined
+
+  return [
+    ...(isIgnored ? [`The ${model} model ignores the initial value.`] : []),
     ...(needsList ? ['The initial value is not a list, so it counts as a list with one element.'] : []),
     ...(needsNumber ? ['The initial value is not a number, so the counter starts at 0.'] : []),
   ]

@@ -21,17 +21,14 @@ function normalizeInput({ f = '', input }: RawHistoryOp): Value {
  */
 export function classifyHistoryOps(rawOps: readonly RawHistoryOp[]): readonly ClassifiedHistoryOp[] {
   if (rawOps.some(isKafkaOp)) return classifyKafkaOps(rawOps)
-  const areTransactions =
-    rawOps.some(({ input }) => looksLikeTxn(input)) &&
-    rawOps.every(({ input }) => input === null || (Array.isArray(input) && input.every(isStep)))
+
+  const isTransactional = areTransactions(rawOps)
   const nameKey = createKeyNamer(rawOps.map(({ key }) => key))
   const expanded = rawOps.some(({ f }) => f === 'drain') ? rawOps.flatMap(expandDrain) : rawOps
+
   return expanded.map((op) => {
-    const kind = areTransactions ? 'txn' : getKind(op)
-    if (op.f === 'delete' && op.input !== null && !areTransactions) {
-      const found = `found a delete with the value ${toCanonicalEdn(op.input)}`
-      throw historyErrorAtOp(op, 'v', found, 'no value, because a delete writes nil to its key')
-    }
+    const kind = isTransactional ? 'txn' : getKind(op)
+    if (!isTransactional && op.f === 'delete') assertDeleteHasNoValue(op)
     return {
       raw: op,
       // Transaction ids look like T27, as in the literature.
@@ -42,6 +39,17 @@ export function classifyHistoryOps(rawOps: readonly RawHistoryOp[]): readonly Cl
       output: op.output,
     }
   })
+}
+
+const areTransactions = (rawOps: readonly RawHistoryOp[]): boolean =>
+  rawOps.some(({ input }) => looksLikeTxn(input)) &&
+  rawOps.every(({ input }) => input === null || (Array.isArray(input) && input.every(isStep)))
+
+function assertDeleteHasNoValue(op: RawHistoryOp): void {
+  if (op.input === null) return
+
+  const found = `found a delete with the value ${toCanonicalEdn(op.input)}`
+  throw historyErrorAtOp(op, 'v', found, 'no value, because a delete writes nil to its key')
 }
 
 /** Expands a `drain` (remove everything from a queue) into one dequeue per element and a final empty one. */

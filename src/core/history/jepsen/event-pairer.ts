@@ -248,6 +248,7 @@ function buildOp(origin: Origin, invocation: JepsenEvent, completion?: JepsenEve
   const { source, at, process, f, key, value, position, line, unit, time } = invocation
   const outcome = completion && completion.type !== 'invoke' ? outcomes[completion.type] : 'unknown'
   const definite = outcome === 'unknown' ? undefined : completion
+
   const op: RawHistoryOp = {
     source,
     at,
@@ -267,10 +268,14 @@ function buildOp(origin: Origin, invocation: JepsenEvent, completion?: JepsenEve
     location: createSpan(unit, line, definite?.line),
     time: time === undefined ? undefined : createSpan('us', time, definite?.time),
   }
-  if (completion && completion.key !== null && !isSameEdnValue(completion.key, op.key))
-    throw completionMismatchError(op, `the key ${toCanonicalEdn(completion.key)}`, `the key ${toCanonicalEdn(op.key)}`)
-  // The steps of an :ok completion are compared later, once the model is known.
-  if (completion && outcome !== 'ok' && looksLikeTxn(value) && looksLikeTxn(completion.value))
-    assertSameTxnSteps(op, value, completion.value)
+  if (completion) assertCompletionMatches(op, completion)
   return op
+}
+
+function assertCompletionMatches(op: RawHistoryOp, { key, value }: JepsenEvent): void {
+  if (key !== null && !isSameEdnValue(key, op.key))
+    throw completionMismatchError(op, `the key ${toCanonicalEdn(key)}`, `the key ${toCanonicalEdn(op.key)}`)
+
+  // The steps of an :ok completion are compared later, once the model is known.
+  if (op.outcome !== 'ok' && looksLikeTxn(op.input) && looksLikeTxn(value)) assertSameTxnSteps(op, op.input, value)
 }

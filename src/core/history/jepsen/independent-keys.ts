@@ -133,19 +133,24 @@ export function splitIndependentKeys(rawOps: readonly RawHistoryOp[]): {
   const keyed = new Set(isKeyed ? candidates : [])
   const bareReads = readsWithoutKeyInResult([...keyed])
   const ops = rawOps.map((op) => normalizeCas(keyed.has(op) ? extractKey(op, bareReads.has(op)) : op))
-  const isUpdate = (op: RawHistoryOp) => !takesNoArgument(op) && kindOf(op) !== 'cas' && kindOf(op) !== 'echo'
-  const isPair = ({ input }: RawHistoryOp) => splitKey(input, false) && (Array.isArray(input) || parseParts(input))
-  const isAmbiguous = !isKeyed && candidates.every((op) => !isUpdate(op) || isPair(op))
+
   return {
     ops: qualifyStepKeys(ops),
     notes: [
       ...buildImportNote([...keyed], 'Each :value is interpreted as a [key value] pair'),
       ...buildImportNote(
-        isAmbiguous ? candidates.filter(isUpdate) : [],
+        isKeyed ? [] : findAmbiguousUpdates(candidates),
         'Each :value is read as one value, not as a key and a value. For keys, invoke each read with [key nil] or add a :key field',
       ),
     ],
   }
+}
+
+/** Returns the updates if the value of each could also be a `[key value]` pair. Otherwise returns none. */
+function findAmbiguousUpdates(rawOps: readonly RawHistoryOp[]): readonly RawHistoryOp[] {
+  const updates = rawOps.filter((op) => !takesNoArgument(op) && kindOf(op) !== 'cas' && kindOf(op) !== 'echo')
+  const isPair = ({ input }: RawHistoryOp) => splitKey(input, false) && (Array.isArray(input) || parseParts(input))
+  return updates.every(isPair) ? updates : []
 }
 
 /**

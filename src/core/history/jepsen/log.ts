@@ -1,5 +1,5 @@
 import type { Value } from '#core/engine/protocol.ts'
-import { EdnReader } from '../edn/reader.ts'
+import { EdnReader, type EdnForm } from '../edn/reader.ts'
 import {
   jepsenEventTypesText,
   isJepsenEventType,
@@ -110,27 +110,38 @@ export function parseSimpleLogEvent(line: NamedSourceText, at: number): JepsenEv
 export function parseLogEvent(line: NamedSourceText, at: number): JepsenEvent {
   const reader = new EdnReader(line, at)
   const process = parseJepsenProcess(reader.next(), line)
-  const typeForm = reader.next()
-  const name = typeForm?.kind === 'keyword' ? typeForm.name : ''
-  if (!isJepsenEventType(name))
-    throw historyErrorAt(line, typeForm?.at ?? at, `found the unknown type :${name}`, `one of ${jepsenEventTypesText}`)
+  const type = parseEventType(reader.next(), line, at)
   const form = reader.next()
   if (!form) throw historyErrorAt(line, line.text.length, 'found no function', 'a function such as :read')
   const f = parseJepsenOpName(form, line, process)
-  if (isNemesisEvent({ process, type: name })) {
+
+  if (isNemesisEvent({ process, type })) {
     const text = line.text.slice(reader.offset).trim()
-    return createEvent(line, at, process, name, f, null, text === 'nil' ? null : text)
+    return createEvent(line, at, process, type, f, null, text === 'nil' ? null : text)
   }
+
   // After `:fail` and `:info`, the value is an error or a copy of the invocation's value.
-  if (name !== 'invoke' && name !== 'ok') return createEvent(line, at, process, name, f, null, null)
-  const { key, value } = parseJepsenValue(reader.next(), { source: line, process, type: name })
-  // Jepsen prints an error after a tab. Any other trailing text would be part of the value.
-  const rest = line.text.slice(reader.offset)
-  if (/^ +[^\s;]/.test(rest) && (name === 'invoke' || /^ \S/.test(rest))) {
-    const found = `found ${quoteSourceAtOffset(rest.trimStart(), 0)} after the value`
-    throw historyErrorAt(line, reader.offset, found, 'a single value, such as [key value]')
-  }
-  return createEvent(line, at, process, name, f, key, value)
+  if (type === 'fail' || type === 'info') return createEvent(line, at, process, type, f, null, null)
+
+  const { key, value } = parseJepsenValue(reader.next(), { source: line, process, type })
+  assertValueEndsAt(reader.offset, line, type)
+  return createEvent(line, at, process, type, f, key, value)
+}
+
+function parseEventType(form: EdnForm | undefined, line: NamedSourceText, eventAt: number): JepsenEvent['type'] {
+  const name = form?.kind === 'keyword' ? form.name : ''
+  if (isJepsenEventType(name)) return name
+  throw historyErrorAt(line, form?.at ?? eventAt, `found the unknown type :${name}`, `one of ${jepsenEventTypesText}`)
+}
+
+/** Jepsen prints an error after a tab. Any other trailing text would be part of the value. */
+function assertValueEndsAt(offset: number, line: NamedSourceText, type: 'invoke' | 'ok'): void {
+  const rest = line.text.slice(offset)
+  const continuesValue = /^ +[^\s;]/.test(rest) && (type === 'invoke' || /^ \S/.test(rest))
+  if (!continuesValue) return
+
+  const found = `found ${quoteSourceAtOffset(rest.trimStart(), 0)} after the value`
+  throw historyErrorAt(line, offset, found, 'a single value, such as [key value]')
 }
 
 function createEvent(

@@ -17,34 +17,50 @@ export function readJepsenOpMaps(
   source: NamedSourceText,
   notation: 'edn' | 'json',
 ): ReturnType<JepsenEventPairer['finish']> {
+  const { events, ignoredFields } = readEvents(source, notation)
+  const countsEvents = sharesLines(events)
+
+  const pairer = new JepsenEventPairer('maps')
+  for (const event of events) pairer.add(countsEvents ? { ...event, line: event.position, unit: 'event' } : event)
+  const { notes, ...paired } = pairer.finish()
+
+  return {
+    ...paired,
+    notes: [
+      ...(countsEvents ? ['Several operations share a line, so events are numbered instead, starting at 1.'] : []),
+      ...describeUnorderedTimes(events),
+      ...describeIgnoredFields(ignoredFields),
+      ...notes,
+    ],
+  }
+}
+
+function readEvents(source: NamedSourceText, notation: 'edn' | 'json') {
   const lines = new OffsetToLineConverter(source.text)
   const events: JepsenEvent[] = []
-  const ignored = new Set<string>()
+  const ignoredFields = new Set<string>()
+
   for (const form of readEdnForms(source, notation)) {
     const fields = parseFields(form, source)
     const event = parseEvent(fields, { source, at: form.at, position: events.length + 1, line: lines.lineAt(form.at) })
     events.push(event)
     if (isNemesisEvent(event)) continue
-    for (const name of fields.keys()) if (!knownFields.has(name)) ignored.add(name)
-    if (event.time === undefined && !isNil(fields.get('time'))) ignored.add('time')
+
+    for (const name of fields.keys()) if (!knownFields.has(name)) ignoredFields.add(name)
+    if (event.time === undefined && !isNil(fields.get('time'))) ignoredFields.add('time')
   }
-  const countsEvents = sharesLines(events)
-  const pairer = new JepsenEventPairer('maps')
-  for (const event of events) pairer.add(countsEvents ? { ...event, line: event.position, unit: 'event' } : event)
-  const { notes, ...paired } = pairer.finish()
-  const times = events.flatMap(({ time, line }) => (time === undefined ? [] : [{ time, line }]))
-  const outOfOrder = times.find(({ time }, i) => time < (times[i - 1]?.time ?? time))
-  return {
-    ...paired,
-    notes: [
-      ...(countsEvents ? ['Several operations share a line, so events are numbered instead, starting at 1.'] : []),
-      ...(outOfOrder
-        ? [`The timestamps are not in order (first on line ${outOfOrder.line}). The check uses the order of the file.`]
-        : []),
-      ...describeIgnoredFields(ignored),
-      ...notes,
-    ],
+  return { events, ignoredFields }
+}
+
+function describeUnorderedTimes(events: readonly JepsenEvent[]): readonly string[] {
+  let previous = -Infinity
+  for (const { time, line } of events) {
+    if (time === undefined) continue
+    if (time < previous)
+      return [`The timestamps are not in order (first on line ${line}). The check uses the order of the file.`]
+    previous = time
   }
+  return []
 }
 
 /** Event fields that are either parsed or irrelevant to the result. Any other field gets an import note. */
@@ -63,7 +79,9 @@ const stripTags = (form: EdnForm): EdnForm => (form.kind === 'tagged' ? stripTag
 
 const example = 'operations such as {:process 0, :type :invoke, :f :read, :value nil}'
 
-function parseFields(form: EdnForm, source: NamedSourceText): ReadonlyMap<string, EdnForm> {
+type Fields = ReadonlyMap<string, EdnForm>
+
+function parseFields(form: EdnForm, source: NamedSourceText): Fields {
   const map = stripTags(form)
   if (map.kind !== 'map') throw historyErrorAt(source, form.at, 'found no map', example)
   const fields = new Map<string, EdnForm>()
@@ -85,40 +103,55 @@ export function startsWithJepsenOp(source: NamedSourceText): boolean {
 }
 
 function parseEvent(
-  fields: ReadonlyMap<string, EdnForm>,
+  fields: Fields,
   { source, at, position, line }: Pick<JepsenEvent, 'source' | 'at' | 'position' | 'line'>,
 ): JepsenEvent {
-  const typeForm = fields.get('type')
-  if (!typeForm) throw historyErrorAt(source, at, 'found an operation without :type', example)
-  const type = getEdnFormName(typeForm) ?? ''
-  if (!isJepsenEventType(type))
-    throw historyErrorAt(source, typeForm.at, 'found an unknown :type', `one of ${jepsenEventTypesText}`)
+  const type = parseEventType(fields.get('type'), source, at)
   const process = parseJepsenProcess(fields.get('process') ?? fields.get('client'), source)
   const f = parseJepsenOpName(fields.get('f'), source, process)
-  const time = parseTime(fields.get('time'))
-  const field = (part: keyof typeof opFieldAliases) =>
-    opFieldAliases[part].map((name) => fields.get(name)).find(Boolean)
-  const from = field('from')
-  const to = field('to') ?? field('value')
-  const keyForm = field('key')
-  const valueForm: EdnForm | undefined =
-    f === 'cas' && from && to ? { at, kind: 'list', items: [from, to] } : field('value')
-  const { key, value } = parseJepsenValue(valueForm, { source, process, type })
-  const final = fields.get('final?') ?? fields.get('final') ?? fields.get('seek-to-beginning?')
+  const { key, value } = parseJepsenValue(getValueForm(fields, f, at), { source, process, type })
+  const keyForm = getAliasedField(fields, 'key')
+
   return {
     source,
     at,
     position,
     line,
     unit: 'line',
-    time,
+    time: parseTime(fields.get('time')),
     process,
     type,
     f,
     key: (keyForm ? ednFormToValue(keyForm, source) : null) ?? key,
     value,
-    isFinal: (final?.kind === 'atom' && final.value === true) || undefined,
+    isFinal: isMarkedFinal(fields) || undefined,
   }
+}
+
+function parseEventType(form: EdnForm | undefined, source: NamedSourceText, eventAt: number): JepsenEvent['type'] {
+  if (!form) throw historyErrorAt(source, eventAt, 'found an operation without :type', example)
+
+  const type = getEdnFormName(form) ?? ''
+  if (isJepsenEventType(type)) return type
+  throw historyErrorAt(source, form.at, 'found an unknown :type', `one of ${jepsenEventTypesText}`)
+}
+
+/** A compare-and-set may have its two values in separate fields. They become the usual pair. */
+function getValueForm(fields: Fields, f: string | undefined, at: number): EdnForm | undefined {
+  const value = getAliasedField(fields, 'value')
+  if (f !== 'cas') return value
+
+  const from = getAliasedField(fields, 'from')
+  const to = getAliasedField(fields, 'to') ?? value
+  return from && to ? { at, kind: 'list', items: [from, to] } : value
+}
+
+const getAliasedField = (fields: Fields, part: keyof typeof opFieldAliases): EdnForm | undefined =>
+  opFieldAliases[part].map((name) => fields.get(name)).find(Boolean)
+
+function isMarkedFinal(fields: Fields): boolean {
+  const form = fields.get('final?') ?? fields.get('final') ?? fields.get('seek-to-beginning?')
+  return form?.kind === 'atom' && form.value === true
 }
 
 /** Returns an event's value, and its key for a tagged `jepsen.independent` tuple. Throws `HistoryParseError`. */

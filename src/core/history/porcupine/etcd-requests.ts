@@ -131,50 +131,65 @@ class Store {
   ): readonly EtcdTxn[] {
     const [onSuccess = [], onFailure = []] = getBranches(request)
     const hasFailed = response['failure'] === true
+    const branch = hasFailed ? onFailure : onSuccess
     const results = parseList(response['results'])
-    const steps = (hasFailed ? onFailure : onSuccess).flatMap((step, index): readonly Step[] => {
-      const change = parseChange(step)
-      const result = results[index] ?? {}
-      if (!change) return this.#convertRange(operation, lowercaseJsonKeys(step['range']), result)
-      const isMissing = change.value === null && results[index] !== undefined && parseNumber(result['deleted']) === 0
-      return [[isMissing ? 'read' : 'write', change.key, change.value]]
-    })
-    const conditions = parseList(lowercaseJsonKeys(request['txn'])['conditions']).flatMap((condition) => {
-      const key = parseString(condition['key'])
-      const revision = parseNumber(condition['expectedrevision'])
-      // Version conditions are skipped. Revision 0 means that the key does not exist.
-      if (parseNumber(condition['expectedversion']) > 0) return []
-      const value = revision === 0 ? null : this.#values.get(JSON.stringify([key, revision]))
-      return value === undefined ? [] : [['read', key, value] as const]
-    })
-    if (!hasFailed) return committedTxn([...conditions, ...steps])
-    const [condition, ...more] = conditions
-    const [first] = onSuccess
-    const next = first && parseChange(first)
-    if (steps.length > 0 || !condition || more.length > 0 || next?.key !== condition[1]) return committedTxn(steps)
-    return [{ steps: [], outcome: 'ok', failedCas: [condition[1], condition[2], next.value] }]
+    const steps = branch.flatMap((step, i) => this.#convertStep(operation, step, results[i]))
+
+    const conditions = parseList(lowercaseJsonKeys(request['txn'])['conditions'])
+    const reads = conditions.flatMap((condition) => this.#convertCondition(condition))
+    if (!hasFailed) return committedTxn([...reads, ...steps])
+    if (steps.length > 0) return committedTxn(steps)
+
+    const failedCas = matchCas(reads, onSuccess)
+    return failedCas ? [{ steps: [], outcome: 'ok', failedCas }] : []
+  }
+
+  #convertStep(
+    operation: PorcupineOp,
+    step: JsonWithLowercaseKeys,
+    result: JsonWithLowercaseKeys | undefined,
+  ): readonly Step[] {
+    const change = parseChange(step)
+    if (!change) return this.#convertRange(operation, lowercaseJsonKeys(step['range']), result ?? {})
+
+    const deletedNothing = change.value === null && result !== undefined && parseNumber(result['deleted']) === 0
+    return [[deletedNothing ? 'read' : 'write', change.key, change.value]]
+  }
+
+  /** Converts a condition on a revision to a read. Skips conditions on a version, or on an unknown revision. */
+  #convertCondition(condition: JsonWithLowercaseKeys): readonly Step[] {
+    const key = parseString(condition['key'])
+    const revision = parseNumber(condition['expectedrevision'])
+    if (parseNumber(condition['expectedversion']) > 0) return []
+
+    // Revision 0 means that the key does not exist.
+    const value = revision === 0 ? null : this.#values.get(JSON.stringify([key, revision]))
+    return value === undefined ? [] : [['read', key, value]]
   }
 
   /** Converts a range result to one read per known key in the range. Missing keys read as `null`. */
-  #convertRange(
-    operation: PorcupineOp,
-    { start, end, limit, keysonly }: JsonWithLowercaseKeys,
-    result: JsonWithLowercaseKeys,
-  ): readonly Step[] {
+  #convertRange(operation: PorcupineOp, range: JsonWithLowercaseKeys, result: JsonWithLowercaseKeys): readonly Step[] {
     const rows = new Map(parseList(result['kvs']).map((row) => [parseString(row['key']), row]))
     for (const [key, row] of rows) this.#assertWriteKnown(operation, key, row)
+
+    return this.#listCoveredKeys(range, [...rows.keys()]).flatMap((key): readonly Step[] => {
+      const row = rows.get(key)
+      if (!row) return [['read', key, null]]
+      return range['keysonly'] === true ? [] : [['read', key, parseValue(row['value'])]]
+    })
+  }
+
+  /** Lists the known keys in a range. A result that reached the limit says nothing about the keys after its last. */
+  #listCoveredKeys({ start, end, limit }: JsonWithLowercaseKeys, returned: readonly string[]): readonly string[] {
     const from = parseString(start)
     const to = parseString(end)
-    const last = parseNumber(limit) > 0 && rows.size >= parseNumber(limit) ? [...rows.keys()].at(-1) : undefined
-    const isInRange = (key: string): boolean =>
-      to === '' ? key === from : key >= from && (key < to || to === '\\0') && (last === undefined || key <= last)
-    return [...this.#keys, from]
-      .filter((key, i, all) => isInRange(key) && all.indexOf(key) === i)
-      .flatMap((key): readonly Step[] => {
-        const row = rows.get(key)
-        if (!row) return [['read', key, null]]
-        return keysonly === true ? [] : [['read', key, parseValue(row['value'])]]
-      })
+    const maxRows = parseNumber(limit)
+    if (to === '') return [from]
+
+    const last = maxRows > 0 && returned.length >= maxRows ? returned.at(-1) : undefined
+    return [...new Set([...this.#keys, from])]
+      .filter((key) => key >= from && (key < to || to === '\\0'))
+      .filter((key) => last === undefined || key <= last)
   }
 
   /** Throws if a row was not written by any request, which suggests that a client's file is missing. */
@@ -194,6 +209,16 @@ const getRangeResults = (output: JsonWithLowercaseKeys): readonly JsonWithLowerc
   lowercaseJsonKeys(output['range']),
   ...parseList(lowercaseJsonKeys(output['txn'])['results']),
 ]
+
+/** An etcd transaction is a compare-and-set if it has one condition, and its first step changes the same key. */
+function matchCas(conditions: readonly Step[], [firstStep]: readonly JsonWithLowercaseKeys[]): EtcdTxn['failedCas'] {
+  const [condition, ...more] = conditions
+  const change = firstStep && parseChange(firstStep)
+  if (!condition || more.length > 0) return undefined
+
+  const [, key, expected] = condition
+  return change?.key === key ? [key, expected, change.value] : undefined
+}
 
 const committedTxn = (steps: readonly Step[]): readonly EtcdTxn[] =>
   steps.length === 0 ? [] : [{ steps, outcome: 'ok' }]

@@ -61,19 +61,13 @@ const MIN_DURATION_NS = 1_000_000n
 
 function fromOperations(objects: readonly ParsedObject[]): readonly PorcupineOp[] {
   const spans = objects.map((object) => [parseTimestamp(object, 'call'), parseTimestamp(object, 'return')] as const)
-  const endpoints = spans.flatMap(([call, ret], index) => [
-    { index, at: call, isEnd: false },
-    { index, at: ret, isEnd: true },
-  ])
-  // Intervals are closed: an operation that starts when another returns is concurrent with it.
-  endpoints.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at) || Number(a.isEnd) - Number(b.isEnd))
-  const starts = new Map(endpoints.flatMap(({ index, isEnd }, i) => (isEnd ? [] : [[index, i + 1]])))
-  const ends = new Map(endpoints.flatMap(({ index, isEnd }, i) => (isEnd ? [[index, i + 1]] : [])))
-  const first = endpoints[0]?.at ?? 0n
-  const isTimed = (endpoints.at(-1)?.at ?? 0n) - first >= MIN_DURATION_NS
-  // Nanoseconds since the Unix epoch are too large for a `number`, so count from the first event.
-  const origin = first > BigInt(Number.MAX_SAFE_INTEGER) / 2n ? first : 0n
-  const toMicros = (at: bigint): number => Number(at - origin) / 1000
+  const endpoints = sortEndpoints(spans)
+  const toMicros = createClock(endpoints)
+
+  const starts = new Map<number, number>()
+  const ends = new Map<number, number>()
+  for (const [i, { index, isEnd }] of endpoints.entries()) (isEnd ? ends : starts).set(index, i + 1)
+
   return objects.map((object, index) => {
     const [call, ret] = spans[index] ?? [0n, 0n]
     if (call > ret) throw porcupineOpError(object, `found a return at ${ret}`, `a time after its call at ${call}`)
@@ -84,9 +78,36 @@ function fromOperations(objects: readonly ParsedObject[]): readonly PorcupineOp[
       output: object.fields['output'],
       start: starts.get(index) ?? 0,
       end: ends.get(index) ?? 0,
-      ...(isTimed && { times: [toMicros(call), toMicros(ret)] as const }),
+      ...(toMicros && { times: [toMicros(call), toMicros(ret)] as const }),
     }
   })
+}
+
+/** The call or return of the operation at `index`. */
+interface Endpoint {
+  readonly index: number
+  readonly at: bigint
+  readonly isEnd: boolean
+}
+
+function sortEndpoints(spans: readonly (readonly [call: bigint, ret: bigint])[]): readonly Endpoint[] {
+  const endpoints = spans.flatMap(([call, ret], index) => [
+    { index, at: call, isEnd: false },
+    { index, at: ret, isEnd: true },
+  ])
+  // Intervals are closed: an operation that starts when another returns is concurrent with it.
+  return endpoints.sort((a, b) => Number(a.at > b.at) - Number(a.at < b.at) || Number(a.isEnd) - Number(b.isEnd))
+}
+
+/** Returns a function that converts a timestamp to microseconds, or undefined if the timestamps are logical time. */
+function createClock(endpoints: readonly Endpoint[]): ((at: bigint) => number) | undefined {
+  const first = endpoints[0]?.at ?? 0n
+  const last = endpoints.at(-1)?.at ?? 0n
+  if (last - first < MIN_DURATION_NS) return undefined
+
+  // Nanoseconds since the Unix epoch are too large for a `number`, so count from the first event.
+  const origin = first > BigInt(Number.MAX_SAFE_INTEGER) / 2n ? first : 0n
+  return (at) => Number(at - origin) / 1000
 }
 
 function parseTimestamp(object: ParsedObject, name: 'call' | 'return'): bigint {

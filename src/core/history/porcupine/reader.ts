@@ -181,26 +181,41 @@ function parseFunction(request: JsonWithLowercaseKeys): string | undefined {
 
 /** Parses an output, which is a bare value or an object with value and status fields. */
 function parseOutput(output: unknown, f: string): Pick<OpContent, 'output' | 'outcome'> {
-  if (output === undefined) return { output: null, outcome: 'unknown' }
   const response = lowercaseJsonKeys(output)
-  const error = [response['err'], response['error']].find((value) => typeof value === 'string') ?? ''
-  const isIndeterminate = ['unknown', 'timeout', 'timedout'].some((name) => response[name] === true)
-  if (isIndeterminate || (error !== '' && !/^ok$|^errnokey$|not.?found|no.?such/i.test(error)))
-    return { output: null, outcome: 'unknown' }
-  const isAnyFalse = (...keys: readonly string[]) => keys.some((name) => response[name] === false)
-  const hasFailed = output === false || isAnyFalse('ok', 'success', 'succeeded', 'swapped')
+  if (output === undefined || isIndeterminate(response)) return { output: null, outcome: 'unknown' }
+
+  const hasFailed = output === false || isAnyFalse(response, ['ok', 'success', 'succeeded', 'swapped'])
   if (f === 'cas') return { output: !hasFailed, outcome: 'ok' }
   if (f === 'acquire' || f === 'release') return { output: hasFailed ? false : null, outcome: 'ok' }
+
+  const hasResult = opsWithResult.includes(f) && !isKeyMissing(response)
+  return { output: hasResult ? parseResult(output, response) : null, outcome: 'ok' }
+}
+
+/** Returns true for a timeout, and for any error other than a missing key. */
+function isIndeterminate(response: JsonWithLowercaseKeys): boolean {
+  if (['unknown', 'timeout', 'timedout'].some((name) => response[name] === true)) return true
+
+  const error = [response['err'], response['error']].find((value) => typeof value === 'string') ?? ''
+  return error !== '' && !/^ok$|^errnokey$|not.?found|no.?such/i.test(error)
+}
+
+function isKeyMissing(response: JsonWithLowercaseKeys): boolean {
   // If all operations share one Go struct, `Ok` may belong to a compare-and-set and be false for every read.
-  const isMissing = 'found' in response || 'exists' in response ? isAnyFalse('found', 'exists') : isAnyFalse('ok')
-  if (!opsWithResult.includes(f) || isMissing) return { output: null, outcome: 'ok' }
-  const isEmpty = isRecord(output) && Object.keys(output).length === 0
-  // An object without any of the usual fields is itself the value.
+  const hasOwnField = 'found' in response || 'exists' in response
+  return isAnyFalse(response, hasOwnField ? ['found', 'exists'] : ['ok'])
+}
+
+const isAnyFalse = (response: JsonWithLowercaseKeys, names: readonly string[]): boolean =>
+  names.some((name) => response[name] === false)
+
+function parseResult(output: unknown, response: JsonWithLowercaseKeys): Value {
   const isWrapper = Object.keys(response).some((name) => [...aliases.value, ...statusFields].includes(name))
-  return {
-    output: isWrapper ? getFirstValue(response, aliases.value) : jsonToHistoryValue(isEmpty ? null : output),
-    outcome: 'ok',
-  }
+  if (isWrapper) return getFirstValue(response, aliases.value)
+
+  // An object without any of the usual fields is itself the value.
+  const isEmpty = isRecord(output) && Object.keys(output).length === 0
+  return jsonToHistoryValue(isEmpty ? null : output)
 }
 
 const opsWithResult = ['read', 'get', 'dequeue', 'drain', 'echo', 'generate']
