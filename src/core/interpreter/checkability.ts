@@ -1,5 +1,12 @@
 import { isRecord } from '#core/engine/scenario/errors.ts'
-import { msToMicros, microsToMs, type NodeState, type HandledNodeEvent } from '#core/engine/protocol.ts'
+import {
+  msToMicros,
+  microsToMs,
+  type NodeState,
+  type HandledNodeEvent,
+  type Op,
+  type Value,
+} from '#core/engine/protocol.ts'
 import type { CheckabilityReducer, NodesAndClientHistory, DataRequirement } from '#core/engine/program/checkability.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import {
@@ -129,18 +136,21 @@ function observeField(
   manifest: ProgramManifest,
 ) {
   const { name, commitCountField: countName } = declaration
-  const countOf = (server: Pick<ProgramServerState, 'state' | 'disk'>) =>
-    countName === undefined ? undefined : getDiskOrStateField(server, countName)
   const field = getDiskOrStateField(after, name)
-  const count = countOf(after)
+  const count = getCount(after, declaration)
   const isSameField = field === getDiskOrStateField(before, name)
-  if (isSameField && count === countOf(before)) return seen
+  if (isSameField && count === getCount(before, declaration)) return seen
+
   const copies = getReplicaEntries(after, [declaration]).flat()
   const idsOf = (entries: typeof copies) => entries.flatMap(({ op }) => op ?? [])
-  const fields = [field === undefined ? [] : name, count === undefined ? [] : (countName ?? [])].flat()
+  const declaredNames = countName === undefined ? [name] : [name, countName]
+  const namesWithValue = declaredNames.filter((declared) => getDiskOrStateField(after, declared) !== undefined)
+
   // A count may be unset at first, but it must not become anything other than a number.
-  const isCountBad = typeof count !== 'number' && (count ?? countOf(manifest) ?? countOf(before) ?? null) !== null
+  const knownCount = count ?? getCount(manifest, declaration) ?? getCount(before, declaration)
+  const isCountBad = typeof count !== 'number' && knownCount !== undefined && knownCount !== null
   const isLogBad = countName !== undefined && copies.length > 0 && !Array.isArray(field)
+
   const path = getPath(after, name)
   return {
     ...(isCountBad && { badCount: describe(event, getPath(after, countName ?? ''), describeType(count)) }),
@@ -149,9 +159,12 @@ function observeField(
     stored: addAll(seen.stored, idsOf(copies)),
     committed: addAll(seen.committed, idsOf(copies.filter(({ state }) => state === 'committed'))),
     otherEntries: isSameField ? seen.otherEntries : withOtherEntries(seen.otherEntries, event, path, field),
-    fields: addAll(seen.fields, fields),
+    fields: addAll(seen.fields, namesWithValue),
   }
 }
+
+const getCount = (server: Pick<ProgramServerState, 'state' | 'disk'>, { commitCountField }: Declaration): unknown =>
+  commitCountField === undefined ? undefined : getDiskOrStateField(server, commitCountField)
 
 const isWrite = ({ op }: OperationRecord): boolean => WRITE_OPS.includes(op.op)
 
@@ -207,24 +220,36 @@ function whyWritesUnreadable(
 /** Describes the first stored write that checkers cannot compare, because it lacks a log index, key or value. */
 function findIncompleteEntry({ nodes, operations }: NodesAndClientHistory, tracked: readonly Declaration[]) {
   const writes = new Map(operations.filter(isWrite).map(({ op }) => [op.id, op]))
-  for (const { id: node, context } of nodes)
-    for (const { name } of tracked)
-      for (const [index, entry] of Object.entries(getDiskOrStateField(context as ProgramServerState, name) ?? {}))
-        for (const stored of findRequestsInLogEntry(entry)) {
-          const write = writes.get(stored.id)
-          if (!write) continue
-          const path = `On ${node}, ${getPath(context as ProgramServerState, name)}`
-          if (!/^\d+$/.test(index)) return `${path} is an object, not a list`
-          const missing = (['key', 'value'] as const).find(
-            (part) =>
-              // A program may store null by leaving it out, and an empty string has no word to look for.
-              (write[part] ?? '') !== '' &&
-              write[part] !== stored[part] &&
-              !toWords(entry).includes(toWords(write[part])),
-          )
-          if (missing) return `${path}[${index}] has the id of a write, but not its ${missing}`
-        }
+  for (const { id, context } of nodes) {
+    for (const { name } of tracked) {
+      const problem = findIncompleteEntryInField(context as ProgramServerState, name, writes)
+      if (problem) return `On ${id}, ${problem}`
+    }
+  }
   return undefined
+}
+
+function findIncompleteEntryInField(server: ProgramServerState, name: string, writes: ReadonlyMap<string, Op>) {
+  for (const [index, entry] of Object.entries(getDiskOrStateField(server, name) ?? {})) {
+    for (const stored of findRequestsInLogEntry(entry)) {
+      const write = writes.get(stored.id)
+      if (!write) continue
+
+      const path = getPath(server, name)
+      if (!/^\d+$/.test(index)) return `${path} is an object, not a list`
+
+      const missing = (['key', 'value'] as const).find((part) => isMissing(write[part], stored[part], entry))
+      if (missing) return `${path}[${index}] has the id of a write, but not its ${missing}`
+    }
+  }
+  return undefined
+}
+
+/** Returns true if the key or value of a write is neither in its usual place nor anywhere else in the log entry. */
+function isMissing(written: Value | undefined, stored: unknown, entry: unknown): boolean {
+  // A program may store null by leaving it out, and an empty string has no word to look for.
+  if (written === undefined || written === null || written === '') return false
+  return written !== stored && !toWords(entry).includes(toWords(written))
 }
 
 function findUnreadableCommits(seen: Observations, run: NodesAndClientHistory, tracked: readonly Declaration[]) {

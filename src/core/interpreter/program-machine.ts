@@ -55,33 +55,51 @@ function buildInput({ me, peers, state, disk }: ProgramServerState, event: Progr
 const MAX_DELAY_MS = 100_000_000_000
 const toDelay = (ms: number): number => msToMicros(Math.min(Math.max(0, ms), MAX_DELAY_MS))
 
-function toEngineEffects({ me, peers }: ProgramServerState, requested: ProgramEffect): readonly EngineEffect[] {
-  const isServer = (id: unknown): id is NodeId => id === me || peers.includes(id as NodeId)
-  if (requested.do === 'note')
-    return [
-      {
-        type: 'note',
-        params: { note: 'said', values: { text: sanitizeProgramOutput(requested.text) }, significance: 'significant' },
-      },
-    ]
-  if (requested.do === 'stop') return [{ type: 'stopTimer', params: { name: requested.timer } }]
-  if (requested.do === 'start') {
-    const { timer, ms, maxMs } = requested
-    return [{ type: 'startTimer', params: { name: timer, range: [toDelay(ms), toDelay(Math.max(ms, maxMs))] } }]
+function toEngineEffects(server: ProgramServerState, requested: ProgramEffect): readonly EngineEffect[] {
+  switch (requested.do) {
+    case 'note': {
+      const values = { text: sanitizeProgramOutput(requested.text) }
+      return [{ type: 'note', params: { note: 'said', values, significance: 'significant' } }]
+    }
+    case 'start': {
+      const { timer, ms, maxMs } = requested
+      return [{ type: 'startTimer', params: { name: timer, range: [toDelay(ms), toDelay(Math.max(ms, maxMs))] } }]
+    }
+    case 'stop':
+      return [{ type: 'stopTimer', params: { name: requested.timer } }]
+    case 'send':
+      return sendToServers(server, requested)
+    case 'reply':
+    case 'refuse':
+      return respondToClient(server, requested)
   }
-  if (requested.do === 'send') {
-    const message = withOrigin(requested.message, requested)
-    const recipients: readonly unknown[] = Array.isArray(requested.to) ? requested.to : [requested.to]
-    return recipients.filter(isServer).map((to) => ({ type: 'send', params: { to, message } }))
-  }
+}
+
+function sendToServers(
+  server: ProgramServerState,
+  requested: Extract<ProgramEffect, { do: 'send' }>,
+): readonly EngineEffect[] {
+  const message = withOrigin(requested.message, requested)
+  const recipients: readonly unknown[] = Array.isArray(requested.to) ? requested.to : [requested.to]
+  return recipients.filter((to) => isServerId(to, server)).map((to) => ({ type: 'send', params: { to, message } }))
+}
+
+function respondToClient(
+  server: ProgramServerState,
+  requested: Extract<ProgramEffect, { do: 'reply' | 'refuse' }>,
+): readonly EngineEffect[] {
   const { id, client, value, leader } = requested
-  if (typeof id !== 'string' || typeof client !== 'string' || isServer(client)) return []
+  if (typeof id !== 'string' || typeof client !== 'string' || isServerId(client, server)) return []
+
   const response =
     requested.do === 'reply'
       ? { type: 'response', id, outcome: 'ok', ...(value !== undefined && { value: programDataToValue(value) }) }
-      : { type: 'redirect', id, ...(isServer(leader) && { leader }) }
+      : { type: 'redirect', id, ...(isServerId(leader, server) && { leader }) }
   return [{ type: 'send', params: { to: client, message: withOrigin(response, requested) } }]
 }
+
+const isServerId = (id: unknown, { me, peers }: ProgramServerState): id is NodeId =>
+  id === me || peers.includes(id as NodeId)
 
 /** Returns true if `event` is a network duplicate of a request, and deduplication would discard these effects. */
 const isIgnored = (server: object, event: ProgramEvent, effects: readonly EngineEffect[]): boolean =>

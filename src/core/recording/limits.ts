@@ -37,33 +37,51 @@ interface StableLatency {
  * A value that the last read misses has no latency.
  */
 export function measureStableLatency(history: History): Record<'median' | 'max', StableLatency> | undefined {
-  const values = history.operations
-    .filter(({ op }) => op.op !== 'read')
-    .map((update) => ({
-      update,
-      knownAt: (update.outcome === 'ok' ? update.returnedAt : undefined) ?? Infinity,
-      lastMiss: undefined as OperationRecord | undefined,
-      isStable: false,
-    }))
+  const latencies = trackValues(history)
+    .filter(({ isStable }) => isStable)
+    .map(toStableLatency)
+    .toSorted((a, b) => a.ms - b.ms)
+
+  const median = latencies[Math.floor(latencies.length / 2)]
+  const max = latencies.at(-1)
+  return median && max && { median, max }
+}
+
+/** The value that `update` added, as the reads have shown it so far. */
+interface TrackedValue {
+  readonly update: OperationRecord
+  /** The time of the first response that confirmed the value. */
+  knownAt: number
+  lastMiss: OperationRecord | undefined
+  /** True if the latest read returned the value. */
+  isStable: boolean
+}
+
+function trackValues(history: History): readonly TrackedValue[] {
+  const updates = history.operations.filter(({ op }) => op.op !== 'read')
+  const values = updates.map((update): TrackedValue => ({
+    update,
+    knownAt: (update.outcome === 'ok' ? update.returnedAt : undefined) ?? Infinity,
+    lastMiss: undefined,
+    isStable: false,
+  }))
+
   for (const read of getOkOperations(history, 'read')) {
     const returned = new Set(getOpResultAsList(read))
     for (const value of values) {
       if (value.update.callId > (read.returnId ?? 0)) break
+
       value.isStable = returned.has(value.update.op.value ?? null)
       if (value.isStable) value.knownAt = Math.min(value.knownAt, read.returnedAt ?? Infinity)
       else value.lastMiss = read
     }
   }
-  const latencies = values
-    .filter(({ isStable }) => isStable)
-    .map(({ update, knownAt, lastMiss }) => {
-      const ms = Math.floor(microsToMs(Math.max(0, (lastMiss?.calledAt ?? 0) - knownAt)))
-      return { ms, update, lastMiss }
-    })
-    .toSorted((a, b) => a.ms - b.ms)
-  const median = latencies[Math.floor(latencies.length / 2)]
-  const max = latencies.at(-1)
-  return median && max && { median, max }
+  return values
+}
+
+function toStableLatency({ update, knownAt, lastMiss }: TrackedValue): StableLatency {
+  const latency = Math.max(0, (lastMiss?.calledAt ?? 0) - knownAt)
+  return { ms: Math.floor(microsToMs(latency)), update, lastMiss }
 }
 
 /** Rounds down, so that only a run without failures has 100%. */

@@ -22,29 +22,35 @@ const DEFINITE_ERRORS: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 22, 30]
 const KEY_DOES_NOT_EXIST = 20
 const PRECONDITION_FAILED = 22
 
-/** Returns the outcome and result of a request, or the reason why the response is invalid. */
-function parseResponse(
-  spec: MaelstromOperation,
-  op: Op,
-  body: MaelstromBody,
-  isLenient: boolean,
-): [OpOutcome, Value?] | string {
-  const { type, code } = body
-  if (type === 'error') {
-    if (!Number.isInteger(code)) return 'an error must have an integer "code"'
-    if (!isLenient && spec.semantics === 'read' && code === KEY_DOES_NOT_EXIST) return ['ok', null]
-    if (!isLenient && spec.semantics === 'cas' && (code === KEY_DOES_NOT_EXIST || code === PRECONDITION_FAILED))
-      return ['ok', false]
-    return [DEFINITE_ERRORS.includes(code) ? 'failed' : 'unknown']
-  }
+/** The outcome and result of a request, or the reason why the response is invalid. */
+type ParsedResponse = [OpOutcome, Value?] | string
+
+function parseResponse(spec: MaelstromOperation, op: Op, body: MaelstromBody, isLenient: boolean): ParsedResponse {
+  const { type } = body
+  if (type === 'error') return parseError(spec, body, isLenient)
+
   const expectedType = `${spec.toRequest(op).type}_ok`
   if (type !== expectedType) return `its type must be "${expectedType}" or "error"`
   if (!spec.result) return ['ok']
+
   const { field, expected } = spec.result
   const value = spec.result.parse(body[field], op)
+  if (value === undefined) return `the field "${field}" of ${type} must have ${expected}`
+
   // Maelstrom's checker accepts a read of null at any time, so that response says no more than error 20.
   if (isLenient && spec.semantics === 'read' && value === null) return ['failed']
-  return value === undefined ? `the field "${field}" of ${type} must have ${expected}` : ['ok', value]
+  return ['ok', value]
+}
+
+function parseError({ semantics }: MaelstromOperation, { code }: MaelstromBody, isLenient: boolean): ParsedResponse {
+  if (!Number.isInteger(code)) return 'an error must have an integer "code"'
+
+  if (!isLenient) {
+    const isKeyMissing = code === KEY_DOES_NOT_EXIST
+    if (semantics === 'read' && isKeyMissing) return ['ok', null]
+    if (semantics === 'cas' && (isKeyMissing || code === PRECONDITION_FAILED)) return ['ok', false]
+  }
+  return [DEFINITE_ERRORS.includes(code) ? 'failed' : 'unknown']
 }
 
 /** Runs one operation at a time. A subclass may use any number of requests for it. */

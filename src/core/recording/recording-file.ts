@@ -91,26 +91,36 @@ function inflateTape(pieces: readonly string[]): string {
 function decodeTape(pieces: readonly string[], scenario: Scenario, tape: RecordedTape): void {
   const servers = new Set(toNodeSpecs('n', scenario.nodes).map(({ id }) => id))
   const nodes = new Set([...servers, ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }) => id)])
-  const rows = inflateTape(pieces).split('\n', recordingSizeLimits.lines + 2)
-  if (rows.at(-1) === '') rows.pop()
-  if (rows.length > recordingSizeLimits.lines)
-    throw new InputLimitError('recording.tape', `more than ${recordingSizeLimits.lines} lines`, 'fewer')
+  const isClient = (id: string) => nodes.has(id) && !servers.has(id)
+
   let at = 0
-  for (const [i, row] of rows.entries()) {
+  for (const [i, row] of splitRows(inflateTape(pieces)).entries()) {
     const [prefix = '', delay, node = '', fd] = /^(\d{1,15}) (\S+) ([012]) /.exec(row) ?? []
     at += Number(delay)
+
+    const stream = STREAMS[Number(fd)]
+    const mayWrite = stream === 'request' ? isClient(node) : servers.has(node)
+    const isOutsideRun = at === 0 || at > msToMicros(scenario.endMs)
+    if (!stream || !mayWrite || isOutsideRun) throw invalidRow(i, 'has no valid time, node and stream')
+
     try {
-      const stream = STREAMS[Number(fd)]
-      const isWriter = nodes.has(node) && servers.has(node) === (stream !== 'request')
-      if (!stream || !isWriter || at === 0 || at > msToMicros(scenario.endMs))
-        throw new InvalidLineError('has no valid time, node and stream')
       tape.append({ at, node, stream, text: row.slice(prefix.length) }, (id) => nodes.has(id))
     } catch (error) {
-      if (!(error instanceof InvalidLineError)) throw error
-      throw new ScenarioError('recording.tape', `that line ${i + 1} ${error.message}`, 'a valid recording')
+      throw error instanceof InvalidLineError ? invalidRow(i, error.message) : error
     }
   }
 }
+
+function splitRows(text: string): readonly string[] {
+  const rows = text.split('\n', recordingSizeLimits.lines + 2)
+  if (rows.at(-1) === '') rows.pop()
+  if (rows.length > recordingSizeLimits.lines)
+    throw new InputLimitError('recording.tape', `more than ${recordingSizeLimits.lines} lines`, 'fewer')
+  return rows
+}
+
+const invalidRow = (index: number, problem: string): ScenarioError =>
+  new ScenarioError('recording.tape', `that line ${index + 1} ${problem}`, 'a valid recording')
 
 function validateRequests({ outputs }: RecordedTape, scenario: Scenario, protocol: Protocol): void {
   const requests = outputs.flatMap(({ node, request }) => (request ? { ...request, client: node } : []))
