@@ -22,20 +22,31 @@ export function getPlottableMetricIds(
   const varying: string[] = []
   const constant: string[] = []
   for (const [index, { id }] of measures.entries()) {
-    if (outcomes.every((run) => run.inapplicable?.includes(index) || getOutcomeMetricValue(run, index) === null))
-      continue
-    const keyOf = (outcome: BatchRunOutcome | undefined) => {
-      const amount = outcome ? getOutcomeMetricValue(outcome, index) : null
-      return amount !== null && isCensoredNumber(amount) ? `${censoredLowerBound(amount)}+` : amount
-    }
-    const first = keyOf(outcomes[0])
-    if (outcomes.some((outcome) => keyOf(outcome) !== first)) varying.push(id)
+    if (!outcomes.some((outcome) => hasMetric(outcome, index))) continue
+    if (metricVaries(outcomes, index)) varying.push(id)
     else constant.push(id)
   }
-  const sorted = (ids: readonly string[]) => ids.toSorted((a, b) => Number(isCount(a)) - Number(isCount(b)))
+
   const violated = checks.filter((_, index) => outcomes.some(({ verdicts }) => verdicts[index] === VERDICT_VIOLATED))
-  return { varying: sorted(varying), constant: sorted(constant), violated: violated.map(({ id }) => id) }
+  return {
+    varying: withCountsLast(varying),
+    constant: withCountsLast(constant),
+    violated: violated.map(({ id }) => id),
+  }
 }
+
+const hasMetric = (outcome: BatchRunOutcome, index: number): boolean =>
+  !outcome.inapplicable?.includes(index) && getOutcomeMetricValue(outcome, index) !== null
+
+function metricVaries(outcomes: readonly BatchRunOutcome[], index: number): boolean {
+  const keys = outcomes.map((outcome) => {
+    const amount = getOutcomeMetricValue(outcome, index)
+    return amount !== null && isCensoredNumber(amount) ? `${censoredLowerBound(amount)}+` : amount
+  })
+  return keys.some((key) => key !== keys[0])
+}
+
+const withCountsLast = (ids: readonly string[]) => ids.toSorted((a, b) => Number(isCount(a)) - Number(isCount(b)))
 
 /** Picks the metric to plot first, preferring one that varies and shows a fault's impact or a fix's cost. */
 export function getDefaultPlotMetric(

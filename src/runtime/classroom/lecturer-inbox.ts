@@ -1,6 +1,6 @@
 import { memoizeWeak } from '#lib/memoize.ts'
 import { hashToUint32 } from './room-code.ts'
-import { classroomLimits, type BroadcastContent, type StudentMessage } from './messages.ts'
+import { classroomLimits, type BroadcastContent, type StudentMessage, type SubmissionMessage } from './messages.ts'
 
 /** The lecturer's record of presence, votes and submissions. The inner maps are keyed by phone id. */
 export interface LecturerInbox {
@@ -29,22 +29,39 @@ export function applyStudentMessage(
   inbox: LecturerInbox,
   phone: string,
   message: StudentMessage,
-  content: BroadcastContent,
+  { question }: BroadcastContent,
 ): LecturerInbox | undefined {
   const next = withPhone(inbox, phone)
-  if ('link' in message) {
-    const links = inbox.submissions.get(message.exercise)
-    if (!links || !hasCapacity(links, phone)) return undefined
-    if (links.get(phone)?.link === message.link) return next
-    const received = { link: message.link, receipt: createReceiptHash(phone, message.link) }
-    const submissions = new Map(inbox.submissions).set(message.exercise, new Map(links).set(phone, received))
-    return { ...next, submissions }
-  }
-  const { question } = content
-  if (!('choice' in message) || question?.id !== message.question || question.votes) return next
+  if ('link' in message) return withSubmission(next, phone, message)
+  if (!('choice' in message)) return next
+
+  const isOpen = question?.id === message.question && !question.votes
+  return isOpen ? withVote(next, phone, message.choice, question) : next
+}
+
+function withSubmission(
+  inbox: LecturerInbox,
+  phone: string,
+  { exercise, link }: SubmissionMessage,
+): LecturerInbox | undefined {
+  const links = inbox.submissions.get(exercise)
+  if (!links || !hasCapacity(links, phone)) return undefined
+  if (links.get(phone)?.link === link) return inbox
+
+  const received = { link, receipt: createReceiptHash(phone, link) }
+  return { ...inbox, submissions: new Map(inbox.submissions).set(exercise, new Map(links).set(phone, received)) }
+}
+
+function withVote(
+  inbox: LecturerInbox,
+  phone: string,
+  choice: number,
+  question: NonNullable<BroadcastContent['question']>,
+): LecturerInbox | undefined {
   const choices = inbox.votes.get(question.id) ?? new Map<string, number>()
-  if (message.choice >= question.options || !hasCapacity(choices, phone)) return undefined
-  return { ...next, votes: new Map(inbox.votes).set(question.id, new Map(choices).set(phone, message.choice)) }
+  if (choice >= question.options || !hasCapacity(choices, phone)) return undefined
+
+  return { ...inbox, votes: new Map(inbox.votes).set(question.id, new Map(choices).set(phone, choice)) }
 }
 
 /** Marks a phone as connected. At the limit, evicts the oldest, so that fake phones cannot lock out real ones. */

@@ -186,22 +186,32 @@ function handleMessages(before: LecturerSessionState, messages: readonly MqttMes
   const isSameSecond = nowMs - before.rateWindow.fromMs < 1000
   const counts = new Map(isSameSecond ? before.rateWindow.counts : [])
   const fromMs = isSameSecond ? before.rateWindow.fromMs : nowMs
+
   let state: LecturerSessionState = { ...before, rateWindow: { fromMs, counts } }
   for (const message of messages) {
     if (hasSessionEnded(state)) break
-    const { room, phone } = parseRoomTopic(message.topic) ?? {}
-    const sender = phone ?? message.topic
-    const count = (counts.get(sender) ?? 0) + 1
-    counts.set(sender, count)
-    if (room !== shortRoomCode(state.code))
-      state = countDropped(count > RATE_LIMIT ? markFlooding(state, sender, nowMs) : state)
-    else if (phone === undefined)
-      state = count > RATE_LIMIT ? handleOverwrite(state) : handleBroadcast(state, message.text)
-    else if (count > RATE_LIMIT || state.flood?.senders.has(phone))
-      state = countDropped(markFlooding(state, phone, nowMs))
-    else state = handlePhoneMessage(state, phone, message)
+    state = handleMessage(state, message, counts, nowMs)
   }
   return state
+}
+
+/** Adds the message to its sender's entry in `counts`, and handles it unless the sender is over the rate limit. */
+function handleMessage(
+  state: LecturerSessionState,
+  message: MqttMessage,
+  counts: Map<string, number>,
+  nowMs: number,
+): LecturerSessionState {
+  const { room, phone } = parseRoomTopic(message.topic) ?? {}
+  const sender = phone ?? message.topic
+  const count = (counts.get(sender) ?? 0) + 1
+  counts.set(sender, count)
+  const isOverLimit = count > RATE_LIMIT
+
+  if (room !== shortRoomCode(state.code)) return countDropped(isOverLimit ? markFlooding(state, sender, nowMs) : state)
+  if (phone === undefined) return isOverLimit ? handleOverwrite(state) : handleBroadcast(state, message.text)
+  if (isOverLimit || state.flood?.senders.has(phone)) return countDropped(markFlooding(state, phone, nowMs))
+  return handlePhoneMessage(state, phone, message)
 }
 
 const countDropped = (state: LecturerSessionState): LecturerSessionState => ({ ...state, dropped: state.dropped + 1 })

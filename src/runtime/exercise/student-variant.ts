@@ -69,28 +69,45 @@ export function deriveStudentVariant(
   const original = analyzeOriginal(exercise, protocol)
   const unchanged = { ...applyTransform(exercise, IDENTITY, protocol), hint: exercise.hint }
   if (!original) return { ...unchanged, problem: 'noSolution' }
-  const { mayShift, mayRename, hint, candidateCount } = original
-  if (!mayShift && !mayRename) return { ...unchanged, problem: 'fixedByText' }
-  const rng = createKeyedRng(hashId(normalizeStudentId(studentId)) >>> 0)
+  if (!original.mayShift && !original.mayRename) return { ...unchanged, problem: 'fixedByText' }
+
   const valid: StudentVariant[] = []
-  const tried = new Set([JSON.stringify(IDENTITY)])
-  for (let index = 0; index < candidateCount && valid.length < MAX_VALID_CANDIDATES; index++) {
-    const { maxMoved, isShifted } = CANDIDATE_KINDS[index % CANDIDATE_KINDS.length] ?? ALL_CHANGES
-    const transform = {
-      renamed: pickNamePermutation(exercise.authored, rng.scope(index), mayRename ? maxMoved : 0),
-      shiftMs: mayShift && isShifted ? pickShiftMs(exercise.authored.endMs, rng.scope(index)) : 0,
-    }
-    if (tried.has(JSON.stringify(transform))) continue
-    tried.add(JSON.stringify(transform))
+  for (const transform of generateTransforms(exercise, original, studentId)) {
     const candidate = ignoreScenarioError(() => {
-      const variant = applyTransform({ ...exercise, hint }, transform, protocol)
+      const variant = applyTransform({ ...exercise, hint: original.hint }, transform, protocol)
       return isFaithful(variant, original, protocol) ? variant : undefined
     })
     if (!candidate) continue
     if (original.isSettingsOnly || !isSolvedByCopy(exercise, unchanged, candidate, protocol)) return candidate
+
     valid.push(candidate)
+    if (valid.length >= MAX_VALID_CANDIDATES) break
   }
   return valid[0] ?? { ...unchanged, problem: 'noCandidate' }
+}
+
+type OriginalAnalysis = NonNullable<ReturnType<typeof analyzeOriginal>>
+
+/** Yields the transforms to try for a student. They differ from each other and from the identity. */
+function* generateTransforms(
+  { authored }: ExerciseTemplate,
+  { mayShift, mayRename, candidateCount }: OriginalAnalysis,
+  studentId: string,
+): Generator<VariantTransform> {
+  const rng = createKeyedRng(hashId(normalizeStudentId(studentId)) >>> 0)
+  const tried = new Set([JSON.stringify(IDENTITY)])
+
+  for (let index = 0; index < candidateCount; index++) {
+    const { maxMoved, isShifted } = CANDIDATE_KINDS[index % CANDIDATE_KINDS.length] ?? ALL_CHANGES
+    const transform = {
+      renamed: pickNamePermutation(authored, rng.scope(index), mayRename ? maxMoved : 0),
+      shiftMs: mayShift && isShifted ? pickShiftMs(authored.endMs, rng.scope(index)) : 0,
+    }
+
+    const key = JSON.stringify(transform)
+    if (!tried.has(key)) yield transform
+    tried.add(key)
+  }
 }
 
 /** Picks a delay of up to the run's length. Round delays keep the phase of periodic timers. */
@@ -140,45 +157,50 @@ function replay({ authored, goal }: ExerciseSpec, solution: ExerciseSolution, pr
 
 /** Returns what a variant must have in common with the original, or undefined if the solution does not solve it. */
 const analyzeOriginal = memoizeWeak((exercise: ExerciseTemplate, protocol: Protocol) => {
-  const { authored, goal, say, solution } = exercise
+  const { authored, solution } = exercise
   const solved = solution && ignoreScenarioError(() => replay(exercise, solution, protocol))
   const untouched = replay(exercise, toExerciseSolution(authored), protocol)
   if (!solution || !solved?.isReached || untouched.isReached) return undefined
+
+  const texts = analyzeTexts(exercise)
+  const affordable = Math.floor(MAX_TOTAL_STEPS / (untouched.steps + solved.steps))
+  return {
+    ...texts,
+    // Such a solution has no names or times, so it solves every variant.
+    isSettingsOnly: changesOnlySettings(solution, exercise),
+    candidateCount: Math.max(MIN_CANDIDATES, Math.min(MAX_CANDIDATES, affordable)),
+    solvedFacts: JSON.stringify(solved.listEvents(texts.servers)),
+    untouchedFacts: JSON.stringify([untouched.listEvents(texts.servers), untouched.listResults()]),
+  }
+})
+
+/** Returns the changes that keep an exercise’s texts true, its hint if that stays true, and the servers they name. */
+function analyzeTexts(exercise: ExerciseTemplate) {
+  const { authored, goal, say } = exercise
   const feedback = goal.expect.flatMap((condition) => [condition.missed, 'nothing' in condition && condition.nothing])
   const text = [authored.title, say, ...feedback].filter(Boolean).join('\n')
   const mayShift = !mayMentionTime(text)
   const mayRename = !mayMentionServerNumber(text)
+
   // A hint does not restrict the variants. If it could become untrue, no student gets it.
   const isHintUnsafe = (hint: string) =>
     (mayShift && mayMentionTime(hint)) || (mayRename && mayMentionServerNumber(hint))
   const hint = exercise.hint === undefined || isHintUnsafe(exercise.hint) ? undefined : exercise.hint
-  const servers = findMentionedServers(`${text}\n${hint ?? ''}`, authored)
-  const affordable = Math.floor(MAX_TOTAL_STEPS / (untouched.steps + solved.steps))
-  return {
-    mayShift,
-    mayRename,
-    hint,
-    servers,
-    // Such a solution has no names or times, so it solves every variant.
-    isSettingsOnly: [
-      ...subtractInterventions(solution.script, authored.script),
-      ...subtractInterventions(authored.script, solution.script),
-    ].every((entry) => entry.do === 'set'),
-    candidateCount: Math.max(MIN_CANDIDATES, Math.min(MAX_CANDIDATES, affordable)),
-    solvedFacts: JSON.stringify(solved.listEvents(servers)),
-    untouchedFacts: JSON.stringify([untouched.listEvents(servers), untouched.listResults()]),
-  }
-})
+
+  return { mayShift, mayRename, hint, servers: findMentionedServers(`${text}\n${hint ?? ''}`, authored) }
+}
+
+function changesOnlySettings(solution: ExerciseSolution, { authored }: ExerciseSpec): boolean {
+  const added = subtractInterventions(solution.script, authored.script)
+  const removed = subtractInterventions(authored.script, solution.script)
+  return [...added, ...removed].every((entry) => entry.do === 'set')
+}
 
 /**
  * Returns true if the variant's solution reaches the goal and its untouched run does not. So that the texts stay true,
  * the untouched run must also have the original's results, and each server that they name must act as in the original.
  */
-function isFaithful(
-  variant: StudentVariant,
-  original: NonNullable<ReturnType<typeof analyzeOriginal>>,
-  protocol: Protocol,
-): boolean {
+function isFaithful(variant: StudentVariant, original: OriginalAnalysis, protocol: Protocol): boolean {
   const servers = renameServers(original.servers, variant.transform)
   const untouched = replay(variant, toExerciseSolution(variant.authored), protocol)
   const facts = JSON.stringify([untouched.listEvents(servers), untouched.listResults()])

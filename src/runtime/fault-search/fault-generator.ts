@@ -8,6 +8,7 @@ import type { FaultTimingAnchor, Baseline } from './baseline.ts'
 /** The kinds of fault that a protocol claims to tolerate, and that the search may therefore inject. */
 
 export type ToleratedFaultKinds = Protocol['tolerates']
+type FaultKind = ToleratedFaultKinds[number]
 
 const START_DELAYS_MS = [0, 0, 1, 1, 2, 3, 5, 8, 10, 11, 15, 20, 30, 50, 100, 200, 400]
 const DURATIONS_MS = [1, 5, 10, 20, 50, 100, 200, 300, 500, 800, 1000, 1500, 2000, 3000]
@@ -47,36 +48,44 @@ export function randomFault(baseline: Baseline, kinds: ToleratedFaultKinds, rng:
 }
 
 /** Picks the time, duration and nodes of a fault. Returns `undefined` if there are fewer than two nodes. */
-function randomTarget(
-  baseline: Baseline,
-  kind: ToleratedFaultKinds[number],
-  rng: KeyedRng,
-): FaultTimeAndTarget | undefined {
-  const { servers, clients, timeoutsMs, scenario } = baseline
-  const nodes = [...servers, ...clients]
-  if (nodes.length < 2) return undefined
-  const { atMs: anchorMs, node: anchorNode, message } = pickRandomFaultAnchor(baseline, rng)
+function randomTarget(baseline: Baseline, kind: FaultKind, rng: KeyedRng): FaultTimeAndTarget | undefined {
+  if (baseline.servers.length + baseline.clients.length < 2) return undefined
+
+  const anchor = pickRandomFaultAnchor(baseline, rng)
+  return { ...randomTiming(baseline, kind, anchor, rng), ...randomNodes(baseline, kind, anchor, rng) }
+}
+
+function randomTiming({ timeoutsMs, scenario }: Baseline, kind: FaultKind, anchor: FaultTimingAnchor, rng: KeyedRng) {
+  const endMs = Math.floor(scenario.endMs)
   const timeScale = rng.chance('stretched', 0.3) ? Math.max(1, scenario.endMs / TYPICAL_RUN_MS) : 1
+
   // Link and message faults must already be active when the message is sent.
   const hitsMessages = ['link', 'message'].includes(getInterventionTraits(kind).target)
   const startMs = hitsMessages
-    ? Math.floor(anchorMs)
-    : Math.ceil(anchorMs + rng.pick('soon', START_DELAYS_MS) * timeScale)
-  const atMs = Math.max(0, Math.min(startMs, Math.floor(scenario.endMs) - 2))
+    ? Math.floor(anchor.atMs)
+    : Math.ceil(anchor.atMs + rng.pick('soon', START_DELAYS_MS) * timeScale)
+  const atMs = Math.max(0, Math.min(startMs, endMs - 2))
+
   const usesTimeout = timeoutsMs.length > 0 && rng.chance('own', 0.35)
   const holdMs = Math.ceil(
     usesTimeout
       ? rng.pick('span', timeoutsMs) * rng.pick('times', [0.9, 1.1, 1.5, 2])
       : rng.pick('long', DURATIONS_MS) * timeScale,
   )
-  const near = [anchorNode, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
+  return { atMs, recoverAtMs: Math.min(atMs + holdMs, endMs - 1), holdMs }
+}
+
+/** Picks the node, link and message type to hit, usually those of the anchor. */
+function randomNodes(baseline: Baseline, kind: FaultKind, { node, message }: FaultTimingAnchor, rng: KeyedRng) {
+  const { servers, clients } = baseline
+  const nodes = [...servers, ...clients]
+
+  const near = [node, message?.to].filter((id): id is string => id !== undefined && servers.includes(id))
   const server = rng.pick('server', near.length > 0 && rng.chance('near', 0.75) ? near : servers)
   const hitsClients = (kind === 'pause' || kind === 'skew' || kind === 'drift') && rng.chance('client', 0.3)
   const from = message?.from ?? rng.pick('from', nodes)
+
   return {
-    atMs,
-    recoverAtMs: Math.min(atMs + holdMs, Math.floor(scenario.endMs) - 1),
-    holdMs,
     node: hitsClients ? rng.pick('node', nodes) : server,
     isolated: server,
     from,
@@ -90,7 +99,7 @@ const MAX_SERVERS_HIT = 8
 /** Extends a crash or message fault to all servers, or all but one. */
 function spreadTarget(
   target: FaultTimeAndTarget,
-  kind: ToleratedFaultKinds[number],
+  kind: FaultKind,
   { servers }: Baseline,
   rng: KeyedRng,
 ): readonly FaultTimeAndTarget[] {

@@ -155,12 +155,18 @@ function findCausedViolation(
   ruledOut: Set<string>,
 ): Violation | undefined {
   const { underTest } = input
+  if (!underTest) {
+    const guaranteed = violations.find(({ isNotGuaranteed }) => !isNotGuaranteed)
+    return guaranteed && { scenario, check: guaranteed.check }
+  }
+
+  const isRuleUnderTest = underTest.current.rule !== undefined
   for (const { check, isNotGuaranteed } of violations) {
     // A property that is not guaranteed counts only if the setting under test may be the reason.
-    if (isNotGuaranteed && (!underTest || (underTest.current.rule !== undefined && runner.isInvariant(check)))) continue
-    if (!underTest) return { scenario, check }
+    if (isNotGuaranteed && isRuleUnderTest && runner.isInvariant(check)) continue
     if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
     if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
+
     // Other faults may violate the same guarantee by chance, so remove them and test again.
     const reduced = shrinkViolation(runner, { scenario, check }, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
     if (reduced !== scenario && isCausedBySetting(runner, reduced, check, underTest))

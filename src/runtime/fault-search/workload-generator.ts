@@ -124,34 +124,41 @@ function racingRequest(
   }
 }
 
+interface RequestDraft {
+  readonly atMs: number
+  /** The value to write, unless the request reuses one from `earlier`. */
+  readonly value: number
+  readonly earlier: readonly WorkloadOpSpec[]
+}
+
 function randomRequest(
   baseline: Baseline,
   operations: readonly ProtocolOperationSpec[],
-  { atMs, value, earlier }: { atMs: number; value: number; earlier: readonly WorkloadOpSpec[] },
+  draft: RequestDraft,
   rng: KeyedRng,
 ): SingleRequest {
   const writes = operations.filter(({ semantics }) => semantics !== 'read')
   const operation = rng.pick('op', writes.length > 0 && rng.chance('changes', 0.6) ? writes : operations)
   const { op, semantics, takes, serverArgument } = operation
+
+  const { atMs, value } = draft
   const to = rng.chance('aimed', 0.5) ? rng.pick('to', baseline.servers) : undefined
   const base = { atMs, client: rng.pick('client', baseline.clients), op, ...(to !== undefined && { to }) }
   if (semantics === 'txn' && takes.length === 0) return { ...base, txn: randomTxnSteps(baseline, atMs, value, rng) }
-  // Removals and compare-and-set should use a value that was written before.
-  const known = earlier.flatMap((request) => (typeof request.value === 'number' ? [request.value] : []))
+
+  const request = takes.includes('value') ? { ...base, value: randomValue(operation, draft, rng) } : base
+  if (serverArgument) return { ...request, ...randomServerArgument(operation, baseline, to, rng) }
+  return takes.includes('key') ? { ...request, key: randomKey(operation, baseline, rng) } : request
+}
+
+/** Removals and compare-and-set should use a value that was written before. */
+function randomValue({ semantics }: ProtocolOperationSpec, { value, earlier }: RequestDraft, rng: KeyedRng) {
+  const known = earlier.map((request) => request.value).filter((written) => typeof written === 'number')
   const old = known.length > 0 ? rng.pick('old', known) : null
-  const argument =
-    semantics === 'cas'
-      ? [rng.pick('expected', [null, old]), value]
-      : semantics !== 'write' && rng.chance('again', 0.3)
-        ? (old ?? value)
-        : value
-  return {
-    ...base,
-    ...(takes.includes('value') && { value: argument }),
-    ...(serverArgument
-      ? randomServerArgument(operation, baseline, to, rng)
-      : takes.includes('key') && { key: randomKey(operation, baseline, rng) }),
-  }
+  if (semantics === 'cas') return [rng.pick('expected', [null, old]), value]
+
+  const reusesOld = old !== null && semantics !== 'write' && rng.chance('again', 0.3)
+  return reusesOld ? old : value
 }
 
 /** Picks a key of the matching type (register, set or list), usually the first so that requests conflict. */

@@ -17,31 +17,47 @@ const WORKLOAD_MS = 600
 const WORKLOAD_REQUESTS = 8
 
 /** Sends random requests while injecting up to two random faults. */
-export const randomFaultsTestCase: GradingTestCase = ({ challenge, nemesis, servers, clients, nextRng }) => {
+export const randomFaultsTestCase: GradingTestCase = (context) => {
+  const { challenge, nemesis } = context
   const endMs = nemesis.nextMs + WORKLOAD_MS
-  const kinds = new Set(
-    challenge.faults.length > 0 ? [nextRng(), nextRng()].map((rng) => rng.pick('kind', challenge.faults)) : [],
-  )
-  for (const kind of kinds) {
-    const rng = nextRng()
-    const node = rng.chance('leader', 0.5) ? servers.pickTarget() : rng.pick('node', servers.ids)
-    const other = rng.pick('other', getFaultPeers(node, { servers: servers.ids, clients: ['c1'] }))
-    const atMs = nemesis.nextMs + rng.integer('at', 40, WORKLOAD_MS / 2)
-    const recoverAtMs = rng.integer('later', atMs + 20, endMs)
-    const timing = { atMs, recoverAtMs, holdMs: recoverAtMs - atMs }
-    const target = { ...timing, node, isolated: node, from: node, to: other, selector: {} }
-    nemesis.schedule(buildRandomFault(kind, target, { servers: servers.ids, clients: [], timers: [] }, rng))
-  }
-  for (let i = 0; i < WORKLOAD_REQUESTS && challenge.clients > 0 && nemesis.nowMs < endMs; i++) {
+
+  for (const kind of pickFaultKinds(context)) scheduleRandomFault(context, kind, endMs)
+  if (challenge.clients > 0) sendRandomRequests(context, endMs)
+  nemesis.wait(endMs + 1 - nemesis.nowMs)
+}
+
+type FaultKind = GradingTestContext['challenge']['faults'][number]
+
+function pickFaultKinds({ challenge, nextRng }: GradingTestContext): ReadonlySet<FaultKind> {
+  if (challenge.faults.length === 0) return new Set()
+  return new Set([nextRng(), nextRng()].map((rng) => rng.pick('kind', challenge.faults)))
+}
+
+function scheduleRandomFault({ nemesis, servers, nextRng }: GradingTestContext, kind: FaultKind, endMs: number): void {
+  const rng = nextRng()
+  const node = rng.chance('leader', 0.5) ? servers.pickTarget() : rng.pick('node', servers.ids)
+  const other = rng.pick('other', getFaultPeers(node, { servers: servers.ids, clients: ['c1'] }))
+
+  const atMs = nemesis.nextMs + rng.integer('at', 40, WORKLOAD_MS / 2)
+  const recoverAtMs = rng.integer('later', atMs + 20, endMs)
+  const timing = { atMs, recoverAtMs, holdMs: recoverAtMs - atMs }
+
+  const target = { ...timing, node, isolated: node, from: node, to: other, selector: {} }
+  nemesis.schedule(buildRandomFault(kind, target, { servers: servers.ids, clients: [], timers: [] }, rng))
+}
+
+function sendRandomRequests({ nemesis, servers, clients, nextRng }: GradingTestContext, endMs: number): void {
+  for (let i = 0; i < WORKLOAD_REQUESTS && nemesis.nowMs < endMs; i++) {
     const rng = nextRng()
     const client = clients.pickIdleClient()
     const busyServers = nemesis.operations.flatMap(({ op, outcome }) => (outcome === 'open' ? (op.to ?? []) : []))
     const idle = servers.except(...busyServers)
     const request = i > 1 && rng.chance('read', 0.4) ? clients.makeRead() : clients.makeWrite()
-    clients.send(servers.pickTarget(servers.hasElections || idle.length === 0 ? servers.ids : idle), request, client)
+
+    const targets = servers.hasElections || idle.length === 0 ? servers.ids : idle
+    clients.send(servers.pickTarget(targets), request, client)
     nemesis.wait(rng.integer('pause', 20, 120))
   }
-  nemesis.wait(endMs + 1 - nemesis.nowMs)
 }
 
 /** Sends two requests at the same instant, to one server and then to two, so timestamps collide. */

@@ -42,15 +42,27 @@ export const longHistoryTestCase: GradingTestCase = (context) => {
   const lagging = partitions && servers.ids.length > 2 ? isolateServer(context) : undefined
   const connected = servers.ids.filter((id) => id !== lagging)
   const targets = servers.hasElections ? connected : [servers.pickTarget(connected)]
-  let isAvailable = writeUntilOk(context, OLD_KEY, targets)
+
+  const isAvailable = writeUntilOk(context, OLD_KEY, targets)
   const oldRequest = nemesis.replayableMessages.findLast(({ from }) => !servers.ids.includes(from))
-  for (let left = getWriteCount(challenge); left > 0 && isAvailable; left--)
-    isAvailable = writeUntilOk(context, BUSY_KEY, targets)
+  if (isAvailable) writeManyTimes(context, targets)
+
   if (repeatedRequests && oldRequest) repeatRequestMuchLater(context, oldRequest, targets)
   if (lagging !== undefined && !catchUp(context, lagging)) return
-  for (let left = crashes ? RESTARTS : 0; left > 0; left--) {
+  if (crashes) restartRepeatedly(context, targets)
+}
+
+function writeManyTimes(context: GradingTestContext, targets: readonly NodeId[]): void {
+  for (let left = getWriteCount(context.challenge); left > 0; left--)
+    if (!writeUntilOk(context, BUSY_KEY, targets)) return
+}
+
+function restartRepeatedly(context: GradingTestContext, targets: readonly NodeId[]): void {
+  const { servers } = context
+  for (let left = RESTARTS; left > 0; left--) {
     servers.crashAndRestart(servers.ids)
     servers.stabilize()
+
     // The reads come first, because a write could commit or repair the older entries.
     if (!GRADING_WORKLOAD_KEYS.every((key) => readUntilOk(context, key, targets))) return
     writeUntilOk(context, BUSY_KEY, targets)
@@ -93,20 +105,30 @@ function catchUp(context: GradingTestContext, lagging: NodeId): boolean {
     const [next = lagging, ...voters] = servers.except(lagging, servers.pickTarget(servers.except(lagging)))
     servers.electLeader(next, [lagging, ...voters])
   }
-  const since = msToMicros(nemesis.nowMs)
+
+  const healedAt = msToMicros(nemesis.nowMs)
   nemesis.inject({ do: 'heal' })
   if (!challenge.guarantees.includes('copies-catch-up')) return true
   if (!awaitLogConvergence(context)) return false
   if (!getFaultModel(challenge).duplicates) return true
+
+  duplicateFirstRepairMessages(context, lagging, healedAt)
+  return writeUntilOk(context, BUSY_KEY) && awaitLogConvergence(context)
+}
+
+/** Duplicates the first message of each shape that the lagging server and the leader exchanged after `healedAt`. */
+function duplicateFirstRepairMessages(context: GradingTestContext, lagging: NodeId, healedAt: number): void {
+  const { nemesis, servers } = context
   // An acknowledgement that is still in flight could undo the damage of a duplicate.
   nemesis.wait(GRADING_ROUND_TRIP_MS)
+
   const ends = [lagging, servers.pickTarget()]
   const repair = nemesis.replayableMessages.filter(
-    ({ from, to, sentAt }) => sentAt > since && from !== to && ends.includes(from) && ends.includes(to),
+    ({ from, to, sentAt }) => sentAt > healedAt && from !== to && ends.includes(from) && ends.includes(to),
   )
   const shapes = groupBy(repair, ({ message }) => getMessageCategory(message))
   const earliest = [...shapes.values()].flatMap((messages) => messages.slice(0, 1))
+
   duplicateMessages(context, earliest)
   nemesis.wait(GRADING_ROUND_TRIP_MS)
-  return writeUntilOk(context, BUSY_KEY) && awaitLogConvergence(context)
 }

@@ -161,23 +161,35 @@ function pickSurvivors(run: BugSearchRun): readonly NodeId[] {
 }
 
 /** Ends the faults and lets the servers recover unaided, so that the checks of liveness apply. */
-function recover({ run, swarm }: MoveContext): void {
+function recover(context: MoveContext): void {
+  const { run } = context
   const { rng, servers, challenge } = run
   run.settle()
   run.freeClients(challenge.clients)
-  if (challenge.finalCase === 'overboard' && rng.chance(0.4))
-    return run.apply([{ do: 'remove', node: servers.pickTarget() }])
-  if (challenge.quorum !== 'all' && run.model.partitions && rng.chance(0.3)) {
-    const group = pickSurvivors(run)
-    run.connect(group)
-    if (challenge.clients > 0) writeUntilOk(run, run.clients.randomKey(), group)
-    else awaitStableLeader(run, group)
-    return
-  }
+
+  const mayRemove = challenge.finalCase === 'overboard'
+  const mayStayPartitioned = challenge.quorum !== 'all' && run.model.partitions
+  if (mayRemove && rng.chance(0.4)) run.apply([{ do: 'remove', node: servers.pickTarget() }])
+  else if (mayStayPartitioned && rng.chance(0.3)) recoverMajority(run)
+  else recoverAll(context)
+}
+
+function recoverMajority(run: BugSearchRun): void {
+  const group = pickSurvivors(run)
+  run.connect(group)
+
+  if (run.challenge.clients > 0) writeUntilOk(run, run.clients.randomKey(), group)
+  else awaitStableLeader(run, group)
+}
+
+function recoverAll({ run, swarm }: MoveContext): void {
+  const { rng, servers, challenge } = run
   run.connect()
   servers.stabilize(false)
+
   // A new write could repair a log that would otherwise stay behind.
   if (challenge.guarantees.includes('copies-catch-up') && rng.chance(0.5)) awaitLogConvergence(run)
-  if (!run.model.hasElections || rng.chance(0.3)) return testCasesById[challenge.finalCase](run)
-  for (const key of challenge.clients > 0 ? swarm.keys : []) readUntilOk(run, key)
+
+  if (!run.model.hasElections || rng.chance(0.3)) testCasesById[challenge.finalCase](run)
+  else if (challenge.clients > 0) for (const key of swarm.keys) readUntilOk(run, key)
 }

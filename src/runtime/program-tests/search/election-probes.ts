@@ -1,3 +1,4 @@
+import type { NodeId } from '#core/engine/protocol.ts'
 import { retryElectionUntil, expireElectionTimeouts, forceHeartbeat, prepareForcedElection } from './forced-election.ts'
 import { maybeRunProbe, throwIfViolated, type ProbeContext } from './probe-helpers.ts'
 import {
@@ -9,17 +10,19 @@ import {
 
 /** Tries to elect a second leader in a term that already has one, which would break Election Safety (Raft §5.2). */
 export function probeRivalCandidates(context: ProbeContext): void {
-  const { run, method } = context
-  const { rng } = run
+  const { run } = context
   const { elected, termsWithLeader, deliveries, deliveriesAtElection } = run.seen
   const leader = elected.at(-1)
   const latestTerm = termsWithLeader.at(-1)
   if (leader === undefined || latestTerm === undefined) return
+
   const views = run.servers.views()
-  for (const { id: rival, kind, epoch = 0 } of rng.shuffle(views)) {
+  for (const { id: rival, kind, epoch = 0 } of run.rng.shuffle(views)) {
     const isCandidate = kind === 'candidate' && termsWithLeader.includes(epoch)
+    const isBehind = kind !== 'leader' && epoch < latestTerm
+    if (!isCandidate && !isBehind) continue
+
     const term = isCandidate ? epoch : latestTerm
-    if (!isCandidate && (epoch >= term || kind === 'leader')) continue
     const features = [
       'rival',
       Math.min(views.filter((view) => (view.epoch ?? 0) >= term).length, run.majority),
@@ -28,27 +31,47 @@ export function probeRivalCandidates(context: ProbeContext): void {
       run.logOf(rival).length >= run.logOf(leader).length,
       deliveries <= deliveriesAtElection + 1,
     ]
-    maybeRunProbe(context, leader, features, () => {
-      run.isolateAll()
-      const others = run.servers.except(rival)
-      if (rng.chance(0.4) && run.leaders.includes(leader)) {
-        // The voters hear from the leader, but it gets no reply that would make it send them entries.
-        run.connect(others)
-        run.cut(run.servers.except(leader, rival).map((from) => ({ from, to: leader })))
-        forceHeartbeat(run, method, leader)
-        run.settle()
-      } else run.restart(rng.pick([[], others, run.servers.except(rival, leader)]))
-      const hasWon = () => run.leaders.includes(rival) && run.termOf(rival) === term
-      for (let tries = 0; tries < 3 && run.termOf(rival) < term - 1; tries++)
-        expireElectionTimeouts(run, method, [rival])
-      run.connect([rival, ...others.filter((id) => !run.leaders.includes(id))])
-      if (isCandidate) deliverLostMessagesFrom(run, rival)
-      else retryElectionUntil(run, method, rival, () => run.termOf(rival) >= term)
-      run.settle(hasWon)
-      injectStaleReplies(run, rival, () => !hasWon() && run.termOf(rival) === term)
-      if (hasWon()) throwIfViolated(run)
-    })
+    maybeRunProbe(context, leader, features, () => electRival(context, { rival, leader, term, isCandidate }))
   }
+}
+
+interface Rivalry {
+  readonly rival: NodeId
+  readonly leader: NodeId
+  readonly term: number
+  /** True if the rival is already a candidate in `term`. */
+  readonly isCandidate: boolean
+}
+
+function electRival(context: ProbeContext, rivalry: Rivalry): void {
+  const { run, method } = context
+  const { rival, term, isCandidate } = rivalry
+  const hasWon = () => run.leaders.includes(rival) && run.termOf(rival) === term
+
+  run.isolateAll()
+  const voters = run.servers.except(rival)
+  makeVotersForget(context, rivalry, voters)
+  for (let tries = 0; tries < 3 && run.termOf(rival) < term - 1; tries++) expireElectionTimeouts(run, method, [rival])
+
+  run.connect([rival, ...voters.filter((id) => !run.leaders.includes(id))])
+  if (isCandidate) deliverLostMessagesFrom(run, rival)
+  else retryElectionUntil(run, method, rival, () => run.termOf(rival) >= term)
+  run.settle(hasWon)
+
+  injectStaleReplies(run, rival, () => !hasWon() && run.termOf(rival) === term)
+  if (hasWon()) throwIfViolated(run)
+}
+
+/** A faulty program may forget its vote on a heartbeat or a restart. */
+function makeVotersForget({ run, method }: ProbeContext, { rival, leader }: Rivalry, voters: readonly NodeId[]): void {
+  const followers = run.servers.except(rival, leader)
+  if (run.rng.chance(0.4) && run.leaders.includes(leader)) {
+    // The voters hear from the leader, but it gets no reply that would make it send them entries.
+    run.connect(voters)
+    run.cut(followers.map((from) => ({ from, to: leader })))
+    forceHeartbeat(run, method, leader)
+    run.settle()
+  } else run.restart(run.rng.pick([[], voters, followers]))
 }
 
 /** Lets a candidate start another election in a minority, and gives it old messages of every shape as further votes. */

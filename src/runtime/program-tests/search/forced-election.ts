@@ -137,37 +137,51 @@ export function forceElection(
 /** Finds the cheapest method that moves the leadership to another server in a healthy cluster. */
 export function findElectionMethod(challenge: CodingChallenge, protocol: Protocol): ElectionMethod {
   const run = new BugSearchRun(challenge, protocol, 1)
-  const waiting = { ticks: 1 }
   run.nemesis.wait(1)
   run.servers.stabilize(false)
   run.nemesis.wait(300)
   run.settle()
+
+  const waiting = { ticks: 1 }
   const [candidate, ...voters] = run.servers.except(...run.leaders)
   if (candidate === undefined) return waiting
+
   for (const timer of run.timersOf(candidate)) {
-    let fired = 0
-    run.withRollback(() => {
-      run.isolateAll()
-      const { sends } = run.seen
-      const term = run.termOf(candidate)
-      const isSilent = () => run.seen.sends[candidate] === sends[candidate] && run.termOf(candidate) === term
-      // Fire in growing batches, so that the timeout cannot expire on its own meanwhile.
-      for (let times = 1; isSilent() && fired < MAX_TICKS; times = Math.ceil(fired / 2)) {
-        run.apply([{ do: 'timeout', node: candidate, timer, times: Math.min(times, 100) }])
-        fired += times
-      }
-      if (isSilent()) fired = 0
-    })
-    if (fired === 0) continue
+    const fired = countFiringsUntilReaction(run, candidate, timer)
+    if (fired === undefined) continue
+
     const ticks = fired === 1 ? 1 : Math.min(100, Math.ceil(fired / TICK_STEPS) + 1)
     for (const voterTimeouts of [undefined, 'fire', 'wait'] as const) {
       const method = { timer, ticks, ...(voterTimeouts && { voterTimeouts }) }
-      let isElected = false
-      run.withRollback(() => {
-        isElected = forceElection(run, method, candidate, voters) && run.seen.elected.at(-1) === candidate
-      })
-      if (isElected) return method
+      if (wouldElect(run, method, candidate, voters)) return method
     }
   }
   return waiting
+}
+
+/** Counts how often a timer must fire until an isolated server sends a message or changes its term, if it ever does. */
+function countFiringsUntilReaction(run: BugSearchRun, server: NodeId, timer: string): number | undefined {
+  let fired = 0
+  run.withRollback(() => {
+    run.isolateAll()
+    const { sends } = run.seen
+    const term = run.termOf(server)
+    const isSilent = () => run.seen.sends[server] === sends[server] && run.termOf(server) === term
+
+    // Fire in growing batches, so that the timeout cannot expire on its own meanwhile.
+    for (let times = 1; isSilent() && fired < MAX_TICKS; times = Math.ceil(fired / 2)) {
+      run.apply([{ do: 'timeout', node: server, timer, times: Math.min(times, 100) }])
+      fired += times
+    }
+    if (isSilent()) fired = 0
+  })
+  return fired > 0 ? fired : undefined
+}
+
+function wouldElect(run: BugSearchRun, method: ElectionMethod, candidate: NodeId, voters: readonly NodeId[]): boolean {
+  let isElected = false
+  run.withRollback(() => {
+    isElected = forceElection(run, method, candidate, voters) && run.seen.elected.at(-1) === candidate
+  })
+  return isElected
 }

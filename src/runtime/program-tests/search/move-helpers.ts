@@ -67,14 +67,23 @@ export function sendRandomRequests(
       ...(rng.chance(reads) ? clients.makeRead(key) : clients.makeWrite(key)),
     }
   })
+
   // A server may combine simultaneous requests into one log entry.
   const waves = rng.chance(0.4) ? requests.map((request) => [request]) : [requests]
-  for (const [i, wave] of waves.entries()) {
-    const { sends } = run.seen
-    const [first = -1] = run.send(wave)
-    const hasReacted = () => run.seen.sends[to] !== sends[to] || run.nemesis.operations[first]?.outcome !== 'open'
-    if (!hasReacted()) run.nemesis.waitUntil(hasReacted, i === waves.length - 1 ? 150 : 30, 1)
-  }
+  for (const [i, wave] of waves.entries()) sendAndAwaitReaction(run, wave, to, i === waves.length - 1 ? 150 : 30)
+}
+
+/** Sends requests, and waits until `server` sends a message or the first request completes. */
+function sendAndAwaitReaction(
+  run: BugSearchRun,
+  requests: Parameters<BugSearchRun['send']>[0],
+  server: NodeId,
+  maxWaitMs: number,
+): void {
+  const { sends } = run.seen
+  const [first = -1] = run.send(requests)
+  const hasReacted = () => run.seen.sends[server] !== sends[server] || run.nemesis.operations[first]?.outcome !== 'open'
+  if (!hasReacted()) run.nemesis.waitUntil(hasReacted, maxWaitMs, 1)
 }
 
 /** Picks the server for a request: usually a leader, and often the latest. */

@@ -33,7 +33,7 @@ export function playRandomMove(context: MoveContext): void {
   probeForViolations(context)
 }
 
-/** Lets a new leader replicate writes to only some servers. Prefers a minority until some logs differ. */
+/** Lets a new leader replicate writes to only some servers. */
 function replicatePartially(context: MoveContext, leader: NodeId): void {
   const { run } = context
   const { rng, servers, majority } = run
@@ -42,22 +42,27 @@ function replicatePartially(context: MoveContext, leader: NodeId): void {
     sendRandomRequests(context, leader, rng.chance(0.7))
     simulateAndProbe(context, 0)
   }
+
   const hasDiverged = servers.ids.some((id) => run.countUnsettledWrites(id) > 0)
-  const minority = majority - 1
-  const all = servers.ids.length
-  const size = rng.pick(
-    hasDiverged
-      ? [1, 1, 1, minority, majority, majority, majority, majority, majority, all]
-      : [1, 1, minority, minority, minority, majority],
-  )
+  const size = pickGroupSize(context, hasDiverged)
   const voters = rng.chance(0.5) ? run.sideOf(leader) : []
   run.connect([...new Set([leader, ...voters, ...rng.shuffle(servers.ids)])].slice(0, size))
-  if (size >= majority && run.model.delays && rng.chance(0.15)) return delayRepliesTo(context, leader, false)
-  if (size < majority && !hasDiverged) sendRandomRequests(context, leader, rng.chance(0.75), 0)
+
+  const isMajority = size >= majority
+  if (isMajority && run.model.delays && rng.chance(0.15)) return delayRepliesTo(context, leader, false)
+
+  if (!isMajority && !hasDiverged) sendRandomRequests(context, leader, rng.chance(0.75), 0)
   else if (rng.chance(0.7)) sendRandomRequests(context, leader)
   // The leader's first messages did not reach the servers that have only just been connected.
   else if (size > 1) forceHeartbeat(run, context.method, leader)
   simulateAndProbe(context)
+}
+
+/** Prefers a minority until some logs differ. */
+function pickGroupSize({ run: { rng, servers, majority } }: MoveContext, hasDiverged: boolean): number {
+  const minority = majority - 1
+  if (!hasDiverged) return rng.pick([1, 1, minority, minority, minority, majority])
+  return rng.pick([1, 1, 1, minority, majority, majority, majority, majority, majority, servers.ids.length])
 }
 
 const COMPOUND_MOVES = new Set<BugSearchMove>(['duplicateEach', 'delayReplies', 'loseResponse', 'otherFault'])

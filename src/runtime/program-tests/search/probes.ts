@@ -22,18 +22,22 @@ import type { BugSearchRun } from './search-run.ts'
 
 /** Tries to elect a server that lacks a committed write, which would break Leader Completeness (Raft §5.4). */
 export function probeIncompleteCandidates(context: ProbeContext): void {
-  const { run, method } = context
+  const { run } = context
   const { settledWrites, electionsBefore, elected } = run.seen
   const latestLeader = elected.at(-1) ?? ''
+
   for (const server of run.servers.ids) {
     const log = run.logOf(server)
     const write = settledWrites.findLast((id) => !log.some(({ op }) => op === id))
     if (write === undefined) continue
+
     const holders = run.servers.ids.filter((id) => hasWriteInLog(run, id, write))
+    const leaderWithWrite = holders.find((id) => id === latestLeader)
     const hasLostRequests =
       run.serversInRole('candidate').includes(server) && run.termOf(server) > run.termOf(latestLeader)
     const laterLeaders = elected.slice(electionsBefore[write])
-    const reference = run.logOf(holders.includes(latestLeader) ? latestLeader : (holders[0] ?? server))
+    const reference = run.logOf(leaderWithWrite ?? holders[0] ?? server)
+
     const features = [
       'incomplete',
       Math.min(holders.length, run.majority),
@@ -45,26 +49,41 @@ export function probeIncompleteCandidates(context: ProbeContext): void {
       hasLostRequests,
     ]
     maybeRunProbe(context, server, features, () => {
-      const others = run.servers.except(server)
-      const isLeader = () => run.leaders.at(-1) === server
-      run.isolateAll()
-      // A restart resets a commit index that would protect the write.
-      if (run.rng.chance(0.2)) run.restart(others)
-      const voters = others.filter(
-        (id) => others.length <= run.majority || !(id === latestLeader && holders.includes(id)),
-      )
-      if (hasLostRequests && run.rng.chance(0.6)) {
-        prepareForcedElection(run, method, server, voters)
-        deliverLostMessagesFrom(run, server)
-        run.settle(isLeader)
-      } else if (!isLeader()) forceElection(run, method, server, voters)
-      else run.connect([server, ...voters])
-      if (!isLeader() || hasWriteInLog(run, server, write)) return
-      const key = getKeyOfWrite(run, write)
-      for (const isRead of [true, false]) if (!sendRequestAndAwait(run, server, key, isRead)) run.nemesis.wait(250)
-      throwIfViolated(run)
+      const isElected = electWithout(context, server, leaderWithWrite, hasLostRequests)
+      if (isElected && !hasWriteInLog(run, server, write)) exposeMissingWrite(run, server, write)
     })
   }
+}
+
+/** Tries to make `server` the latest leader, and returns whether it is. `avoided` votes only in a small cluster. */
+function electWithout(
+  { run, method }: ProbeContext,
+  server: NodeId,
+  avoided: NodeId | undefined,
+  hasLostRequests: boolean,
+): boolean {
+  const others = run.servers.except(server)
+  const isLeader = () => run.leaders.at(-1) === server
+
+  run.isolateAll()
+  // A restart resets a commit index that would protect the write.
+  if (run.rng.chance(0.2)) run.restart(others)
+
+  const voters = others.length <= run.majority ? others : others.filter((id) => id !== avoided)
+  if (hasLostRequests && run.rng.chance(0.6)) {
+    prepareForcedElection(run, method, server, voters)
+    deliverLostMessagesFrom(run, server)
+    run.settle(isLeader)
+  } else if (isLeader()) run.connect([server, ...voters])
+  else forceElection(run, method, server, voters)
+  return isLeader()
+}
+
+/** Reads and then writes the key of a write that the leader lacks. */
+function exposeMissingWrite(run: BugSearchRun, leader: NodeId, write: string): void {
+  const key = getKeyOfWrite(run, write)
+  for (const isRead of [true, false]) if (!sendRequestAndAwait(run, leader, key, isRead)) run.nemesis.wait(250)
+  throwIfViolated(run)
 }
 
 /** Lists the servers that would not make a leader step down, because they have no higher term. */
@@ -282,28 +301,46 @@ function probeRepeatedRequests(context: ProbeContext): void {
   const { run } = context
   const leader = run.leaders.at(-1)
   if (leader === undefined || run.sideOf(leader).length < run.majority) return
-  const toOp = ({ message }: ReplayableMessage) => message as { readonly id?: string; readonly key?: string }
-  const log = run.logOf(leader)
-  const positionOf = (sent: ReplayableMessage) => log.findIndex(({ op }) => op === toOp(sent).id)
-  const isOpen = (sent: ReplayableMessage) =>
-    run.nemesis.operations.some(({ op, outcome }) => op.id === toOp(sent).id && outcome === 'open')
-  const writes = run.oldMessages.filter(
-    (sent) =>
-      sent.to === leader && !run.servers.ids.includes(sent.from) && (toOp(sent).id ?? '') in run.seen.electionsBefore,
-  )
-  // A server may wrongly remember a write that was truncated, or forget the oldest one.
-  const truncated = writes.find((sent) => positionOf(sent) < 0 && isOpen(sent))
-  const old = truncated ?? writes.find((sent) => positionOf(sent) >= 0)
-  if (!old) return
-  const { key = '' } = toOp(old)
-  const laterWrites = truncated ? 'truncated' : Math.floor(Math.sqrt(log.length - 1 - positionOf(old)))
-  maybeRunProbe(context, '', ['repeated', laterWrites, old.sentAt < run.seen.electedAt], () => {
-    if (truncated && run.waitingClients.length < run.challenge.clients) sendRequestAndAwait(run, leader, key, false)
-    run.replay([old])
+
+  const found = findWriteToRepeat(run, leader)
+  if (!found) return
+
+  const { sent, laterWrites } = found
+  const { key = '' } = toRequest(sent)
+  const isTruncated = laterWrites === undefined
+  const age = isTruncated ? 'truncated' : Math.floor(Math.sqrt(laterWrites))
+  maybeRunProbe(context, '', ['repeated', age, sent.sentAt < run.seen.electedAt], () => {
+    if (isTruncated && run.waitingClients.length < run.challenge.clients) sendRequestAndAwait(run, leader, key, false)
+    run.replay([sent])
     run.settle()
     if (sendRequestAndAwait(run, leader, key, true)) throwIfViolated(run)
   })
 }
+
+/**
+ * A server may wrongly remember a write that was truncated, or forget the oldest one. Returns the request of such a
+ * write and, unless it was truncated, the number of entries after it in the leader's log.
+ */
+function findWriteToRepeat(
+  run: BugSearchRun,
+  leader: NodeId,
+): { readonly sent: ReplayableMessage; readonly laterWrites?: number } | undefined {
+  const log = run.logOf(leader)
+  const positionOf = (sent: ReplayableMessage) => log.findIndex(({ op }) => op === toRequest(sent).id)
+  const isOpen = (sent: ReplayableMessage) =>
+    run.nemesis.operations.some(({ op, outcome }) => op.id === toRequest(sent).id && outcome === 'open')
+
+  const requests = run.oldMessages.filter(({ from, to }) => to === leader && !run.servers.ids.includes(from))
+  const writes = requests.filter((sent) => (toRequest(sent).id ?? '') in run.seen.electionsBefore)
+
+  const truncated = writes.find((sent) => positionOf(sent) < 0 && isOpen(sent))
+  if (truncated) return { sent: truncated }
+
+  const oldest = writes.find((sent) => positionOf(sent) >= 0)
+  return oldest && { sent: oldest, laterWrites: log.length - 1 - positionOf(oldest) }
+}
+
+const toRequest = ({ message }: ReplayableMessage) => message as { readonly id?: string; readonly key?: string }
 
 /** Duplicates old messages to the leader. If they change its state, checks that it still replicates to every server. */
 function probeDuplicatesAtLeader(context: ProbeContext): void {
