@@ -189,23 +189,32 @@ export function createTopologyLinks(
   { nodes, clients = 1 }: Pick<SandboxSetup, 'nodes' | 'clients'>,
 ): [string, string][] | undefined {
   if (topology === 'mesh') return undefined
+
   const ids = toNodeSpecs('n', nodes).map(({ id }) => id)
-  const count = ids.length
+  const isLinked = createLinkTest(topology, ids.length)
+  const serverLinks = ids.flatMap((to, b) =>
+    ids.slice(0, b).flatMap((from, a) => (isLinked(a, b) ? [toLink(from, to)] : [])),
+  )
+
+  // The clients are attached to servers that are spread evenly, starting with the first.
+  const clientSpecs = toNodeSpecs('c', clients)
+  const clientLinks = clientSpecs.map(({ id }, i) =>
+    toLink(id, ids[Math.floor((i * ids.length) / clientSpecs.length)] ?? id),
+  )
+  return [...serverLinks, ...clientLinks]
+}
+
+/** Returns a test for whether the servers at the positions `a` and `b` are linked, where `a` is less than `b`. */
+function createLinkTest(topology: Exclude<SandboxTopology, 'mesh'>, count: number): (a: number, b: number) => boolean {
   const width = Math.ceil(Math.sqrt(count))
+  if (topology === 'grid') return (a, b) => b === a + width || (b === a + 1 && b % width !== 0)
+  if (topology === 'tree') return (a, b) => a === Math.floor((b - 1) / 2)
+
   const rackSize = Math.min(width, MAX_RACK_SIZE)
   const lastRack = count - 1 - ((count - 1) % rackSize)
-  // `a` is less than `b`.
-  const isLinked = {
-    grid: (a: number, b: number) => b === a + width || (b === a + 1 && b % width !== 0),
-    tree: (a: number, b: number) => a === Math.floor((b - 1) / 2),
-    racks: (a: number, b: number) =>
-      Math.floor(a / rackSize) === Math.floor(b / rackSize) ||
-      (a % rackSize === 0 && (b === a + rackSize || (a === 0 && b === lastRack))),
-  }[topology]
-  const clientSpecs = toNodeSpecs('c', clients)
-  return [
-    ...ids.flatMap((to, b) => ids.slice(0, b).flatMap((from, a) => (isLinked(a, b) ? [toLink(from, to)] : []))),
-    // The clients are attached to servers that are spread evenly, starting with the first.
-    ...clientSpecs.map(({ id }, i) => toLink(id, ids[Math.floor((i * count) / clientSpecs.length)] ?? id)),
-  ]
+  return (a, b) => {
+    const isSameRack = Math.floor(a / rackSize) === Math.floor(b / rackSize)
+    const isRingLink = a % rackSize === 0 && (b === a + rackSize || (a === 0 && b === lastRack))
+    return isSameRack || isRingLink
+  }
 }

@@ -1,4 +1,6 @@
 import type {
+  EngineEffect,
+  HandledNodeEvent,
   InFlightMessage,
   ManualDeliveryHint,
   ManualDeliveryHintInput,
@@ -205,34 +207,51 @@ const stepCount: RunStepReducer<BivalentRoundCount>['step'] = (
   effects = [],
 ) => {
   if (count.endedBy !== null && count.complete === count.finished) return count
+
   const config = settings as Config
   const message = event.message as Message | undefined
   const servers = count.servers.map((server) => (server.id === after.id ? (after as typeof server) : server))
-  const end = (endedBy: BivalentRoundCount['endedBy']) => ({ ...count, finished: count.complete, endedBy })
-  if (event.type === 'crash') return end('crash')
-  if (explainUnknownValency(servers, config) !== undefined) return end('settings')
-  if (message && isUnfairDelivery(message, count.undelivered)) return end('unfairDelivery')
-  const isDelivered = ({ from, to, type, round, value }: UndeliveredMessage) =>
-    from === event.from &&
-    to === after.id &&
-    type === message?.type &&
-    round === message.round &&
-    value === message.value
+
+  if (event.type === 'crash') return endCount(count, 'crash')
+  if (explainUnknownValency(servers, config) !== undefined) return endCount(count, 'settings')
+  if (message && isUnfairDelivery(message, count.undelivered)) return endCount(count, 'unfairDelivery')
+
   const undelivered = [
-    ...count.undelivered.filter((other) => !isDelivered(other)),
-    ...effects.flatMap(({ type, params }) =>
-      type === 'send' ? { ...(params.message as Message), from: after.id, to: params.to } : [],
-    ),
+    ...count.undelivered.filter((other) => !isDeliveredBy(event, after.id, other)),
+    ...listSentMessages(after.id, effects),
   ]
   const nodes = servers.map(({ context }) => context)
+
   let { finished, endedBy } = count
-  if (endedBy === null && nodes.every(({ round }) => round > finished + 1)) {
-    if (findReachableDecisions({ nodes, undelivered }, config).length === 2) finished++
+  const hasFinishedRound = endedBy === null && nodes.every(({ round }) => round > finished + 1)
+  if (hasFinishedRound) {
+    const isBivalent = findReachableDecisions({ nodes, undelivered }, config).length === 2
+    if (isBivalent) finished++
     else endedBy = 'univalence'
   }
+
   const complete = Math.min(finished, ...undelivered.map(({ round }) => round - 1))
   return { servers, undelivered, finished, complete, endedBy }
 }
+
+/** Only the rounds that are complete still count. */
+const endCount = (count: BivalentRoundCount, endedBy: BivalentRoundCount['endedBy']): BivalentRoundCount => ({
+  ...count,
+  finished: count.complete,
+  endedBy,
+})
+
+function isDeliveredBy(event: HandledNodeEvent, receiver: NodeId, sent: UndeliveredMessage): boolean {
+  if (sent.from !== event.from || sent.to !== receiver) return false
+
+  const message = event.message as Message | undefined
+  return sent.type === message?.type && sent.round === message.round && sent.value === message.value
+}
+
+const listSentMessages = (from: NodeId, effects: readonly EngineEffect[]): readonly UndeliveredMessage[] =>
+  effects.flatMap(({ type, params }) =>
+    type === 'send' ? { ...(params.message as Message), from, to: params.to } : [],
+  )
 
 export const ROUNDS_TO_WIN = 3
 

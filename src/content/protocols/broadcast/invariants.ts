@@ -87,32 +87,50 @@ function computeUpdate(
   if (type === 'byzantine') return { history: markByzantine(previous, node), deliveries: [] }
   if (previous.byzantine.includes(node))
     return { history: addByzantineBroadcasts(previous, node, at, effects), deliveries: [] }
+
   let history = previous
-  const deliveries: Delivery[] = []
-  const receive = (id: string) => {
-    const ids = history.received[node] ?? []
-    if (!ids.includes(id)) history = { ...history, received: { ...history.received, [node]: [...ids, id].sort() } }
-  }
-  if (type === 'crash' || type === 'wipe')
-    history = { ...history, correct: history.correct.filter((id) => id !== node) }
+  if (type === 'crash' || type === 'wipe') history = markCrashed(history, node)
+
   const arrived = message as Message | undefined
-  if (arrived?.type === 'data') receive(`${getMessageId(arrived)} ${arrived.text}`)
+  if (arrived?.type === 'data') history = addReceipt(history, node, `${getMessageId(arrived)} ${arrived.text}`)
+
+  const deliveries: Delivery[] = []
   for (const effect of effects) {
     if (effect.type !== 'note') continue
+
     const { note, values } = effect.params
     const text = String(values?.['text'])
     const id = `${values?.['id']} ${text}`
     if (note === 'broadcasts') {
-      const broadcast = { id, origin: node, text, at, seen: history.delivered[node] ?? [] }
-      history = { ...history, broadcasts: [...history.broadcasts, broadcast] }
-      receive(id)
+      history = addBroadcast(history, { id, origin: node, text, at, seen: history.delivered[node] ?? [] })
     } else if (note.startsWith('delivers')) {
       deliveries.push({ node, id, text, history })
-      history = { ...history, delivered: { ...history.delivered, [node]: [...(history.delivered[node] ?? []), id] } }
+      history = addDelivery(history, node, id)
     }
   }
   return { history, deliveries }
 }
+
+const markCrashed = (history: History, node: NodeId): History => ({
+  ...history,
+  correct: history.correct.filter((id) => id !== node),
+})
+
+function addReceipt(history: History, node: NodeId, id: string): History {
+  const ids = history.received[node] ?? []
+  if (ids.includes(id)) return history
+
+  return { ...history, received: { ...history.received, [node]: [...ids, id].sort() } }
+}
+
+/** A broadcast also counts as a receipt by its origin. */
+const addBroadcast = (history: History, broadcast: Broadcast): History =>
+  addReceipt({ ...history, broadcasts: [...history.broadcasts, broadcast] }, broadcast.origin, broadcast.id)
+
+const addDelivery = (history: History, node: NodeId, id: string): History => ({
+  ...history,
+  delivered: { ...history.delivered, [node]: [...(history.delivered[node] ?? []), id] },
+})
 
 const cacheUpdate = createWeakCache<ReturnType<typeof computeUpdate>>()
 

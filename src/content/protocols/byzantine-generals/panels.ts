@@ -133,24 +133,8 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
   const lieutenants = servers.slice(1)
   const columns = lieutenants.slice(-MAX_COLUMNS).map(({ id }) => id)
   const isAbbreviated = lieutenants.length > MAX_UNABBREVIATED
-  const getCell = (
-    { id, byzantine, context: { tree, decision, commander } }: NodeState<Oral>,
-    j: NodeId,
-  ): StateTableCell | null => {
-    const vertex = j === id ? tree : tree.relays[j]
-    if (byzantine || vertex?.value === undefined) return null
-    const value = getVoteOfLieutenant(tree, j)
-    const sender = j === id ? commander : j
-    const isMajority = j !== id && vertex.majority !== undefined
-    const isDefault = vertex.isMissing && !isMajority
-    const received = vertex.isMissing ? 'nothing' : `“${vertex.value}”`
-    return {
-      text: isAbbreviated ? abbreviate(value) : value,
-      status: isDefault ? 'uncertain' : decision ? 'plain' : 'open',
-      description: `${id} received ${received} from ${sender}.${isMajority ? ` With the relays of that value, the majority is “${value}”.` : ''}`,
-    }
-  }
   const isRecursive = config.m > 1 && config.rules['majority-at-every-level']
+
   return {
     title: 'Values and decisions',
     columns: [
@@ -162,7 +146,7 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
     ],
     rows: lieutenants.map((node) => ({
       label: node.id,
-      cells: [formatDecision(node), ...columns.map((j) => getCell(node, j))],
+      cells: [formatDecision(node), ...columns.map((j) => getVectorCell(node, j, isAbbreviated))],
     })),
     legend: { open: 'not decided yet', uncertain: 'missing, so retreat' },
     footnote: [
@@ -172,6 +156,27 @@ function getVectorTable({ servers, config }: Input<Oral>): StateTable {
     ]
       .filter(Boolean)
       .join(' '),
+  }
+}
+
+/** Returns a lieutenant's v[j]. Its own entry is the order from the commander. */
+function getVectorCell(lieutenant: NodeState<Oral>, j: NodeId, isAbbreviated: boolean): StateTableCell | null {
+  const { id, byzantine } = lieutenant
+  const { tree, decision, commander } = lieutenant.context
+  const isOwn = j === id
+  const vertex = isOwn ? tree : tree.relays[j]
+  if (byzantine || vertex?.value === undefined) return null
+
+  const value = getVoteOfLieutenant(tree, j)
+  const isMajority = !isOwn && vertex.majority !== undefined
+  const isDefault = vertex.isMissing && !isMajority
+
+  const received = vertex.isMissing ? 'nothing' : `“${vertex.value}”`
+  const majority = isMajority ? ` With the relays of that value, the majority is “${value}”.` : ''
+  return {
+    text: isAbbreviated ? abbreviate(value) : value,
+    status: isDefault ? 'uncertain' : decision ? 'plain' : 'open',
+    description: `${id} received ${received} from ${isOwn ? commander : j}.${majority}`,
   }
 }
 
@@ -212,30 +217,39 @@ function getOrderTreeGraphs({ servers, selected, config }: Input<Oral>): readonl
   const loyal = servers.slice(1).filter(({ byzantine, up }) => !byzantine && up !== 'down')
   const general = loyal.find(({ id }) => id === selected) ?? loyal[0]
   if (config.algorithm !== 'oral' || !general) return []
-  const { tree, commander, lieutenants } = general.context
-  const leaves = (countMessagesByRound(servers.length, config.m).at(-1) ?? 0) / lieutenants.length
+
+  const leaves = (countMessagesByRound(servers.length, config.m).at(-1) ?? 0) / general.context.lieutenants.length
   const isPruned = leaves > MAX_TREE_LEAVES
-  const paths: [Tree, Path][] = []
-  const visit = (vertex: Tree, path: Path, isUnfolded: boolean) => {
-    paths.push([vertex, path])
-    if (!isUnfolded) return
-    const children = lieutenants
-      .flatMap((id) => (vertex.relays[id] ? [[id, vertex.relays[id]] as const] : []))
-      .slice(0, MAX_TREE_LEAVES)
-    // A branch with both values shows the most.
-    const [unfolded] =
-      (isPruned && children.find(([, child]) => new Set(listValues(child)).size > 1)) || children[0] || []
-    for (const [id, child] of children) visit(child, [...path, id], !isPruned || id === unfolded)
-  }
-  visit(tree, [commander], true)
   return [
     {
       title: `Tree of ${general.id}`,
-      vertices: paths.map(([vertex, path]) => toGraphVertex(vertex, path)),
+      vertices: listTreeVertices(general.context, isPruned),
       footnote: `Each box has a path’s last sender and the value received. A dashed box got none, which counts as retreat. ${ABBREVIATIONS} After → is the majority of the box and its children.${isPruned ? ' Only a part of the tree is shown.' : ''} Select a loyal lieutenant to see its tree.`,
     },
   ]
 }
+
+/** Lists the vertices depth first. A pruned tree unfolds only one child of each vertex. */
+function listTreeVertices({ tree, commander, lieutenants }: Oral, isPruned: boolean): readonly TreeVertex[] {
+  function listSubtree(vertex: Tree, path: Path): readonly TreeVertex[] {
+    const children = lieutenants
+      .flatMap((id) => (vertex.relays[id] ? [{ child: vertex.relays[id], childPath: [...path, id] }] : []))
+      .slice(0, MAX_TREE_LEAVES)
+
+    // A branch with both values shows the most.
+    const unfolded = isPruned ? [children.find(({ child }) => hasBothValues(child)) ?? children[0]] : children
+    const descendants = children.flatMap((branch) =>
+      unfolded.includes(branch)
+        ? listSubtree(branch.child, branch.childPath)
+        : toGraphVertex(branch.child, branch.childPath),
+    )
+    return [toGraphVertex(vertex, path), ...descendants]
+  }
+
+  return listSubtree(tree, [commander])
+}
+
+const hasBothValues = (tree: Tree): boolean => new Set(listValues(tree)).size > 1
 
 function getMessageCost(
   { servers: { length: n }, config: { algorithm, m } }: Input,

@@ -167,11 +167,14 @@ function findStaleValue(
   { origin, cache }: LookAsideContents,
   ignored: LookAsideContents['undeleted'] = [],
 ): InvariantViolation | undefined {
-  const stale = cache?.context.copies.find(
-    ({ key, value }) =>
-      formatValue(value) !== getCurrentValue(origin, key) && !ignored.some((write) => write.key === key),
+  if (!origin || !cache || origin.byzantine || cache.byzantine) return undefined
+
+  const isIgnored = (key: string) => ignored.some((write) => write.key === key)
+  const stale = cache.context.copies.find(
+    ({ key, value }) => formatValue(value) !== getCurrentValue(origin, key) && !isIgnored(key),
   )
-  if (!origin || !cache || !stale || origin.byzantine || cache.byzantine) return undefined
+  if (!stale) return undefined
+
   const { key, value } = stale
   const describe = (stored: typeof value) =>
     stored === null ? `no value for ${key}` : `${key} = ${formatValue(stored)}`

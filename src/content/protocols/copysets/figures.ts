@@ -55,26 +55,19 @@ function describeOutages(cluster: State): string {
 const toId = (machine: number): string => String(machine + 1)
 
 function sets({ world, servers, selected }: FigureInput): SetsFigureData {
-  const { context: cluster } = (servers.find(({ id }) => id === selected) ?? servers[0] ?? {}) as Partial<
-    NodeState<State>
-  >
+  const server = servers.find(({ id }) => id === selected) ?? servers[0]
+  const cluster = (server as NodeState<State> | undefined)?.context
   if (!cluster?.disk) return { world, sets: [], grid: [], summary: ['The replicas are not placed yet.'] }
+
   const { placement } = cluster.disk
   const outage = getLastOutage(cluster)
   const lost = outage?.lost ?? []
-  const permutations = placement.scheme === 'copysets' ? listCopysets(placement, MAX_ROWS) : []
-  const arranged = arrangeMachines(placement, permutations)
-  const missing = lost.filter((machine) => !arranged.flat().includes(machine))
-  const rows = missing.length > 0 ? [...arranged, missing] : arranged
-  const shown = rows.flat()
-  const intact = permutations
-    .slice(0, SHOWN_PERMUTATIONS)
-    .flatMap((copysets, i) =>
-      copysets
-        .filter((set) => set.join() !== lost.join() && set.every((machine) => shown.includes(machine)))
-        .map((set): OutlinedSet => ({ series: SERIES.permutations[i] ?? 0, name: 'copyset', members: set.map(toId) })),
-    )
   const failed = outage?.failed ?? lost
+
+  const permutations = placement.scheme === 'copysets' ? listCopysets(placement, MAX_ROWS) : []
+  const rows = addRowForMissing(arrangeMachines(placement, permutations), lost)
+  const shown = rows.flat()
+
   // Only a few failed machines are recorded by number.
   const isComplete =
     shown.length === placement.machines &&
@@ -82,13 +75,32 @@ function sets({ world, servers, selected }: FigureInput): SetsFigureData {
     failed.length === (outage?.dead ?? 0)
   return {
     world,
-    sets: [
-      ...intact,
-      ...(lost.length > 0 ? [{ series: SERIES.lost, name: 'data lost', members: lost.map(toId) }] : []),
-    ],
+    sets: [...outlineIntactSets(permutations, shown, lost), ...outlineLostSet(lost)],
     grid: rows.map((row) => row.map((machine) => ({ id: toId(machine), isDown: failed.includes(machine) }))),
     summary: [describeRisk(placement) + (isComplete ? '' : ' Not all are shown.'), describeOutages(cluster)],
   }
 }
+
+/** Adds a row with those of `machines` that are in no row yet. */
+function addRowForMissing(rows: readonly Machines[], machines: Machines): readonly Machines[] {
+  const missing = machines.filter((machine) => !rows.flat().includes(machine))
+  return missing.length > 0 ? [...rows, missing] : rows
+}
+
+function outlineIntactSets(permutations: readonly (readonly Machines[])[], shown: Machines, lost: Machines) {
+  const isIntact = (set: Machines) => set.join() !== lost.join()
+  const isShown = (set: Machines) => set.every((machine) => shown.includes(machine))
+
+  return permutations
+    .slice(0, SHOWN_PERMUTATIONS)
+    .flatMap((copysets, i) =>
+      copysets
+        .filter((set) => isIntact(set) && isShown(set))
+        .map((set): OutlinedSet => ({ series: SERIES.permutations[i] ?? 0, name: 'copyset', members: set.map(toId) })),
+    )
+}
+
+const outlineLostSet = (lost: Machines): readonly OutlinedSet[] =>
+  lost.length > 0 ? [{ series: SERIES.lost, name: 'data lost', members: lost.map(toId) }] : []
 
 export const figures = { sets }

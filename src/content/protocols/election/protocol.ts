@@ -163,33 +163,33 @@ function trackRejoin(
 
 const whyVacuous = ({ hasHadElection }: Cluster) => (hasHadElection ? undefined : 'No election has started.')
 
+type DecisionCheck = (cluster: Cluster, decider: Observation & { elected: number }) => Finding | undefined
+
 /** Creates a safety invariant that is checked whenever a node decides, that is, records a leader. */
 const checkEachDecision = (
   algorithm: Algorithm,
-  findViolation: (cluster: Cluster, decider: Observation & { elected: number }) => Finding | undefined,
+  findViolation: DecisionCheck,
 ): Omit<Invariant<SafetyState, State>, 'id' | 'title'> => ({
   only: { algorithm: [algorithm] },
   start: (nodes) => ({ cluster: startCluster(nodes), rejoin: undefined, exceptions: [] }),
   step(previous, event, before, after, config) {
     const cluster = track(previous.cluster, before, after)
     if (cluster === previous.cluster) return { state: previous }
+
     const rejoin = trackRejoin({ ...previous, cluster }, event, after, config)
-    const isOngoing = ({ decider }: Exception) =>
-      getLive(cluster).some(
-        ({ elected, ...node }) =>
-          node.node === decider && elected !== null && findViolation(cluster, { ...node, elected }),
-      )
-    const exceptions = previous.exceptions.map((exception) =>
-      exception.until !== undefined || isOngoing(exception) ? exception : Object.assign({ until: event.at }, exception),
-    )
+    const exceptions = endExceptions(previous.exceptions, cluster, event.at, findViolation)
     const state = { cluster, rejoin, exceptions }
+
     const { elected } = after.context
-    if (elected === null || elected === before.context.elected) return { state }
+    const hasDecided = elected !== null && elected !== before.context.elected
+    if (!hasDecided) return { state }
+
     const finding = findViolation(cluster, { ...observe(after), elected })
     if (!finding) return { state }
+
     const { fact, ...violation } = finding
-    const isExcused = rejoin && cluster.nodes.some(({ node, id }) => violation.nodes.includes(node) && id < rejoin.id)
-    if (!isExcused) return { state, violation }
+    if (!rejoin || !isExcused(violation, rejoin, cluster)) return { state, violation }
+
     const exception = { decider: after.id, fact, violation, from: event.at, dueAt: event.at + getRoundTrip(config) }
     return { state: { cluster, rejoin: { ...rejoin, excused: violation.why }, exceptions: [...exceptions, exception] } }
   },
@@ -199,6 +199,23 @@ const checkEachDecision = (
     rejoin?.excused && `After a restart, this happened: ${rejoin.excused} The nodes have not all agreed since.`,
   whyVacuous: ({ cluster }) => whyVacuous(cluster),
 })
+
+/** Ends each open exception whose decider no longer violates the property. */
+function endExceptions(exceptions: readonly Exception[], cluster: Cluster, at: Micros, findViolation: DecisionCheck) {
+  const isOngoing = ({ decider }: Exception) =>
+    getLive(cluster).some(
+      ({ elected, ...node }) =>
+        node.node === decider && elected !== null && findViolation(cluster, { ...node, elected }),
+    )
+
+  return exceptions.map((exception): Exception =>
+    exception.until !== undefined || isOngoing(exception) ? exception : Object.assign({ until: at }, exception),
+  )
+}
+
+/** A rejoin excuses a violation that involves a node with a lower id than the restarted node. */
+const isExcused = (violation: InvariantViolation, rejoin: Rejoin, { nodes }: Cluster): boolean =>
+  nodes.some(({ node, id }) => violation.nodes.includes(node) && id < rejoin.id)
 
 const electsHighestId = (algorithm: Algorithm) => ({
   ...checkEachDecision(algorithm, (cluster, { node, elected }) => {

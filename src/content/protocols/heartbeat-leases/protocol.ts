@@ -8,6 +8,7 @@ import {
   microsToMs,
   type CollectionItem,
   type Invariant,
+  type InvariantViolation,
   type Metric,
   type Micros,
   type NodeBootInfo,
@@ -61,29 +62,39 @@ const oneOwnerPerTask: Invariant<Owners, State> = {
   title: 'Mutual exclusion: a task has at most one owner at a time',
   start: () => ({}),
   step(state, { type }, before, after) {
-    // A monitor that lost its disk reuses terms, so earlier terms no longer order the owners.
-    if ((type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk)
-      return { state: Object.fromEntries(Object.entries(state).map(([task, last]) => [task, { ...last, term: 0 }])) }
+    const hasLostDisk = (type === 'crash' || type === 'wipe') && before.context.disk !== after.context.disk
+    if (hasLostDisk) return { state: forgetTerms(state) }
+
     const workDone = getWorkDone(before, after)
     if (workDone.length === 0 || after.byzantine) return { state }
+
     for (const [task, term] of workDone) {
       const last = state[task]
       if (!last || last.node === after.id) continue
+
       const isContinued = type === 'workTimeout' && getWork(before.context)[task]?.term === term
-      if (!isContinued && term >= last.term) continue
-      const why = `${after.id} worked on task ${task} after ${last.node} had taken it over.`
-      const items = [`T${task}`]
-      const halves = [
-        { node: after.id, text: `still ran task ${task}`, items },
-        { node: last.node, text: `took over task ${task}`, items },
-      ]
-      return { state, violation: { why, nodes: [after.id, last.node], entries: items, halves } }
+      if (isContinued || term < last.term) return { state, violation: describeTwoOwners(task, after.id, last.node) }
     }
+
     const updates = workDone.map(([task, term]) => [task, { node: after.id, term }] as const)
     return { state: { ...state, ...Object.fromEntries(updates) } }
   },
   isResolved: ({ entries }, before, after) =>
     entries?.some((task) => holdsTask(before, task) && !holdsTask(after, task)) ?? false,
+}
+
+/** A monitor that lost its disk reuses terms, so earlier terms no longer order the owners. */
+const forgetTerms = (owners: Owners): Owners =>
+  Object.fromEntries(Object.entries(owners).map(([task, last]) => [task, { ...last, term: 0 }]))
+
+function describeTwoOwners(task: string, oldOwner: NodeId, newOwner: NodeId): InvariantViolation {
+  const why = `${oldOwner} worked on task ${task} after ${newOwner} had taken it over.`
+  const items = [`T${task}`]
+  const halves = [
+    { node: oldOwner, text: `still ran task ${task}`, items },
+    { node: newOwner, text: `took over task ${task}`, items },
+  ]
+  return { why, nodes: [oldOwner, newOwner], entries: items, halves }
 }
 
 // Metrics

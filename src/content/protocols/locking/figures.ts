@@ -79,51 +79,71 @@ function getProbeEdges({ world }: FigureInput): readonly DigraphEdge[] {
 }
 
 /** Returns the edges that exist, then those that only the detector still has, and then those of earlier conflicts. */
-function getEdges(input: FigureInput, sites: readonly State[], { conflicts }: History): readonly DigraphEdge[] {
+function getEdges(input: FigureInput, sites: readonly State[], history: History): readonly DigraphEdge[] {
+  const edges = [
+    ...getPresentEdges(input, sites, history),
+    ...getReports(sites).map((edge) => ({ ...toNames(edge), label: ['stale report'], isPast: true })),
+    ...getPastEdges(input, history),
+    ...getProbeEdges(input),
+  ]
+  return mergeParallelEdges(edges.filter(({ from, to }) => from !== to))
+}
+
+const findDetector = (sites: readonly State[]) => sites.find((site) => site.kind === 'detector')
+
+const getReports = (sites: readonly State[]) => Object.values(findDetector(sites)?.reports ?? {}).flat()
+
+const toNames = ({ from, to }: WaitForEdge) => ({ from: getTxnName(from), to: getTxnName(to) })
+
+const describeReport = ({ nameOf }: FigureInput, site: NodeId): string => `reported by ${nameOf(site)}`
+
+function getPresentEdges(input: FigureInput, sites: readonly State[], { conflicts }: History): readonly DigraphEdge[] {
   const { algorithm } = input.world.config as Config
   const waits = getWaits(sites)
-  const detector = sites.find((site) => site.kind === 'detector')
-  const reports = Object.values(detector?.reports ?? {}).flat()
+  const detector = findDetector(sites)
+  const reports = getReports(sites)
+
   // The wait for a wounded transaction is short, so it is no part of a deadlock.
   const isWound = ({ from, to }: WaitForEdge) => algorithm === 'wound-wait' && isOlder(from, to)
   const lasting = waits.filter((wait) => !isWound(wait))
-  const toNames = ({ from, to }: WaitForEdge) => ({ from: getTxnName(from), to: getTxnName(to) })
-  const describeReport = (site: NodeId) => `reported by ${input.nameOf(site)}`
-  const present = waits.map((wait): DigraphEdge => {
+
+  return waits.map((wait) => {
     const { from, to, key, site } = wait
     const isUnreported = algorithm === 'central' && !hasWaitForEdge(reports, from, to)
     const isReported = algorithm === 'central' && !isUnreported
-    const where = input.servers.length > 1 && !isReported ? [`on ${input.nameOf(site)}`] : []
     const conflict = conflicts.find((one) => one.from === getTxnName(from) && one.to === getTxnName(to))
     const probe = algorithm === 'edge-chasing' && !conflict?.isBroken ? conflict?.action : undefined
+
     return {
       ...toNames(wait),
       label: [
         ...(isWound(wait) ? [`wounds ${getTxnName(to)}`] : []),
         `waits for ${key}`,
-        ...where,
+        ...(input.servers.length > 1 && !isReported ? [`on ${input.nameOf(site)}`] : []),
         ...(isUnreported && detector ? [`unknown to ${input.nameOf(detector.self)}`] : []),
       ],
-      action: isReported ? describeReport(site) : probe,
+      action: isReported ? describeReport(input, site) : probe,
       isDashed: isUnreported || isWound(wait),
       isInCycle: !isWound(wait) && findCycleThroughEdge(lasting, wait) !== undefined,
       timesOutAt: input.isOutcomeHidden ? undefined : getTimeoutAt(input, sites, from),
     }
   })
-  const edges: readonly DigraphEdge[] = [
-    ...present,
-    ...reports.map((edge) => ({ ...toNames(edge), label: ['stale report'], isPast: true })),
-    ...conflicts.map(({ site, ...conflict }) => ({
-      ...conflict,
-      ...(site && algorithm === 'central' && { action: describeReport(site) }),
-      isPast: true,
-    })),
-    ...getProbeEdges(input),
-  ].filter(({ from, to }) => from !== to)
-  return [...groupBy(edges, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
+}
+
+function getPastEdges(input: FigureInput, { conflicts }: History): readonly DigraphEdge[] {
+  const { algorithm } = input.world.config as Config
+  return conflicts.map(({ site, ...conflict }) => ({
+    ...conflict,
+    ...(site && algorithm === 'central' && { action: describeReport(input, site) }),
+    isPast: true,
+  }))
+}
+
+/** Keeps the first edge from one transaction to another, and gives it the probes of all such edges. */
+const mergeParallelEdges = (edges: readonly DigraphEdge[]): readonly DigraphEdge[] =>
+  [...groupBy(edges, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
     same.slice(0, 1).map((edge) => ({ ...edge, probes: same.flatMap(({ probes = [] }) => probes) })),
   )
-}
 
 function describeStatus(txn: Transaction | undefined): string {
   if (!txn) return 'crashed'
@@ -134,7 +154,7 @@ function describeStatus(txn: Transaction | undefined): string {
 function getVerdict(input: FigureInput, sites: readonly State[], { detection }: History, isDeadlock: boolean) {
   const { servers, nameOf, world } = input
   const crashed = servers.find(({ up }) => up === 'down')
-  const detector = sites.find((site) => site.kind === 'detector')
+  const detector = findDetector(sites)
   if (isDeadlock) {
     const isConfirming = servers.some(({ id, leaf }) => id === detector?.self && leaf.path.endsWith('confirming'))
     return [

@@ -134,32 +134,48 @@ function endAttempt(history: History, step: LockingStep, hasEnded: boolean): His
   })
 }
 
-/** Follows the notes of a lock manager. They may be about an attempt that has already ended on its home site. */
-function applyConflict(history: History, { note, node: site, values }: Note, own: HistoryTxn): History {
+/** A lock manager's note may be about an attempt that has already ended on its home site. */
+const isAboutCurrentAttempt = ({ values }: Note, { attempt }: HistoryTxn): boolean => values['txn'] === attempt
+
+const hasOpenRequest = ({ steps }: History, txn: string): boolean =>
+  steps.some((step) => step.txn === txn && step.kind === 'requested')
+
+const getOlderTxn = ({ values: { older = '' } }: Note): string => getTxnName(String(older))
+
+function applyWait(history: History, event: Note, own: HistoryTxn): History {
   const { txn, request = '', wounded } = own
-  const { key, blockers = '', older = '' } = values
-  const isCurrent = values['txn'] === own.attempt
-  const isRequested = history.steps.some((step) => step.txn === txn && step.kind === 'requested')
-  const rival = getTxnName(String(older))
-  if (note === 'waits') {
-    const names = toTxnNames(blockers)
-    const label = [`waited for ${key}`]
-    const next = names.reduce((state, to) => addConflict(state, { from: txn, to, label, site }), history)
-    if (!isCurrent || !isRequested) return next
-    const texts =
-      names.join() === wounded
-        ? { text: `${request} wounds`, detail: `the younger ${wounded}` }
-        : { text: `${request} waits`, textAfterWait: `${request} waited`, detail: `for ${names.join(', ')}` }
-    return addStep(updateTxn(next, txn, { blockers: names }), { txn, kind: 'blocked', ...texts })
-  }
-  const noteCause = (state: History, abortCause: string) => (isCurrent ? updateTxn(state, txn, { abortCause }) : state)
-  if (note === 'wounds') {
-    const next = addConflict(history, { from: rival, to: txn, label: [], action: `wounded ${txn}` })
-    return noteCause(updateTxn(next, rival, { wounded: txn }), `by the older ${rival}`)
-  }
-  const next = addConflict(history, { from: txn, to: rival, label: [], action: `${txn} died`, isBroken: true })
-  const refused: LockingStep = { txn, kind: 'wasBlocked', text: `${request} refused` }
-  return noteCause(isCurrent && isRequested ? addStep(next, refused) : next, `younger than ${rival}`)
+  const { key, blockers = '' } = event.values
+  const names = toTxnNames(blockers)
+  const label = [`waited for ${key}`]
+  const next = names.reduce((state, to) => addConflict(state, { from: txn, to, label, site: event.node }), history)
+  if (!isAboutCurrentAttempt(event, own) || !hasOpenRequest(history, txn)) return next
+
+  const texts =
+    names.join() === wounded
+      ? { text: `${request} wounds`, detail: `the younger ${wounded}` }
+      : { text: `${request} waits`, textAfterWait: `${request} waited`, detail: `for ${names.join(', ')}` }
+  return addStep(updateTxn(next, txn, { blockers: names }), { txn, kind: 'blocked', ...texts })
+}
+
+function applyWound(history: History, event: Note, own: HistoryTxn): History {
+  const { txn } = own
+  const older = getOlderTxn(event)
+  const withConflict = addConflict(history, { from: older, to: txn, label: [], action: `wounded ${txn}` })
+  const next = updateTxn(withConflict, older, { wounded: txn })
+  if (!isAboutCurrentAttempt(event, own)) return next
+
+  return updateTxn(next, txn, { abortCause: `by the older ${older}` })
+}
+
+function applyDeath(history: History, event: Note, own: HistoryTxn): History {
+  const { txn, request = '' } = own
+  const older = getOlderTxn(event)
+  const next = addConflict(history, { from: txn, to: older, label: [], action: `${txn} died`, isBroken: true })
+  if (!isAboutCurrentAttempt(event, own)) return next
+
+  const refusal: LockingStep = { txn, kind: 'wasBlocked', text: `${request} refused` }
+  const withRefusal = hasOpenRequest(history, txn) ? addStep(next, refusal) : next
+  return updateTxn(withRefusal, txn, { abortCause: `younger than ${older}` })
 }
 
 function applyNote(history: History, event: Note): History {
@@ -196,9 +212,11 @@ function applyNote(history: History, event: Note): History {
     case 'unlocksEarly':
       return addStep(history, { txn, kind: 'done', text: `unlock ${key}`, releases: key })
     case 'waits':
+      return applyWait(history, event, own)
     case 'dies':
+      return applyDeath(history, event, own)
     case 'wounds':
-      return applyConflict(history, event, own)
+      return applyWound(history, event, own)
     case 'blocks':
       return updateTxn(history, txn, { blockedAt: own.blockedAt ?? at })
     case 'timesOut': {

@@ -226,24 +226,35 @@ export function parseSchedule(text: string, defaultNumber?: number): readonly Sc
   const words = splitIntoWords(text.replaceAll(/[)\]]/g, '$& '))
   if (words.length > MAX_SCHEDULE_STEPS)
     return { found: `${words.length} steps`, expected: `at most ${MAX_SCHEDULE_STEPS}` }
+
   const steps: ScheduledOperation[] = []
   const ended = new Set<number>()
   for (const [slot, word] of words.entries()) {
     if (word === '-') continue
-    const [isStep, access = '', accessNumber, key, end = '', endNumber] = STEP_PATTERN.exec(word) ?? []
-    const txnNumber = Number(accessNumber || endNumber || defaultNumber)
-    if (!isStep || Number.isNaN(txnNumber)) return { found: `"${word}"`, expected: STEP_FORMS }
+
+    const step = parseStep(word, defaultNumber)
+    if (!step) return { found: `"${word}"`, expected: STEP_FORMS }
+
+    const { txnNumber, operation } = step
     if (ended.has(txnNumber)) return { found: `"${word}"`, expected: `no step of T${txnNumber} after its end` }
-    if (key === undefined) ended.add(txnNumber)
-    const operation: Operation =
-      key === undefined ? { action: /c/i.test(end) ? 'c' : 'a' } : { action: /[rs]/i.test(access) ? 'r' : 'w', key }
+    if (operation.key === undefined) ended.add(txnNumber)
     steps.push({ txnNumber, operation, slot })
   }
+
   const open = [...new Set(steps.map(({ txnNumber }) => txnNumber))].filter((txnNumber) => !ended.has(txnNumber))
   const commits = open
     .toSorted((a, b) => a - b)
     .map((txnNumber, i): ScheduledOperation => ({ txnNumber, operation: { action: 'c' }, slot: words.length + i }))
   return [...steps, ...commits]
+}
+
+function parseStep(word: string, defaultNumber: number | undefined): Omit<ScheduledOperation, 'slot'> | undefined {
+  const [isStep, access = '', accessNumber, key, end = '', endNumber] = STEP_PATTERN.exec(word) ?? []
+  const txnNumber = Number(accessNumber || endNumber || defaultNumber)
+  if (!isStep || Number.isNaN(txnNumber)) return undefined
+
+  if (key === undefined) return { txnNumber, operation: { action: /c/i.test(end) ? 'c' : 'a' } }
+  return { txnNumber, operation: { action: /[rs]/i.test(access) ? 'r' : 'w', key } }
 }
 
 /** The sites of the cluster, and the keys, transactions and detector that the user placed on one of them. */

@@ -60,7 +60,8 @@ class Coordinator extends Server {
     const free = live.find(({ map, reduce }) => map === null && reduce === null)
     const getRunners = ({ kind, index }: Task) => live.filter((worker) => worker[kind] === index)
     const isIdle = (task: Task) => getRunners(task).length === 0
-    const maps = this.locations.flatMap(({ map, worker }): Task[] => (worker ? [] : [{ kind: 'map', index: map }]))
+
+    const maps = this.listUnfinishedMaps()
     const idleMap = maps.find(isIdle)
     if (idleMap) {
       // Every worker may be running a reduce task that waits for this map task.
@@ -68,12 +69,26 @@ class Coordinator extends Server {
       return worker && { task: idleMap, to: worker.id }
     }
     if (!free) return undefined
-    const mayReduce = maps.length === 0 || (!this.rule('wait-for-all-maps') && maps.length < this.locations.length)
-    const reduces = this.reducedBy.flatMap((by, index): Task[] => (by || !mayReduce ? [] : [{ kind: 'reduce', index }]))
+
+    const reduces = this.mayReduce(maps.length) ? this.listUnfinishedReduces() : []
     const idleReduce = reduces.find(isIdle)
     if (idleReduce) return { task: idleReduce, to: free.id }
-    const task = this.config.backupTasks && [...maps, ...reduces].find((one) => getRunners(one).length === 1)
-    return task ? { task, to: free.id, other: getRunners(task)[0]?.id ?? '' } : undefined
+
+    if (!this.config.backupTasks) return undefined
+    const straggler = [...maps, ...reduces].find((task) => getRunners(task).length === 1)
+    return straggler && { task: straggler, to: free.id, other: getRunners(straggler)[0]?.id ?? '' }
+  }
+
+  private listUnfinishedMaps(): readonly Task[] {
+    return this.locations.filter(({ worker }) => !worker).map(({ map }) => ({ kind: 'map', index: map }))
+  }
+
+  private listUnfinishedReduces(): readonly Task[] {
+    return this.reducedBy.flatMap((by, index): Task[] => (by ? [] : [{ kind: 'reduce', index }]))
+  }
+
+  private mayReduce(mapsLeft: number): boolean {
+    return mapsLeft === 0 || (!this.rule('wait-for-all-maps') && mapsLeft < this.locations.length)
   }
 
   private assign({ task, to, other }: Assignment) {

@@ -11,6 +11,7 @@ import {
   type EngineEffect,
   type HandledNodeEvent,
   type Invariant,
+  type InvariantViolation,
   type Metric,
   type Micros,
   type NodeBootInfo,
@@ -150,37 +151,51 @@ const sequentialOutput: Invariant<OutputHistory, State> = {
   step(state, event, before, after, config, effects = []) {
     const write = getStoredWrite(event, before, after)
     if (write) return { state: { ...state, writes: addToJob(state.writes, write) } }
+
     const surviving = getSurvivingWrites(state.writes, after)
     if (surviving !== state.writes) return { state: { ...state, writes: surviving } }
+
     const commit = getSends(effects, 'commit')[0]?.message
-    if (commit) {
-      const weights = getReduceTask(after)?.inputs.map(({ map, weight }) => [map, weight] as const) ?? []
-      return {
-        state: { ...state, reads: addToJob(state.reads, { job: commit.job, execution: commit.execution, weights }) },
-      }
-    }
+    if (commit) return { state: recordReads(state, commit, after) }
+
     const { context } = after
     if (context.role !== 'coordinator' || !hasNote(effects, 'finishes')) return { state }
-    const writes = state.writes.filter(({ job }) => job === context.job)
-    const first = writes.find(({ type }) => type === 'commit')
-    const weights = new Map(
-      state.reads.find(({ job, execution }) => job === first?.job && execution === first.execution)?.weights,
-    )
-    const expected = sumCountsByWord(
-      getInputSplits(config as Config).flatMap((words, map) =>
-        words.map((word): Pair => [word, weights.get(map) ?? 1]),
-      ),
-    )
-    const actual = writes.flatMap(({ pairs }) => pairs).toSorted(([a], [b]) => (a < b ? -1 : Number(a > b)))
-    const next = { ...state, hasFinished: true }
-    if (JSON.stringify(actual) === JSON.stringify(expected)) return { state: next }
-    const condition = config['nondeterministic'] && first ? ` with the map output that R${first.reduce} read` : ''
-    const why = `${after.id}’s job outputs ${formatWordCounts(actual)}, but a sequential run${condition} gives ${formatWordCounts(expected)}.`
-    const halves = [{ node: after.id, text: 'wrong job output' }]
-    return { state: next, violation: { why, nodes: [after.id], halves } }
+
+    const violation = findWrongOutput(state, after.id, context.job, config as Config)
+    return { state: { ...state, hasFinished: true }, ...(violation && { violation }) }
   },
   whyVacuous: ({ hasFinished }) => (hasFinished ? undefined : 'No job has finished yet.'),
 }
+
+function recordReads(history: OutputHistory, { job, execution }: Message<'commit'>, worker: Node): OutputHistory {
+  const weights = getReduceTask(worker)?.inputs.map(({ map, weight }) => [map, weight] as const) ?? []
+  return { ...history, reads: addToJob(history.reads, { job, execution, weights }) }
+}
+
+/** Compares a finished job's output with a sequential run on the map output that its first committed reduce task read. */
+function findWrongOutput(
+  history: OutputHistory,
+  coordinator: NodeId,
+  finishedJob: Micros | null,
+  config: Config,
+): InvariantViolation | undefined {
+  const writes = history.writes.filter(({ job }) => job === finishedJob)
+  const first = writes.find(({ type }) => type === 'commit')
+  const read = history.reads.find(({ job, execution }) => job === first?.job && execution === first.execution)
+
+  const expected = runSequentially(config, new Map(read?.weights))
+  const actual = writes.flatMap(({ pairs }) => pairs).toSorted(([a], [b]) => (a < b ? -1 : Number(a > b)))
+  if (JSON.stringify(actual) === JSON.stringify(expected)) return undefined
+
+  const condition = config.nondeterministic && first ? ` with the map output that R${first.reduce} read` : ''
+  const why = `${coordinator}’s job outputs ${formatWordCounts(actual)}, but a sequential run${condition} gives ${formatWordCounts(expected)}.`
+  return { why, nodes: [coordinator], halves: [{ node: coordinator, text: 'wrong job output' }] }
+}
+
+const runSequentially = (config: Config, weights: ReadonlyMap<number, number>) =>
+  sumCountsByWord(
+    getInputSplits(config).flatMap((words, map) => words.map((word): Pair => [word, weights.get(map) ?? 1])),
+  )
 
 const whyNoOutput = (writes: Writes) => (writes.length > 0 ? undefined : 'The shared store has no output yet.')
 
@@ -249,35 +264,56 @@ function trackProgress(
   state: JobProgress,
   { type }: HandledNodeEvent,
   before: Node,
-  { id, context, byzantine }: Node,
+  after: Node,
   effects: Effects,
 ): JobProgress {
+  const { id, context, byzantine } = after
+
   // A Byzantine node counts as down for the rest of the run.
   if (byzantine && type !== 'byzantine') return state
   if (type === 'restart') return { ...state, down: state.down.filter((other) => other !== id) }
-  if (type === 'crash' || byzantine) {
-    const down = [...state.down, id]
-    if (state.running && context.role !== 'worker') return { ...NEW_JOB, status: 'aborted', down }
-    const { context: crashed } = before
-    const outputs = crashed.role === 'worker' && crashed.job === state.running?.job ? crashed.outputs : []
-    const lost = [...state.lost, ...outputs.map(({ map }) => ({ map, worker: id }))]
-    return { ...state, down, lost, copies: state.copies.filter(({ to }) => to !== id) }
-  }
-  if (context.role === 'coordinator' && hasNote(effects, 'startsJob')) {
-    const isStoreUp = !state.down.includes(context.store)
-    return { ...state, ...NEW_JOB, status: isStoreUp ? 'running' : 'aborted', running: isStoreUp ? context : null }
-  }
+  if (type === 'crash' || byzantine) return trackCrash(state, before, after)
+
+  if (context.role === 'coordinator' && hasNote(effects, 'startsJob')) return trackJobStart(state, context)
   if (hasNote(effects, 'finishes')) return { ...state, status: 'finished', running: null }
-  if (!state.running) return state
-  if (context.role === 'coordinator') {
-    const notReset = getNotesEmittedInStep({ effects }, 'keepsCompleted').map(({ worker }) => String(worker))
-    return { ...state, running: context, notReset: [...state.notReset, ...notReset] }
-  }
-  if (context.role === 'store') return state
+  if (!state.running || context.role === 'store') return state
+
+  return context.role === 'coordinator'
+    ? trackCoordinator(state, context, effects)
+    : trackWorker(state, id, context.outputs, effects)
+}
+
+function trackCrash(state: JobProgress, { context: crashed }: Node, { id, context }: Node): JobProgress {
+  const down = [...state.down, id]
+  if (state.running && context.role !== 'worker') return { ...NEW_JOB, status: 'aborted', down }
+
+  const outputs = crashed.role === 'worker' && crashed.job === state.running?.job ? crashed.outputs : []
+  const lost = [...state.lost, ...outputs.map(({ map }) => ({ map, worker: id }))]
+  return { ...state, down, lost, copies: state.copies.filter(({ to }) => to !== id) }
+}
+
+function trackJobStart(state: JobProgress, coordinator: CoordinatorState): JobProgress {
+  if (state.down.includes(coordinator.store)) return { ...state, ...NEW_JOB, status: 'aborted' }
+
+  return { ...state, ...NEW_JOB, status: 'running', running: coordinator }
+}
+
+function trackCoordinator(state: JobProgress, coordinator: CoordinatorState, effects: Effects): JobProgress {
+  const notReset = getNotesEmittedInStep({ effects }, 'keepsCompleted').map(({ worker }) => String(worker))
+  return { ...state, running: coordinator, notReset: [...state.notReset, ...notReset] }
+}
+
+function trackWorker(
+  state: JobProgress,
+  id: NodeId,
+  outputs: readonly { map: number }[],
+  effects: Effects,
+): JobProgress {
   const copies = getSends(effects, 'partition').map(({ to, message: { map, reduce } }) => ({ map, reduce, to }))
   const committed = getSends(effects, 'commit').map(({ message }) => message.reduce)
-  const lost = state.lost.filter(({ map, worker }) => worker !== id || context.outputs.every((one) => one.map !== map))
+  const lost = state.lost.filter(({ map, worker }) => worker !== id || outputs.every((one) => one.map !== map))
   if (copies.length + committed.length === 0 && lost.length === state.lost.length) return state
+
   return { ...state, lost, copies: [...state.copies, ...copies], committed: [...state.committed, ...committed] }
 }
 

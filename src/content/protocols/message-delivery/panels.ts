@@ -14,7 +14,7 @@ import {
   type StateTableInput,
 } from '#kit'
 import type { ClientState, OutgoingMessage } from './client.ts'
-import type { ServerState } from './server.ts'
+import type { Effect, ServerState } from './server.ts'
 import type { Config, Message, On } from './spec.ts'
 
 /** At-least-once requests with idempotency keys (Helland 2012), and sequence numbers with acks as in TCP. */
@@ -111,9 +111,7 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
   const server = banks.find(({ id }) => id === selected) ?? banks[0] ?? servers[0]
   const { disk, keys = [] } = server?.context ?? {}
   const charges = disk ? takeLast(disk.effects, MAX_EFFECTS).filter(({ kind }) => kind === 'charge') : []
-  const pending = clients.flatMap(({ context }) =>
-    context.disk.pending?.to === server?.id ? (context.disk.pending ?? []) : [],
-  )
+  const pending = clients.flatMap(({ context }) => context.disk.pending ?? []).filter(({ to }) => to === server?.id)
   const ids = [
     ...new Set([
       ...charges.map(({ id }) => id),
@@ -121,15 +119,7 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
       ...pending.map(({ id }) => id),
     ]),
   ].slice(-MAX_COLUMNS)
-  const getChargeCell = (id: string): StateTableCell | null => {
-    const applied = charges.filter((charge) => charge.id === id)
-    const amount = applied[0] && formatFlatValue(applied[0].value)
-    return amount ? { text: applied.length > 1 ? `${applied.length} × ${amount}` : amount, status: 'plain' } : null
-  }
-  const getResponseCell = (id: string): StateTableCell | null => {
-    const record = keys.findLast(({ key }) => key === id)
-    return record ? { text: String(record.balance), status: disk?.keys.includes(record) ? 'confirmed' : 'open' } : null
-  }
+
   const getRetriesCell = (id: string) => pending.find((request) => request.id === id)?.retriesLeft.toString() ?? null
   const balances = Object.entries(disk?.charged ?? {})
     .slice(-3)
@@ -139,12 +129,27 @@ function getRequestTable({ servers, selected, config }: Input, clients: readonly
     columns: ids.map((label) => ({ label, isSeries: true })),
     rows: [
       { label: 'retries left', cells: ids.map(getRetriesCell) },
-      { label: 'charged', cells: ids.map(getChargeCell) },
-      { label: 'stored reply', cells: ids.map(getResponseCell) },
+      { label: 'charged', cells: ids.map((id) => getChargeCell(charges, id)) },
+      { label: 'stored reply', cells: ids.map((id) => getResponseCell(server?.context, id)) },
     ],
     legend: { confirmed: 'on disk', open: 'only in memory' },
     ...(balances.length > 0 && { footnote: `Balance of ${balances.join('; ')}.` }),
   }
+}
+
+function getChargeCell(charges: readonly Effect[], id: string): StateTableCell | null {
+  const applied = charges.filter((charge) => charge.id === id)
+  const amount = applied[0] && formatFlatValue(applied[0].value)
+  if (!amount) return null
+
+  return { text: applied.length > 1 ? `${applied.length} × ${amount}` : amount, status: 'plain' }
+}
+
+function getResponseCell(server: ServerState | undefined, id: string): StateTableCell | null {
+  const record = server?.keys.findLast(({ key }) => key === id)
+  if (!server || !record) return null
+
+  return { text: String(record.balance), status: server.disk.keys.includes(record) ? 'confirmed' : 'open' }
 }
 
 function getReceiverCell(

@@ -251,30 +251,36 @@ const oneToken: Guarantee<{ sentInStep?: number; holder?: NodeId }> = {
   only: { algorithm: ['token-ring'] },
   start: () => ({}),
   step(token, { type, node, from, step, sentInStep }, _before, { byzantine }, _config, effects = []) {
-    if ((type === 'crash' || type === 'byzantine') && token.holder === node) return { state: {} }
+    const isLost = (type === 'crash' || type === 'byzantine') && token.holder === node
+    if (isLost) return { state: {} }
+
+    const isReceived = type === 'token'
+    const isCreated = type === 'tokenTimeout'
     const isPassed = getMessagesSentInStep({ effects }, 'token').length > 0
-    const isNewHolder = !byzantine && (type === 'token' || type === 'tokenTimeout')
+    const isNewHolder = !byzantine && (isReceived || isCreated)
     const state = isPassed ? { sentInStep: step } : isNewHolder ? { holder: node } : token
-    if (type === 'token' && sentInStep !== token.sentInStep) {
-      return {
-        state,
-        violation: {
-          why: `${node} received a token from ${from} after a second token was created.`,
-          nodes: [node],
-          halves: [{ node, text: 'got one of two tokens' }],
-        },
-      }
-    }
-    if (type !== 'tokenTimeout' || token.holder === undefined) return { state }
-    const why = `${node} created a token while ${token.holder} held another one.`
-    const halves = [
-      { node: token.holder, text: 'held the token' },
-      { node, text: 'created a second token' },
-    ]
-    return { state, violation: { why, nodes: [node, token.holder], halves } }
+
+    if (isReceived && sentInStep !== token.sentInStep) return { state, violation: describeOldToken(node, from) }
+    if (isCreated && token.holder !== undefined) return { state, violation: describeSecondToken(node, token.holder) }
+    return { state }
   },
   whyNotGuaranteed: (config) => disclaimFencedRing(config as Config),
 }
+
+const describeOldToken = (node: NodeId, from: NodeId | undefined): InvariantViolation => ({
+  why: `${node} received a token from ${from} after a second token was created.`,
+  nodes: [node],
+  halves: [{ node, text: 'got one of two tokens' }],
+})
+
+const describeSecondToken = (creator: NodeId, holder: NodeId): InvariantViolation => ({
+  why: `${creator} created a token while ${holder} held another one.`,
+  nodes: [creator, holder],
+  halves: [
+    { node: holder, text: 'held the token' },
+    { node: creator, text: 'created a second token' },
+  ],
+})
 
 const noStaleWrite: Guarantee<{ generation: number; writer?: NodeId }> = {
   id: 'no-stale-write',

@@ -12,7 +12,7 @@ import {
   type InvariantViolation,
 } from '#kit'
 import { diffBlockChains, GENESIS_BLOCK_TREE, getChainTip, setValueForCoin } from './block-tree.ts'
-import type { BlockTree, ValuesByCoin } from './block-tree.ts'
+import type { Block, BlockTree, Payment, ValuesByCoin } from './block-tree.ts'
 import type { Message, State } from './miner.ts'
 
 type Miner = NodeState<State>
@@ -33,25 +33,33 @@ const noCoinSpentTwice: Invariant<ByMiner<ValuesByCoin<string>>, State> = {
   step(state, { node }, before, after) {
     const change = findChainChange(before, after)
     if (!change) return { state }
+
     const initial = state[node] ?? emptyChunkedList<string>()
-    let spentIn = initial
+    let spentIn = forgetSpends(initial, change.removed)
     let violation: InvariantViolation | undefined
-    for (const { payments } of change.removed)
-      for (const { coin } of payments) spentIn = setValueForCoin(spentIn, coin, null)
     for (const { id, payments } of change.added) {
       for (const { coin } of payments) {
         const earlier = chunkedListAt(spentIn, coin)
-        const where = earlier === id ? `block ${id}` : `blocks ${earlier} and ${id}`
-        if (earlier) {
-          const halves = [{ node, text: `coin ${coin} spent twice`, items: [id] }]
-          violation ??= { why: `${node}’s chain spends coin ${coin} twice, in ${where}.`, nodes: [node], halves }
-        }
+        if (earlier) violation ??= describeDoubleSpend(node, coin, earlier, id)
         spentIn = setValueForCoin(spentIn, coin, id)
       }
     }
+
     if (spentIn === initial) return { state }
     return { state: { ...state, [node]: spentIn }, ...(violation && { violation }) }
   },
+}
+
+function forgetSpends(spentIn: ValuesByCoin<string>, blocks: readonly Block[]): ValuesByCoin<string> {
+  let rest = spentIn
+  for (const { payments } of blocks) for (const { coin } of payments) rest = setValueForCoin(rest, coin, null)
+  return rest
+}
+
+function describeDoubleSpend(node: NodeId, coin: number, firstBlock: string, secondBlock: string): InvariantViolation {
+  const where = firstBlock === secondBlock ? `block ${secondBlock}` : `blocks ${firstBlock} and ${secondBlock}`
+  const halves = [{ node, text: `coin ${coin} spent twice`, items: [secondBlock] }]
+  return { why: `${node}’s chain spends coin ${coin} twice, in ${where}.`, nodes: [node], halves }
 }
 
 const REMEMBERED_BLOCKS = 8
@@ -94,31 +102,38 @@ const acceptedPaymentsStay: Invariant<ByMiner<ValuesByCoin<true>>, State> = {
   step(previous, { node }, before, after, _config, effects = []) {
     const change = findChainChange(before, after)
     if (!change || after.up === 'down') return { state: previous }
+
     const accepted = previous[node] ?? emptyChunkedList<true>()
     const coins = getNotesEmittedInStep({ effects }, 'acceptsPayment').map(({ coin }) => Number(coin))
     const withNew = coins.reduce((table, coin) => setValueForCoin(table, coin, true), accepted)
     const state = withNew === accepted ? previous : { ...previous, [node]: withNew }
+
     for (const { id, payments } of change.removed) {
-      for (const { coin, from, to } of payments) {
-        if (to !== node || !chunkedListAt(accepted, coin)) continue
-        const payee = change.added.flatMap((block) => block.payments).find((other) => other.coin === coin)?.to
-        if (payee === node) continue
-        const outcome = payee ? `pays that coin to ${payee}` : 'does not contain the payment'
-        const why = `${node} accepted coin ${coin} in block ${id}, but then switched to a chain that ${outcome}.`
-        const halves = [
-          {
-            node,
-            text: 'payment reversed',
-            detail: payee ? `coin ${coin} went to ${payee}` : `coin ${coin}`,
-            items: [id],
-          },
-        ]
-        return { state, violation: { why, nodes: [node, from], halves } }
+      for (const payment of payments) {
+        const wasAccepted = payment.to === node && chunkedListAt(accepted, payment.coin)
+        if (!wasAccepted) continue
+
+        const newPayee = findPayee(change.added, payment.coin)
+        if (newPayee !== node) return { state, violation: describeReversal(payment, id, newPayee) }
       }
     }
     return { state }
   },
   whyVacuous: (state) => (Object.keys(state).length > 0 ? undefined : 'No payment has been accepted.'),
+}
+
+const findPayee = (blocks: readonly Block[], coin: number): NodeId | undefined =>
+  blocks.flatMap(({ payments }) => payments).find((payment) => payment.coin === coin)?.to
+
+function describeReversal(
+  { coin, from, to }: Payment,
+  block: string,
+  newPayee: NodeId | undefined,
+): InvariantViolation {
+  const outcome = newPayee ? `pays that coin to ${newPayee}` : 'does not contain the payment'
+  const why = `${to} accepted coin ${coin} in block ${block}, but then switched to a chain that ${outcome}.`
+  const detail = newPayee ? `coin ${coin} went to ${newPayee}` : `coin ${coin}`
+  return { why, nodes: [to, from], halves: [{ node: to, text: 'payment reversed', detail, items: [block] }] }
 }
 
 const MAX_WAITING_PAYMENTS = 100

@@ -11,6 +11,7 @@ import {
   type ChunkedList,
   type EngineEffect,
   type Invariant,
+  type InvariantViolation,
   type Metric,
   type Micros,
   type NodeId,
@@ -70,6 +71,12 @@ function describeRequest(request: Request, other: Request): string {
   return operation === other.operation ? `${client}’s ${operation} with timestamp ${timestamp}` : operation
 }
 
+const describeDisagreement = (earlier: Execution, later: Execution): InvariantViolation => ({
+  why: `${earlier.replica} executed ${describeRequest(earlier.request, later.request)} as number ${later.seq}, but ${later.replica} executed ${describeRequest(later.request, earlier.request)}.`,
+  nodes: [...new Set([earlier.replica, later.replica])],
+  halves: [earlier, later].map(toHalf),
+})
+
 const agreement = {
   id: 'agreement',
   title: 'Agreement: correct replicas execute the same request at each sequence number',
@@ -77,20 +84,20 @@ const agreement = {
   step(history, _event, _before, after, _config, effects) {
     const executions = getExecutions(after, effects)
     if (executions.length === 0) return { state: history }
+
     let { first, disputedCount } = history
-    let violation
+    let violation: InvariantViolation | undefined
     for (const execution of executions) {
-      const { seq, request, replica } = execution
+      const { seq, request } = execution
       while (first.length < seq) first = chunkedListPush(first, null)
+
       const earlier = chunkedListAt(first, seq - 1)
-      if (!earlier) first = chunkedListReplace(first, seq - 1, execution)
-      if (!earlier || earlier.isDisputed || isSameRequest(earlier.request, request)) continue
-      first = chunkedListReplace(first, seq - 1, { ...earlier, isDisputed: true })
-      disputedCount++
-      violation ??= {
-        why: `${earlier.replica} executed ${describeRequest(earlier.request, request)} as number ${seq}, but ${replica} executed ${describeRequest(request, earlier.request)}.`,
-        nodes: [...new Set([earlier.replica, replica])],
-        halves: [earlier, execution].map(toHalf),
+      if (!earlier) {
+        first = chunkedListReplace(first, seq - 1, execution)
+      } else if (!earlier.isDisputed && !isSameRequest(earlier.request, request)) {
+        first = chunkedListReplace(first, seq - 1, { ...earlier, isDisputed: true })
+        disputedCount++
+        violation ??= describeDisagreement(earlier, execution)
       }
     }
     return { state: { first, disputedCount }, ...(violation && { violation }) }

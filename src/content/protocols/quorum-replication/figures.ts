@@ -153,44 +153,59 @@ function describeCopy(
   ]
 }
 
+interface ShownOperation {
+  readonly record: OperationRecord
+  readonly responses: Responses
+}
+
 function sets(input: FigureInput): SetsFigureData {
-  const { world, nameOf } = input
+  const { world } = input
   const servers = input.servers as readonly Server[]
   const key = world.operations.at(-1)?.op.key ?? DEFAULT_KEY
-  const findLast = (isRead: boolean) =>
-    world.operations.findLast(({ op }) => (op.key ?? DEFAULT_KEY) === key && (op.op === 'read') === isRead)
-  const lastWrite = findLast(false)
-  const shown = [lastWrite ?? [], findLast(true) ?? []]
-    .flat()
-    .map((record) => [record, findResponses(record, input)] as const)
-  const outlined = shown.map(([record, responses]) => outlineOperation(record, responses, input))
-  const [writeAt = -1, readAt = -1] = shown.map(([{ callId }]) => callId)
+  const write = findLastOperation(input, key, 'write')
+  const read = findLastOperation(input, key, 'read')
+  const shown = [write, read].filter((operation) => operation !== undefined)
+  const shared = servers.map(({ id }) => id).filter((id) => write?.responses.has(id) && read?.responses.has(id))
+
   // A later write makes the read's replies history.
-  const oldRepliers = readAt > writeAt ? shown.flatMap(([, responses]) => listOldRepliers(responses)) : []
-  const isInBoth = (id: NodeId) => outlined.length === 2 && outlined.every(({ members }) => members.includes(id))
-  const shared = servers.map(({ id }) => id).filter(isInBoth)
+  const isReadAfterWrite = write && read && read.record.callId > write.record.callId
+  const oldRepliers = isReadAfterWrite ? listOldRepliers(read.responses) : []
+
   const getCopy = ({ context }: Server) => context.disk?.copies[key] ?? null
   const newest = findNewest(servers.map(getCopy))
-  const overlap = `${joinWithAnd(shared.map(nameOf))} ${plural(shared.length, 'is', 'are')} in both sets.`
-  // The set of a request that is still open or has failed is not a quorum.
-  const areComplete = shown.filter(([{ outcome }, { size }]) => outcome === 'ok' && size > 0).length === 2
-  const now = shared.length > 0 ? overlap : areComplete ? 'No replica is in both sets.' : ''
+  const replicaCount = servers[0]?.context.members.length ?? 0
   return {
     world,
-    sets: outlined,
+    sets: shown.map(({ record, responses }) => outlineOperation(record, responses, input)),
     summary: input.isSandbox
-      ? [describeQuorums(world.config as Config, servers[0]?.context.members.length ?? 0), now]
+      ? [describeQuorums(world.config as Config, replicaCount), describeOverlap(shown, shared.map(input.nameOf))]
       : [],
     arrangement: 'row',
     marked: shared,
     notes: new Map(
       servers.map((server) => [
         server.id,
-        describeCopy(key, getCopy(server), newest, oldRepliers.includes(server.id), lastWrite?.op.value),
+        describeCopy(key, getCopy(server), newest, oldRepliers.includes(server.id), write?.record.op.value),
       ]),
     ),
     links: [],
   }
+}
+
+/** Every operation other than a read counts as a write. */
+function findLastOperation(input: FigureInput, key: string, kind: 'read' | 'write'): ShownOperation | undefined {
+  const record = input.world.operations.findLast(
+    ({ op }) => (op.key ?? DEFAULT_KEY) === key && (op.op === 'read' ? 'read' : 'write') === kind,
+  )
+  return record && { record, responses: findResponses(record, input) }
+}
+
+function describeOverlap(shown: readonly ShownOperation[], shared: readonly string[]): string {
+  if (shared.length > 0) return `${joinWithAnd(shared)} ${plural(shared.length, 'is', 'are')} in both sets.`
+
+  // The set of a request that is still open or has failed is not a quorum.
+  const quorums = shown.filter(({ record, responses }) => record.outcome === 'ok' && responses.size > 0)
+  return quorums.length === 2 ? 'No replica is in both sets.' : ''
 }
 
 export const figures = { sets }

@@ -61,6 +61,16 @@ type WriteIndex = readonly (readonly FirstWrite[])[]
 
 const BUCKETS = 64
 
+const getSlot = (name: string): number => Math.abs(hashId(name)) % BUCKETS
+
+const findFirstWrite = (index: WriteIndex, name: string): FirstWrite | undefined =>
+  index[getSlot(name)]?.find((write) => write.name === name)
+
+function addFirstWrite(index: WriteIndex, write: FirstWrite): WriteIndex {
+  const slot = getSlot(write.name)
+  return index.with(slot, [...(index[slot] ?? []), write])
+}
+
 const oneWritePerVersion: Invariant<WriteIndex, State> = {
   id: 'one-write-per-version',
   title: 'Unique versions: no two writes share a version',
@@ -69,26 +79,28 @@ const oneWritePerVersion: Invariant<WriteIndex, State> = {
     const old = before.context.disk?.copies
     const current = after.context.disk?.copies ?? {}
     if (old === current || after.byzantine) return { state: index }
+
     let next = index
     let violation: InvariantViolation | undefined
     for (const [key, stored] of Object.entries(current)) {
       if (old?.[key] === stored) continue
+
       const { op, version } = stored
       const name = `${key} ${version.number} ${version.by}`
-      const slot = Math.abs(hashId(name)) % BUCKETS
-      const bucket = next[slot] ?? []
-      const first = bucket.find((write) => write.name === name)
-      if (!first) next = next.with(slot, [...bucket, { name, op }])
-      else if (first.op !== op) {
-        const why = `${after.id} has stored a write as version ${version.number} of ${key}, but a different write already has that version.`
-        const halves = [{ node: after.id, text: `version ${version.number} used twice`, items: [key] }]
-        violation ??= { why, nodes: [after.id], entries: [key], halves }
-      }
+      const first = findFirstWrite(next, name)
+      if (!first) next = addFirstWrite(next, { name, op })
+      else if (first.op !== op) violation ??= describeReusedVersion(after.id, key, version)
     }
     return { state: next, ...(violation && { violation }) }
   },
   isResolved: ({ entries: [key = ''] = [] }, before, after) =>
     before.context.disk?.copies[key] !== after.context.disk?.copies[key],
+}
+
+function describeReusedVersion(node: NodeId, key: string, version: VersionTag): InvariantViolation {
+  const why = `${node} has stored a write as version ${version.number} of ${key}, but a different write already has that version.`
+  const halves = [{ node, text: `version ${version.number} used twice`, items: [key] }]
+  return { why, nodes: [node], entries: [key], halves }
 }
 
 /** For each key, an array whose element `w` is the highest version that `w` replicas acknowledged. */

@@ -3,9 +3,11 @@ import {
   getNotesEmittedInStep,
   type MessageCardField,
   type NodeId,
+  type NodeState,
   type Pseudocode,
   type PseudocodeHandledEvent,
   type StateTable,
+  type StateTableCell,
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
@@ -114,47 +116,67 @@ export const pseudocode: Pseudocode = {
   values,
 }
 
+type Server = NodeState<State>
+
+interface LoadColumn {
+  readonly label: string
+  readonly getCell: (server: Server) => StateTableCell | string
+}
+
+const WORK_COLUMN: LoadColumn = {
+  label: 'working on',
+  getCell: ({ context: { current } }) => (current ? { text: current.key || current.op, status: 'open' } : '–'),
+}
+
+const QUEUE_COLUMN: LoadColumn = {
+  label: 'queued',
+  getCell: ({ context, up }) => (up === 'down' ? '–' : String(getQueuedRequests(context).length)),
+}
+
+const PAYMENTS_COLUMN: LoadColumn = {
+  label: 'payments',
+  getCell: ({ context }) => String(context.disk.payments.length),
+}
+
 function getLoadTable({ servers }: StateTableInput<State>): StateTable {
+  const callers = servers.filter(isCaller)
+  const onlyCaller = callers.length === 1 ? callers[0]?.id : undefined
+  const hasPayments = servers.some(({ context }) => context.disk.payments.length > 0)
+
+  const columns = [WORK_COLUMN, QUEUE_COLUMN]
+  if (callers.length > 0) columns.push(getOpenCallsColumn(servers, onlyCaller))
+  if (hasPayments) columns.push(PAYMENTS_COLUMN)
+
+  return {
+    title: 'Load',
+    columns: columns.map(({ label }) => ({ label })),
+    rows: servers.map((server) => ({ label: server.id, cells: columns.map(({ getCell }) => getCell(server)) })),
+    ...(callers.length > 0 && {
+      footnote: onlyCaller
+        ? `${onlyCaller} counts its open (unanswered) calls to each server.`
+        : 'The callers count their open (unanswered) calls to each server.',
+    }),
+  }
+}
+
+function isCaller({ context }: Server): boolean {
+  const { asks, ledger, splitsTo } = context.disk.spec
+  return asks.length > 0 || ledger !== null || splitsTo !== null
+}
+
+function getOpenCallsColumn(servers: readonly Server[], onlyCaller: NodeId | undefined): LoadColumn {
   const openCalls = new Map<NodeId, number>()
   for (const { context } of servers) {
     for (const callee of getCallees(context.open)) openCalls.set(callee, (openCalls.get(callee) ?? 0) + 1)
   }
   const suspected = new Set(servers.flatMap(({ context }) => context.suspected))
-  const callers = servers.filter(
-    ({
-      context: {
-        disk: { spec },
-      },
-    }) => spec.asks.length > 0 || spec.ledger !== null || spec.splitsTo !== null,
-  )
-  const hasPayments = servers.some(({ context }) => context.disk.payments.length > 0)
-  const [onlyCaller] = callers.length === 1 ? callers : []
+
   return {
-    title: 'Load',
-    columns: [
-      'working on',
-      'queued',
-      ...(callers.length > 0 ? ['open calls'] : []),
-      ...(hasPayments ? ['payments'] : []),
-    ].map((label) => ({ label })),
-    rows: servers.map(({ id, context, up }) => {
-      const { current, disk } = context
-      const calls = { text: String(openCalls.get(id) ?? 0), ...(suspected.has(id) && { detail: 'suspected' }) }
-      return {
-        label: id,
-        cells: [
-          current ? { text: current.key || current.op, status: 'open' } : '–',
-          up === 'down' ? '–' : String(getQueuedRequests(context).length),
-          ...(callers.length > 0 ? [id === onlyCaller?.id ? '–' : calls] : []),
-          ...(hasPayments ? [String(disk.payments.length)] : []),
-        ],
-      }
-    }),
-    ...(callers.length > 0 && {
-      footnote: onlyCaller
-        ? `${onlyCaller.id} counts its open (unanswered) calls to each server.`
-        : 'The callers count their open (unanswered) calls to each server.',
-    }),
+    label: 'open calls',
+    getCell: ({ id }) =>
+      id === onlyCaller
+        ? '–'
+        : { text: String(openCalls.get(id) ?? 0), ...(suspected.has(id) && { detail: 'suspected' }) },
   }
 }
 

@@ -30,20 +30,20 @@ const keyLocationInvariant = (
   step(state, { type, node }, before, after) {
     const oldDisk = before.context.disk
     const newDisk = after.context.disk
-    if (type !== 'byzantine' && oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing) return { state }
+    const isSameDisk = oldDisk.rows === newDisk.rows && oldDisk.outgoing === newDisk.outgoing
+    if (isSameDisk && type !== 'byzantine') return { state }
+
     const newKeys = new Set(getKeys(newDisk, !!after.byzantine))
-    const oldKeys = getKeys(oldDisk, !!before.byzantine)
-    const changed = [
-      ...oldKeys.filter((key) => !newKeys.has(key)),
-      ...[...newKeys].filter((key) => !state[key]?.includes(node)),
-    ]
+    const removed = getKeys(oldDisk, !!before.byzantine).filter((key) => !newKeys.has(key))
+    const added = [...newKeys].filter((key) => !state[key]?.includes(node))
+    const changed = [...removed, ...added]
     if (changed.length === 0) return { state }
-    const moved = Object.fromEntries(
-      changed.map((key) => {
-        const others = (state[key] ?? []).filter((other) => other !== node)
-        return [key, newKeys.has(key) ? [...others, node] : others] as const
-      }),
-    )
+
+    const getHolders = (key: string) => {
+      const others = (state[key] ?? []).filter((other) => other !== node)
+      return newKeys.has(key) ? [...others, node] : others
+    }
+    const moved = Object.fromEntries(changed.map((key) => [key, getHolders(key)]))
     const [violation] = changed.flatMap((key) => findViolation(key, moved[key] ?? [], node) ?? [])
     return { state: { ...state, ...moved }, ...(violation && { violation }) }
   },

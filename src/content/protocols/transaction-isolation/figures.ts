@@ -68,20 +68,22 @@ function getReadDependencies(history: History, key: string, writes: readonly Wri
   const seen = findVisibleWrite(history, writes, index)
   // A crash can lose a committed version if commits are not durable.
   if (read && seen && read.value !== seen.value) return []
-  const matches = ({ value, isAttempt }: Write) =>
-    predicate !== undefined &&
-    !isAttempt &&
-    value !== 'none' &&
-    matchesRowPredicate(predicate, Number.isNaN(Number(value)) ? value : Number(value))
-  const missed = writes.filter((write) => write.index > (seen?.index ?? -1) && (read || matches(write)))
-  const dependencies = missed.map(({ txn: to, index: since, isAttempt }): Dependency => {
+
+  const isUnseen = (write: Write) => !seen || write.index > seen.index
+  const missed = writes.filter((write) => isUnseen(write) && (read || matchesQuery(write, predicate)))
+  const readWrite = missed.map(({ txn: to, index: since, isAttempt }): Dependency => {
     return { from: txn, to, kind: 'read–write', key, since: Math.max(since, index), isAttempt }
   })
-  if (!read || !seen) return dependencies
-  return [
-    { from: seen.txn, to: txn, kind: 'write–read', key, since: index, isAttempt: false } as const,
-    ...dependencies,
-  ]
+  if (!read || !seen) return readWrite
+
+  const writeRead: Dependency = { from: seen.txn, to: txn, kind: 'write–read', key, since: index, isAttempt: false }
+  return [writeRead, ...readWrite]
+}
+
+function matchesQuery({ value, isAttempt }: Write, predicate: History['steps'][number]['predicate']): boolean {
+  if (predicate === undefined || isAttempt || value === 'none') return false
+
+  return matchesRowPredicate(predicate, Number.isNaN(Number(value)) ? value : Number(value))
 }
 
 /** Leaves out the dependencies that would start after one of their transactions has aborted. */
@@ -100,30 +102,25 @@ function getDependencies(history: History): readonly Dependency[] {
 }
 
 function getDependencyGraph(history: History, isOutcomeHidden: boolean): Digraph {
-  const getStatus = (name: string) => history.txns.find(({ txn }) => txn === name)?.status
   const dependencies = getDependencies(history)
-  const edges = [...groupBy(dependencies, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
-    same.slice(0, 1).map(({ from, to }): DigraphEdge => ({
-      from,
-      to,
-      label: [...new Set(same.map(({ kind, key }) => `${kind} on ${key}`))].slice(0, 2),
-      isPast: getStatus(from) === 'aborted' || getStatus(to) === 'aborted',
-      isDashed: same.every(({ isAttempt }) => isAttempt),
-    })),
-  )
+  const edges = toEdges(dependencies, history)
   const present = edges.filter(({ isPast, isDashed }) => !isPast && !isDashed)
-  const committed = present.filter(({ from, to }) => getStatus(from) === 'committed' && getStatus(to) === 'committed')
-  const dirtyRead = dependencies.find(
-    ({ from, to, kind }) => kind === 'write–read' && getStatus(from) === 'aborted' && getStatus(to) === 'committed',
-  )
-  const victim = findCycle(edges)?.find((txn) => getStatus(txn) === 'aborted')
+  const committed = present.filter(({ from, to }) => hasCommitted(history, from) && hasCommitted(history, to))
+
   const hasCommittedCycle = findCycle(committed) !== undefined
+  const dirtyRead = dependencies.find(
+    ({ from, to, kind }) => kind === 'write–read' && hasAborted(history, from) && hasCommitted(history, to),
+  )
+
   function getVerdict(): readonly string[] {
     if (hasCommittedCycle) return ['Cycle: not serializable']
     if (dirtyRead) return [`Dirty read: ${dirtyRead.to} saw an aborted write`]
     if (findCycle(present)) return isOutcomeHidden ? [] : ['Cycle: not serializable if all commit']
+
+    const victim = findCycle(edges)?.find((txn) => hasAborted(history, txn))
     return victim ? [`${victim}’s abort prevents a cycle`] : []
   }
+
   const cyclic = hasCommittedCycle || isOutcomeHidden ? committed : present
   return {
     title: 'Dependency graph',
@@ -137,6 +134,22 @@ function getDependencyGraph(history: History, isOutcomeHidden: boolean): Digraph
     legend: ['An arrow means “must come before”.', 'Dashed: a write that is not done. Gray: aborted.'],
   }
 }
+
+const getStatus = ({ txns }: History, name: string) => txns.find(({ txn }) => txn === name)?.status
+const hasCommitted = (history: History, txn: string): boolean => getStatus(history, txn) === 'committed'
+const hasAborted = (history: History, txn: string): boolean => getStatus(history, txn) === 'aborted'
+
+/** Returns one edge for all dependencies from one transaction to another. */
+const toEdges = (dependencies: readonly Dependency[], history: History): readonly DigraphEdge[] =>
+  [...groupBy(dependencies, ({ from, to }) => `${from} ${to}`).values()].flatMap((same) =>
+    same.slice(0, 1).map(({ from, to }) => ({
+      from,
+      to,
+      label: [...new Set(same.map(({ kind, key }) => `${kind} on ${key}`))].slice(0, 2),
+      isPast: hasAborted(history, from) || hasAborted(history, to),
+      isDashed: same.every(({ isAttempt }) => isAttempt),
+    })),
+  )
 
 function describeRows({ versions }: State): string {
   const rows = Object.entries(versions).flatMap(([key, row]) => {
