@@ -1,4 +1,5 @@
 import { resolveNamesInLecture } from '#content/names.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { formatValueForError, isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
@@ -20,23 +21,38 @@ import { decodePracticeLink } from './practice/link.ts'
  */
 export async function parseGradingAssignments(text: string, fileName: string): Promise<GradingAssignment[]> {
   const link = /^\s*\{/.test(text) ? undefined : findShareLinks(text)[0]?.link
-  if (link?.startsWith('#D')) {
-    const payload = decodePracticeLink(link)
-    if (payload.kind === 'assignment') return [payload.assignment]
-    throw new ScenarioError(fileName, 'a link to a student’s answers', 'a link to the assignment')
-  }
-  if (link !== undefined) return listExercises(decodeLectureLink(link), fileName)
+  return link === undefined ? parseAssignmentJson(text, fileName) : parseAssignmentLink(link, fileName)
+}
+
+async function parseAssignmentLink(link: string, fileName: string): Promise<GradingAssignment[]> {
+  if (!link.startsWith('#D')) return listExercises(decodeLectureLink(link), fileName)
+
+  const payload = decodePracticeLink(link)
+  if (payload.kind === 'assignment') return [payload.assignment]
+  throw new ScenarioError(fileName, 'a link to a student’s answers', 'a link to the assignment')
+}
+
+async function parseAssignmentJson(text: string, fileName: string): Promise<GradingAssignment[]> {
   const json = parseJsonSource({ name: fileName, text: text.replace(/^\uFEFF/, ''), firstLine: 1 })
   const fields = isRecord(json) ? json : {}
+
   if ('practice' in fields) return [parsePracticeFile(text, fileName)]
   if ('lecture' in fields) return listExercises(parseLecture(resolveNamesInLecture(json)), fileName)
-  const { builtInChallenge } = fields
-  const builtIn = typeof builtInChallenge === 'string' ? findChallenge(builtInChallenge) : undefined
-  const challenge = 'challenge' in fields ? parseChallengeFile(text, fileName) : builtIn
-  if (challenge) return [{ kind: 'challenge', title: challenge.title, challenge }]
-  if ('builtInChallenge' in fields)
-    throw new ScenarioError(fileName, formatValueForError(builtInChallenge), 'the name of a built-in challenge')
+  if ('challenge' in fields) return [toAssignment(parseChallengeFile(text, fileName))]
+  if ('builtInChallenge' in fields) return [toAssignment(getBuiltInChallenge(fields['builtInChallenge'], fileName))]
   throw new ScenarioError(fileName, 'no assignment', 'a lecture, a challenge or a practice assignment')
+}
+
+const toAssignment = (challenge: CodingChallenge): GradingAssignment => ({
+  kind: 'challenge',
+  title: challenge.title,
+  challenge,
+})
+
+function getBuiltInChallenge(name: unknown, fileName: string): CodingChallenge {
+  const challenge = typeof name === 'string' ? findChallenge(name) : undefined
+  if (!challenge) throw new ScenarioError(fileName, formatValueForError(name), 'the name of a built-in challenge')
+  return challenge
 }
 
 /** Returns one assignment for each part of a lecture that has a goal. */

@@ -39,10 +39,26 @@ export interface ProgramTestResults {
 
 /** Runs the test cases and then the search. Returns undefined if the test cases exceed the work limit. */
 export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter): ProgramTestResults | undefined {
-  const { challenge, seed, runs, searchEvents } = plan
+  const results = runTestCases(plan, meter)
+  if (!results || results.withoutFaults.violation) return results
+
+  // An undecided run does not end the grading, because the search may still find a violation.
+  const hasSearch = plan.searchEvents > 0 && !results.combined.some(({ violation }) => violation)
+  const tested = hasSearch ? { ...results, search: searchForBugs(plan, meter) } : results
+
+  // A liveness bug must not earn points by hiding a safety bug.
+  return hasOnlyLivenessBugs(plan.challenge, tested) ? addSafetySearch(tested, plan, meter) : tested
+}
+
+/** Runs without faults, then with all test cases, and then with each on its own if not all runs have passed. */
+function runTestCases(
+  { challenge, seed, runs }: ProgramTestPlan,
+  meter: ProgramWorkMeter,
+): ProgramTestResults | undefined {
   const { protocol } = meter
   const firstRun = seed === 0 ? 1 : createKeyedRng(seed).integer('first run', 1_000_000, 2_000_000_000)
   const limit = workLimits.minimum + workLimits.perRun * runs
+
   const results = meter.attempt(limit, () => {
     const withoutFaults = runWithoutFaults(challenge, protocol, firstRun)
     const combined = Array.from({ length: withoutFaults.violation ? 0 : runs }, (_, i) => ({
@@ -51,21 +67,27 @@ export function runProgramTests(plan: ProgramTestPlan, meter: ProgramWorkMeter):
     }))
     return { withoutFaults, combined, failures: new Map() }
   })
-  if (!results || results.withoutFaults.violation) return results
-  const hasPassed = results.combined.every(({ holds }) => holds)
-  const failures = hasPassed
-    ? results.failures
-    : meter.attempt(limit, () => runTestCasesSeparately(challenge, meter, firstRun))
-  if (!failures) return undefined
-  // An undecided run does not end the grading, because the search may still find a violation.
-  const hasSearch = searchEvents > 0 && !results.combined.some(({ violation }) => violation)
-  const tested = { ...results, failures, ...(hasSearch && { search: searchForBugs(plan, meter) }) }
-  const runsSoFar = listRuns(tested)
-  if (!runsSoFar.some(({ violation }) => violation) || findSafetyViolation(challenge, runsSoFar)) return tested
-  // A liveness bug must not earn points by hiding a safety bug.
-  const eventsLeft = Math.min(searchEvents / 2, searchEvents - (tested.search?.events ?? 0))
+  if (!results || results.combined.every(({ holds }) => holds)) return results
+
+  const failures = meter.attempt(limit, () => runTestCasesSeparately(challenge, meter, firstRun))
+  return failures && { ...results, failures }
+}
+
+function hasOnlyLivenessBugs(challenge: CodingChallenge, results: ProgramTestResults): boolean {
+  const runs = listRuns(results)
+  return runs.some(({ violation }) => violation) && !findSafetyViolation(challenge, runs)
+}
+
+/** Searches again without the liveness checks. That search replaces the first one if it finds a safety bug. */
+function addSafetySearch(
+  results: ProgramTestResults,
+  plan: ProgramTestPlan,
+  meter: ProgramWorkMeter,
+): ProgramTestResults {
+  const { challenge, searchEvents } = plan
+  const eventsLeft = Math.min(searchEvents / 2, searchEvents - (results.search?.events ?? 0))
   const search = searchForBugs({ ...plan, challenge: withoutLiveness(challenge), searchEvents: eventsLeft }, meter)
-  return search.failure && findSafetyViolation(challenge, [search.failure]) ? { ...tested, search } : tested
+  return search.failure && findSafetyViolation(challenge, [search.failure]) ? { ...results, search } : results
 }
 
 /** Returns every run that the results have kept. */

@@ -53,22 +53,30 @@ function readCandidates(challenge: CodingChallenge, submitted: SubmittedText): r
   const { name } = submitted
   const text = submitted.text.replace(/^\uFEFF/, '')
   if (text.trim() === '') return []
-  if (/^\s*\{\s*"/.test(text)) {
-    try {
-      return [readScenario(challenge, name, JSON.parse(text))]
-    } catch {
-      return [
-        { name, problem: `${name} is not valid JSON. Save the file again, or hand in the program as a .js file.` },
-      ]
-    }
-  }
-  if (isProgramFile(name) && !/^\s*(?:https?:|#[A-Z])\S+\s*$/.test(text))
-    return text.length > untrustedInputLimits.programChars || getProgramTokens(text).length > 0 ? [{ name, text }] : []
+
+  const isJson = /^\s*\{\s*"/.test(text)
+  if (isJson) return [readScenarioFile(challenge, name, text)]
+
+  const isOnlyLink = /^\s*(?:https?:|#[A-Z])\S+\s*$/.test(text)
+  if (isProgramFile(name) && !isOnlyLink) return mayHaveCode(text) ? [{ name, text }] : []
+
   const links = findShareLinks(text).slice(-MAX_CANDIDATES)
   return [
     ...links.map(({ link }, i) => readLink(challenge, `link ${i + 1} in ${name}`, link)),
     ...(HANDLER_DECLARATION.test(text) ? [{ name, text: CODE_FENCE.exec(text)?.[1] ?? text }] : []),
   ]
+}
+
+/** A text over the size limit is not split into tokens. */
+const mayHaveCode = (text: string): boolean =>
+  text.length > untrustedInputLimits.programChars || getProgramTokens(text).length > 0
+
+function readScenarioFile(challenge: CodingChallenge, name: string, text: string): ProgramCandidate {
+  try {
+    return readScenario(challenge, name, JSON.parse(text))
+  } catch {
+    return { name, problem: `${name} is not valid JSON. Save the file again, or hand in the program as a .js file.` }
+  }
 }
 
 function readLink(challenge: CodingChallenge, name: string, link: string): ProgramCandidate {

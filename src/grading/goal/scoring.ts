@@ -68,36 +68,65 @@ export function scoreAllRequirementsZero(exercise: GoalExercise, why: string): r
 
 type ScoredSolution = Pick<SubmissionResult, 'status' | 'score' | 'summary' | 'requirements'> & { checksum: string }
 
+/** The result of a replay that allowed one fault more than the goal does. */
+interface Attempt extends Pick<GoalAttemptResult, 'state' | 'unmet'> {
+  /** The unmet requirements that carry no points. They rule out partial credit. */
+  readonly blocking: readonly Unmet[]
+  readonly faults: number
+  readonly isOverLimit: boolean
+  readonly whyMissed: string
+  readonly checksum: string
+}
+
 /** Replays a solution and scores it by requirement. Throws `ScenarioError` if the run exceeds the step budget. */
 export function scoreGoalSolution(solution: ExerciseSolution, exercise: GoalExercise): ScoredSolution {
+  const attempt = replaySolution(solution, exercise)
+  const { unmet, whyMissed, checksum } = attempt
+  const isUndecided = unmet.some(({ whyUndecided }) => whyUndecided !== undefined)
+  if (isUndecided) return { status: 'not-graded', score: null, summary: whyMissed, requirements: [], checksum }
+
+  const summary = summarizeAttempt(attempt, exercise)
+  const requirements = scoreRequirements(attempt, exercise, summary)
+  const sum = requirements.reduce((total, { score, weight }) => total + (score ?? 0) * weight, 0)
+  return { status: 'graded', score: Math.round(sum * 1e6) / 1e6, summary, requirements, checksum }
+}
+
+function replaySolution(solution: ExerciseSolution, exercise: GoalExercise): Attempt {
   const { goal, authored, protocol } = exercise
   const { faultsMax = 0 } = goal
   const lenient = faultsMax > 0 ? { ...goal, faultsMax: faultsMax + 1 } : goal
-  const attempt = gradeExerciseSolution(solution, { authored, goal: lenient }, protocol)
-  const { state, unmet, changeCount, checksum } = attempt
-  const excess = attempt.excess.map((item) => (item.is === 'faults' ? { ...item, max: faultsMax } : item))
-  const isOverLimit = faultsMax > 0 && changeCount.faults > faultsMax
-  const scored = getScoredConditions(exercise).map(({ condition }) => condition)
-  const blocking = unmet.filter((item) => !scored.some((condition) => isAbout(item, condition)))
-  const why = explainMissedGoal({ excess, unmet: [...blocking, ...unmet] })
-  const summary =
-    state !== 'reached'
-      ? `Goal not reached. ${why}`
-      : isOverLimit
-        ? `Goal reached, but with ${changeCount.faults} faults. The limit is ${faultsMax}.`
-        : 'Goal reached.'
+  const result = gradeExerciseSolution(solution, { authored, goal: lenient }, protocol)
+  const { state, unmet, checksum } = result
+  const { faults } = result.changeCount
+
+  const scored = getScoredConditions(exercise)
+  const blocking = unmet.filter((item) => !scored.some(({ condition }) => isAbout(item, condition)))
+  const excess = result.excess.map((item) => (item.is === 'faults' ? { ...item, max: faultsMax } : item))
+  const whyMissed = explainMissedGoal({ excess, unmet: [...blocking, ...unmet] })
+  return { state, unmet, blocking, faults, isOverLimit: faultsMax > 0 && faults > faultsMax, whyMissed, checksum }
+}
+
+function summarizeAttempt({ state, faults, isOverLimit, whyMissed }: Attempt, { goal }: GoalExercise): string {
+  if (state !== 'reached') return `Goal not reached. ${whyMissed}`
+  if (isOverLimit) return `Goal reached, but with ${faults} faults. The limit is ${goal.faultsMax}.`
+  return 'Goal reached.'
+}
+
+function scoreRequirements(attempt: Attempt, exercise: GoalExercise, summary: string): readonly RequirementResult[] {
+  const { state, unmet, blocking, isOverLimit } = attempt
+  const isReached = state === 'reached'
   const hasPartialCredit = state === 'missed' && blocking.length === 0 && !isOverLimit
-  const requirements = scoreAllRequirementsZero(exercise, summary).map((requirement, index) => {
+  const scored = getScoredConditions(exercise)
+
+  return scoreAllRequirementsZero(exercise, summary).map((requirement, index) => {
     const met = { ...requirement, score: 1, feedback: 'Met.' }
-    if (requirement.id === 'fault-limit') return state === 'reached' && !isOverLimit ? met : requirement
-    const condition = scored[index]
-    const item = condition && unmet.find((other) => isAbout(other, condition))
+    if (requirement.id === 'fault-limit') return isReached && !isOverLimit ? met : requirement
+
+    const condition = scored[index]?.condition
+    if (!condition) return isReached ? met : requirement
+
+    const item = unmet.find((other) => isAbout(other, condition))
     if (item) return { ...requirement, feedback: describeUnmetRequirement(item) }
-    return state === 'reached' || (condition && hasPartialCredit) ? met : requirement
+    return isReached || hasPartialCredit ? met : requirement
   })
-  if (unmet.some(({ whyUndecided }) => whyUndecided !== undefined)) {
-    return { status: 'not-graded', score: null, summary: why, requirements: [], checksum }
-  }
-  const sum = requirements.reduce((total, { score, weight }) => total + (score ?? 0) * weight, 0)
-  return { status: 'graded', score: Math.round(sum * 1e6) / 1e6, summary, requirements, checksum }
 }

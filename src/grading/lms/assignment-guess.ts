@@ -17,18 +17,21 @@ async function readAssignment(link: string): Promise<AssignmentGuess> {
     const payload = decodePracticeLink(link)
     return 'assignment' in payload ? { assignment: payload.assignment } : {}
   }
+
   const { base, variant, handedIn } = decodeRunLink(link)
   const hasVariants = handedIn && Boolean(handedIn.id)
   if ('scenario' in base) {
     const challenge = findChallengeForScenario(base.scenario)
     // A student can weaken the checks of a custom challenge in a link, so only the lecturer's file may supply them.
-    return challenge && !challenge.isCustom
-      ? { assignment: { kind: 'challenge', title: challenge.title, challenge } }
-      : { scenarioId: base.scenario.id, hasVariants }
+    if (!challenge || challenge.isCustom) return { scenarioId: base.scenario.id, hasVariants }
+    return { assignment: { kind: 'challenge', title: challenge.title, challenge } }
   }
+
   const { id, title, lesson } = await loadScenario(base.preset)
   // Only the lecturer's own assignment has the settings for per-student variants.
-  if (!lesson?.goal || !lesson.reached || variant !== undefined || hasVariants) return { scenarioId: id, hasVariants }
+  const isVariant = variant !== undefined || hasVariants
+  if (isVariant || !lesson?.goal || !lesson.reached) return { scenarioId: id, hasVariants }
+
   const part = { scenario: id, goal: { say: lesson.goal, reached: lesson.reached } }
   return { scenarioId: id, hasVariants, assignment: { kind: 'goal', title, part } }
 }

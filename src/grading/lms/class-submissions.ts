@@ -186,46 +186,69 @@ function hasLinksOf(original: string, copy: string): boolean {
   return findShareLinks(copy).every(({ link }) => known.includes(link.slice(1)))
 }
 
+const DRAFT_STATUS = /^(?:draft|entwurf|brouillon|borrador|bozza|rascunho)/i
+
 function createRow(
   student: Omit<LmsTableStudent, 'record'> & { record?: number },
   works: readonly CollectedStudentFiles[],
   { whyAbsent, isWorksheet = false }: { whyAbsent?: string | undefined; isWorksheet?: boolean } = {},
 ): SubmissionRow {
-  const joinTexts = (list: StudentSubmission['texts']): string => list.map(({ text }) => text).join('\n')
-  const files = works.flatMap((work) => work.texts)
-  // Moodle's archive has the online text as the student submitted it. The worksheet has only a copy without tags.
-  const hasOriginal = isWorksheet && works.some((work) => work.owner?.isOnlineText)
-  const cells = hasOriginal ? [] : student.texts
-  const all = [...cells, ...files]
-  const texts = all.filter(({ text }, index) => all.findIndex((other) => other.text === text) === index)
-  const isOutdated = hasOriginal && files.length > 0 && !hasLinksOf(joinTexts(files), joinTexts(student.texts))
+  const { texts, damage } = collectTexts(student.texts, works, isWorksheet)
   const problems = works.flatMap((work) => work.problems)
-  const absence =
-    problems.length > 0
-      ? createUngradedResult('unreadable', problems.join(' '))
-      : whyAbsent !== undefined && works.length === 0
-        ? createUngradedResult('not-graded', whyAbsent)
-        : createUngradedResult('missing', 'Nothing was submitted.')
-  const hasRemark = student.status !== undefined && / - |\(/.test(student.status)
+  const { status = '' } = student
+  const hasRemark = / - |\(/.test(status)
+
   return {
     id: student.id,
     name: student.name,
     record: student.record,
     isLate: student.isLate === true || works.some((work) => work.owner?.isLate),
-    isDraft: /^(?:draft|entwurf|brouillon|borrador|bozza|rascunho)/i.test(student.status ?? ''),
+    isDraft: DRAFT_STATUS.test(status),
     isLocked: student.isLocked,
     group: student.isInGroup ? student.group : undefined,
-    damage: isOutdated
-      ? { remedy: REMEDIES.versions, remains: 'unknown' }
-      : findDamage(joinTexts(cells), works, isWorksheet),
+    damage,
     submission: { studentIds: student.studentIds, texts },
-    result: texts.length === 0 ? absence : undefined,
+    result: texts.length === 0 ? createAbsenceResult(works, problems, whyAbsent) : undefined,
     problems,
-    notes: [
-      ...(hasRemark ? [`Status in Moodle: ${student.status ?? ''}`] : []),
-      ...works.flatMap((work) => work.notes),
-    ],
+    notes: [...(hasRemark ? [`Status in Moodle: ${status}`] : []), ...works.flatMap((work) => work.notes)],
   }
+}
+
+type Texts = StudentSubmission['texts']
+
+const joinTexts = (texts: Texts): string => texts.map(({ text }) => text).join('\n')
+
+const withoutDuplicates = (texts: Texts): Texts =>
+  texts.filter(({ text }, index) => texts.findIndex((other) => other.text === text) === index)
+
+/** Combines a student's cells in the table with the student's files. */
+function collectTexts(
+  cells: Texts,
+  works: readonly CollectedStudentFiles[],
+  isWorksheet: boolean,
+): { readonly texts: Texts; readonly damage: PossibleDamage | undefined } {
+  const files = works.flatMap((work) => work.texts)
+
+  // Moodle's archive has the online text as the student submitted it. The worksheet has only a copy without tags.
+  const hasOriginal = isWorksheet && works.some((work) => work.owner?.isOnlineText)
+  if (!hasOriginal)
+    return { texts: withoutDuplicates([...cells, ...files]), damage: findDamage(joinTexts(cells), works, isWorksheet) }
+
+  const isOutdated = files.length > 0 && !hasLinksOf(joinTexts(files), joinTexts(cells))
+  return {
+    texts: withoutDuplicates(files),
+    damage: isOutdated ? { remedy: REMEDIES.versions, remains: 'unknown' } : findDamage('', works, isWorksheet),
+  }
+}
+
+function createAbsenceResult(
+  works: readonly CollectedStudentFiles[],
+  problems: readonly string[],
+  whyAbsent: string | undefined,
+) {
+  if (problems.length > 0) return createUngradedResult('unreadable', problems.join(' '))
+  if (whyAbsent !== undefined && works.length === 0) return createUngradedResult('not-graded', whyAbsent)
+  return createUngradedResult('missing', 'Nothing was submitted.')
 }
 
 const toUnmatchedRow = (work: CollectedStudentFiles): SubmissionRow =>

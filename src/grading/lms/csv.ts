@@ -20,26 +20,39 @@ export interface ParsedCsv {
 
 /** Parses a table whose delimiter is a comma, a semicolon or a tab. Line endings may be mixed. */
 export function parseCsv(source: string, hasByteOrderMark: boolean): ParsedCsv {
+  const { text, newline } = normalizeNewlines(source.replace(/^(?:sep=.)?[\r\n]+/, ''))
+  const delimiter = guessDelimiter(text)
+  const { data: records, errors } = Papa.parse(text, { delimiter, newline: '\n' })
+  return {
+    records,
+    dialect: { delimiter, newline, hasByteOrderMark },
+    malformedRecord: errors[0] ? (errors[0].row ?? 0) : findOverlongRecord(records),
+  }
+}
+
+/** Replaces each line ending outside quoted cells with `\n`. `newline` is the first one that the source had. */
+function normalizeNewlines(source: string) {
   let newline: string | undefined
-  const text = source
-    .replace(/^(?:sep=.)?[\r\n]+/, '')
-    .replaceAll(/(?<![^,;\t\r\n])(?:"[^"]*")+|\r\n?|\n/g, (match) => {
-      if (match.startsWith('"')) return match
-      newline ??= match
-      return '\n'
-    })
+  const text = source.replaceAll(/(?<![^,;\t\r\n])(?:"[^"]*")+|\r\n?|\n/g, (match) => {
+    if (match.startsWith('"')) return match
+    newline ??= match
+    return '\n'
+  })
+  return { text, newline: newline ?? '\r\n' }
+}
+
+/** Returns the delimiter that gives the header the most columns. */
+function guessDelimiter(text: string): string {
   const countColumns = (delimiter: string): number => {
     const { data, errors } = Papa.parse(text.slice(0, 100_000), { delimiter, newline: '\n', preview: 1 })
     return errors.length > 0 ? 0 : (data[0]?.length ?? 0)
   }
-  const delimiter = [',', ';', '\t'].reduce((best, next) => (countColumns(next) > countColumns(best) ? next : best))
-  const { data: records, errors } = Papa.parse(text, { delimiter, newline: '\n' })
-  const tooLong = records.findIndex((record) => record.slice(records[0]?.length).some((cell) => cell !== ''))
-  return {
-    records,
-    dialect: { delimiter, newline: newline ?? '\r\n', hasByteOrderMark },
-    malformedRecord: errors[0] ? (errors[0].row ?? 0) : tooLong < 0 ? undefined : tooLong,
-  }
+  return [',', ';', '\t'].reduce((best, next) => (countColumns(next) > countColumns(best) ? next : best))
+}
+
+function findOverlongRecord(records: ParsedCsv['records']): number | undefined {
+  const index = records.findIndex((record) => record.slice(records[0]?.length).some((cell) => cell !== ''))
+  return index < 0 ? undefined : index
 }
 
 export const formatCsv = (records: readonly (readonly string[])[], dialect: CsvDialect): string =>

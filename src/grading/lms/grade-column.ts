@@ -4,22 +4,33 @@ import { normalizeStudentName } from './text.ts'
 /** Returns the column for the grades, which may be a new one. Returns undefined if the lecturer must choose. */
 export function chooseGradeColumn(table: LmsTable, title: string, gradeColumn?: string): GradeColumn | undefined {
   const { gradeColumns: columns, format } = table
-  const header = table.records[0] ?? []
-  const create = (name: string): GradeColumn => {
-    const found = header.findIndex((cell) => cell.trim() === name)
-    if (found >= 0) return { index: found, title: name }
-    return { index: header.length, title: name, feedbackIndex: format === 'canvas' ? undefined : header.length + 1 }
+  if (gradeColumn !== undefined) {
+    const exact = columns.find((column) => column.title === gradeColumn)
+    return exact ?? findByName(columns, gradeColumn) ?? findOrAddColumn(table, gradeColumn)
   }
-  const named = (name: string): GradeColumn[] =>
-    columns.filter(
-      (column) =>
-        normalizeStudentName(column.title.replace(/ \([^()]*\)$/, '')) === normalizeStudentName(name) ||
-        normalizeStudentName(column.title.replace(/^[^:]*: /, '').replace(/ \([^()]*\)$/, '')) ===
-          normalizeStudentName(name),
-    )
-  const only = (list: readonly GradeColumn[]): GradeColumn | undefined => (list.length === 1 ? list[0] : undefined)
-  if (gradeColumn !== undefined)
-    return columns.find((column) => column.title === gradeColumn) ?? only(named(gradeColumn)) ?? create(gradeColumn)
-  if (columns.length === 0) return create(format === 'canvas' ? title || 'Faultline' : 'Grade')
-  return only(columns) ?? only(named(title))
+
+  if (columns.length === 0) return findOrAddColumn(table, format === 'canvas' ? title || 'Faultline' : 'Grade')
+  return columns.length === 1 ? columns[0] : findByName(columns, title)
+}
+
+/** Returns undefined unless exactly one column has the name. */
+function findByName(columns: readonly GradeColumn[], name: string): GradeColumn | undefined {
+  const matches = columns.filter((column) => hasName(column, name))
+  return matches.length === 1 ? matches[0] : undefined
+}
+
+/** An LMS adds a prefix and a suffix to the name, as in "Assignment: Raft (Real)". */
+function hasName({ title }: GradeColumn, name: string): boolean {
+  const withoutPrefix = title.replace(/^[^:]*: /, '')
+  return [title, withoutPrefix].some(
+    (text) => normalizeStudentName(text.replace(/ \([^()]*\)$/, '')) === normalizeStudentName(name),
+  )
+}
+
+function findOrAddColumn({ records, format }: LmsTable, title: string): GradeColumn {
+  const header = records[0] ?? []
+  const index = header.findIndex((cell) => cell.trim() === title)
+  if (index >= 0) return { index, title }
+
+  return { index: header.length, title, feedbackIndex: format === 'canvas' ? undefined : header.length + 1 }
 }

@@ -262,12 +262,16 @@ function readWorksheetStudent(row: Row, { readTexts }: Columns, layout: Workshee
 function recognizeCanvas({ header, rows, titled }: Columns): Recognized | undefined {
   const idIndex = header.indexOf('ID')
   const sisIndexes = titled(/\bSIS\b|^Integration ID$/)
-  if ((idIndex !== 1 && idIndex !== 2) || (!header.includes('Section') && sisIndexes.length === 0)) return undefined
+  const hasIdAfterName = idIndex === 1 || idIndex === 2
+  const hasCanvasColumn = header.includes('Section') || sisIndexes.length > 0
+  if (!hasIdAfterName || !hasCanvasColumn) return undefined
+
   const isStudent = (row: Row): boolean => [idIndex, ...sisIndexes].some(row.at)
   const points = rows.find((row) => !isStudent(row) && row.at(0) !== '')
   const firstAssignment = Math.max(idIndex, header.indexOf('Section'), ...sisIndexes) + 1
   const isAssignment = (index: number): boolean =>
     index >= firstAssignment && (/\(\d+\)$/.test(header[index] ?? '') || parseDecimal(points?.at(index)) !== undefined)
+
   return {
     format: 'canvas',
     pointsRecord: points?.record,
@@ -287,28 +291,22 @@ function recognizeCanvas({ header, rows, titled }: Columns): Recognized | undefi
 }
 
 /** Recognizes Moodle's gradebook export, and any table with a header that identifies students or contains links. */
-function recognizeRoster({ header, rows, where, titled, emails, readTexts }: Columns): Recognized | undefined {
+function recognizeRoster(columns: Columns): Recognized | undefined {
+  const { header, rows, where, titled, emails, readTexts } = columns
   const idIndexes = [...new Set([...emails, ...titled(HEADERS.studentId)])]
   const feedbacks = titled(HEADERS.feedback)
   const textIndexes = where((cells, index) => hasLinks(cells) && !feedbacks.includes(index))
-  const titledNames = titled(HEADERS.name)
-  if (hasLinks(header) || header.length < 2 || idIndexes.length + textIndexes.length === 0) return undefined
+  const hasHeader = !hasLinks(header) && header.length >= 2
+  if (!hasHeader || idIndexes.length + textIndexes.length === 0) return undefined
+
   // Moodle starts with the first and the last name.
+  const titledNames = titled(HEADERS.name)
   const nameIndexes =
     titledNames.length > 0 ? titledNames : [0, 1].filter((index) => ![...idIndexes, ...textIndexes].includes(index))
-  const item = (index: number): string => (header[index] ?? '').replace(/ \([^()]*\)$/, '')
-  const gradeColumns = where(
-    (cells, index) =>
-      ![...idIndexes, ...feedbacks].includes(index) &&
-      (HEADERS.grade.test(header[index] ?? '') || (/[:：]/.test(header[index] ?? '') && cells.every(isBlankOrNumber))),
-  ).map((index) => ({
-    index,
-    title: header[index] ?? '',
-    feedbackIndex: feedbacks.find((other) => item(other) === item(index) || HEADERS.grade.test(header[index] ?? '')),
-  }))
+
   return {
     format: 'roster',
-    gradeColumns,
+    gradeColumns: findRosterGradeColumns(columns, idIndexes, feedbacks),
     hasTextColumn: textIndexes.length > 0,
     students: rows.map((row) => {
       const studentIds = idIndexes.map(row.at).filter(Boolean)
@@ -316,6 +314,28 @@ function recognizeRoster({ header, rows, where, titled, emails, readTexts }: Col
       return { record: row.record, id: studentIds[0] ?? '', name, studentIds, texts: readTexts(row, textIndexes) }
     }),
   }
+}
+
+function findRosterGradeColumns(
+  { header, where }: Columns,
+  idIndexes: readonly number[],
+  feedbacks: readonly number[],
+) {
+  const getTitle = (index: number): string => header[index] ?? ''
+  const isTitledGrade = (index: number): boolean => HEADERS.grade.test(getTitle(index))
+
+  // Moodle's titles for a grade item are "Assignment: Raft (Real)" and "Assignment: Raft (Feedback)".
+  const isGradeItem = (cells: readonly string[], index: number): boolean =>
+    /[:：]/.test(getTitle(index)) && cells.every(isBlankOrNumber)
+  const getItem = (index: number): string => getTitle(index).replace(/ \([^()]*\)$/, '')
+
+  return where((cells, index) => isTitledGrade(index) || isGradeItem(cells, index))
+    .filter((index) => !idIndexes.includes(index) && !feedbacks.includes(index))
+    .map((index) => ({
+      index,
+      title: getTitle(index),
+      feedbackIndex: feedbacks.find((other) => isTitledGrade(index) || getItem(other) === getItem(index)),
+    }))
 }
 
 /** Returns undefined if the table does not list students. */

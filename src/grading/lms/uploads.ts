@@ -1,7 +1,7 @@
 /** Unpacks the lecturer's files into tables and the work of each student. */
 import { groupBy } from '#lib/lists.ts'
 import { findShareLinks } from '#runtime/link/pasted-links.ts'
-import { parseCsv } from './csv.ts'
+import { parseCsv, type ParsedCsv } from './csv.ts'
 import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES, MEGABYTE } from './archive-layout.ts'
 import type { StudentInLmsPath } from './archive-layout.ts'
 import { recognizeLmsTable, type ParsedLmsTable } from './table.ts'
@@ -31,39 +31,74 @@ export interface CollectedStudentFiles extends StudentFiles {
   readonly notes: readonly string[]
 }
 
+/** Returns undefined if the file is not a table of students. It may then be a submission. */
 function readTable(file: LazyFile): ParsedLmsTable | undefined {
   const name = file.path || 'Pasted text'
-  const notCsv = `${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`
-  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw new LmsFileError(notCsv)
-  const mustBeTable = /\.[ct]sv$/i.test(name)
-  if (!mustBeTable && !/^$|\.txt$/i.test(file.path)) return undefined
-  const bytes = file.read(MAX_LMS_TABLE_BYTES)
-  const text = typeof bytes === 'string' ? undefined : decodeText(bytes)
-  if (typeof bytes === 'string' || text === undefined) {
-    if (!mustBeTable) return undefined
-    const megabytes = MAX_LMS_TABLE_BYTES / MEGABYTE
-    throw new LmsFileError(
-      bytes === 'tooLarge'
-        ? `${name} is too large. A table can have at most ${megabytes} MB. Export one group or section at a time.`
-        : notCsv,
-    )
-  }
-  const csv = parseCsv(text, (bytes[0] ?? 0) >= 0xef)
-  const recognized = recognizeLmsTable(csv, name)
-  const isTable = mustBeTable || (recognized !== undefined && recognized.table.format !== 'roster')
-  if (csv.malformedRecord !== undefined) {
-    if (isTable)
-      throw new LmsFileError(
-        `${name}, row ${csv.malformedRecord + 1}: a quotation mark is not closed, or the row has more cells than the header. Correct the row, or export the table again.`,
-      )
-    return undefined
-  }
-  if (!recognized && mustBeTable && findShareLinks(text).length === 0)
-    throw new LmsFileError(
-      `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses or links.`,
-    )
-  return isTable || recognized?.students.every((student) => student.id !== '') ? recognized : undefined
+  if (/\.(?:xlsx?|ods|numbers)$/i.test(name)) throw notCsvError(name)
+  if (/\.[ct]sv$/i.test(name)) return readCsvFile(file, name)
+  if (/^$|\.txt$/i.test(file.path)) return readTextAsTable(file, name)
+  return undefined
 }
+
+/** The file must be a table of students, unless it contains links. */
+function readCsvFile(file: LazyFile, name: string): ParsedLmsTable | undefined {
+  const content = readCsv(file)
+  if (content === 'tooLarge') throw tooLargeError(name)
+  if (content === 'unreadable') throw notCsvError(name)
+
+  const { text, csv } = content
+  const recognized = recognizeLmsTable(csv, name)
+  if (csv.malformedRecord !== undefined) throw malformedRowError(name, csv.malformedRecord)
+  if (!recognized && findShareLinks(text).length === 0) throw noStudentsError(name)
+  return recognized
+}
+
+/** A text counts as a table if it has the format of an LMS, or is well formed and has an id for every student. */
+function readTextAsTable(file: LazyFile, name: string): ParsedLmsTable | undefined {
+  const content = readCsv(file)
+  if (typeof content === 'string') return undefined
+
+  const { csv } = content
+  const recognized = recognizeLmsTable(csv, name)
+  if (!recognized) return undefined
+
+  if (recognized.table.format === 'roster') {
+    const hasIds = recognized.students.every(({ id }) => id !== '')
+    return csv.malformedRecord === undefined && hasIds ? recognized : undefined
+  }
+
+  if (csv.malformedRecord !== undefined) throw malformedRowError(name, csv.malformedRecord)
+  return recognized
+}
+
+function readCsv(file: LazyFile): { readonly text: string; readonly csv: ParsedCsv } | 'tooLarge' | 'unreadable' {
+  const bytes = file.read(MAX_LMS_TABLE_BYTES)
+  if (typeof bytes === 'string') return bytes === 'tooLarge' ? 'tooLarge' : 'unreadable'
+
+  const text = decodeText(bytes)
+  if (text === undefined) return 'unreadable'
+
+  const hasByteOrderMark = (bytes[0] ?? 0) >= 0xef
+  return { text, csv: parseCsv(text, hasByteOrderMark) }
+}
+
+const notCsvError = (name: string) =>
+  new LmsFileError(`${name} is not a CSV file. Export the table as CSV, or save it as CSV in your spreadsheet program.`)
+
+const tooLargeError = (name: string) =>
+  new LmsFileError(
+    `${name} is too large. A table can have at most ${MAX_LMS_TABLE_BYTES / MEGABYTE} MB. Export one group or section at a time.`,
+  )
+
+const malformedRowError = (name: string, record: number) =>
+  new LmsFileError(
+    `${name}, row ${record + 1}: a quotation mark is not closed, or the row has more cells than the header. Correct the row, or export the table again.`,
+  )
+
+const noStudentsError = (name: string) =>
+  new LmsFileError(
+    `${name} does not list any students. Use Moodle’s grading worksheet, Canvas’s gradebook export, or a table with a header and a column of email addresses or links.`,
+  )
 
 function openArchive(file: LazyFile): LazyFile[] {
   const name = file.path
