@@ -87,26 +87,36 @@ const sortLetters = (word: string): string => word.split('').toSorted().join('')
 
 async function main([name, ...args]: readonly string[]): Promise<ExitStatus> {
   if (name === undefined) throw new UsageError(usage)
-  // The arguments after `--` belong to the program that `run` starts.
-  if ([name, ...args].find((arg) => arg === '--' || arg === '--version') === '--version') {
+
+  if (asksForVersion([name, ...args])) {
     console.log(`Faultline ${import.meta.env.FAULTLINE_VERSION}`)
     return 0
   }
+
   if (isHelp(name)) {
-    if (args[0] !== undefined && !isHelp(args[0])) return main([args[0], '--help'])
+    const [topic] = args
+    if (topic !== undefined && !isHelp(topic)) return main([topic, '--help'])
     console.log(usage)
     return 0
   }
+
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) {
-    const names = [...Object.keys(commands), 'help']
-    // The names are so short that two swapped letters are already too far from them.
-    const unswapped = names.find((other) => sortLetters(other) === sortLetters(name))
-    const hint = formatDidYouMean(unswapped ?? name, names) || '.'
-    throw new UsageError(`Unknown command '${name}'${hint} To list the commands, run faultline --help.`)
-  }
+  if (!command) throw unknownCommandError(name)
+
   const run = await command.load()
   return run(args)
+}
+
+/** The arguments after `--` belong to the program that `run` starts. */
+const asksForVersion = (args: readonly string[]): boolean =>
+  args.find((arg) => arg === '--' || arg === '--version') === '--version'
+
+function unknownCommandError(name: string): UsageError {
+  const names = [...Object.keys(commands), 'help']
+  // The names are so short that two swapped letters are already too far from them.
+  const unswapped = names.find((other) => sortLetters(other) === sortLetters(name))
+  const hint = formatDidYouMean(unswapped ?? name, names) || '.'
+  return new UsageError(`Unknown command '${name}'${hint} To list the commands, run faultline --help.`)
 }
 
 // The worker threads of `judge` run this same file. A top-level await would block the chunks that import it.

@@ -4,6 +4,7 @@ import { getVerdictSummary, withVerdictExplanation, isLazyViolation } from '#cor
 import type { HistoryImportOptions } from '#core/history/import/builder.ts'
 import { parseHistoryInitialValue } from '#core/history/edn/json-conversion.ts'
 import type { ImportedHistory } from '#core/history/raw-history.ts'
+import type { SkippedHistoryFile } from '#core/history/reader.ts'
 import { readHistoriesFromPaths } from './history-files.ts'
 import { buildEvidenceJson, buildJsonReport, type CheckedHistory } from './json-report.ts'
 import {
@@ -59,35 +60,55 @@ export async function runCheckCommand(args: readonly string[]): Promise<ExitStat
     return 0
   }
   if (positionals.length === 0) throw new UsageError('Pass at least one history file.', usage)
+
   const hints = {
     ...(values.model !== undefined && parseModelOption(values.model)),
     ...(values.initial !== undefined && { initial: parseHistoryInitialValue(values.initial) }),
   }
   const { json, all } = values
+  const { histories, skipped } = readHistoriesFromPaths(positionals, hints)
+  const { rows, jsonLines, only } = checkHistories(histories, json)
+
+  // Print only after reading everything, so that a parse error later in a file produces no partial output.
+  if (only) printReport(only, json, all)
+  else if (json) printEscapedLines(jsonLines)
+  else printSummaries(rows, all)
+  printSkipped(skipped, json)
+
+  return getExitStatus(rows, skipped)
+}
+
+/** `only` is set if there is exactly one history, which then gets the full report. */
+function checkHistories(histories: Iterable<ImportedHistory>, json: boolean) {
   const rows: CheckSummary[] = []
   const jsonLines: string[] = []
   let only: CheckedHistory<HistoryVerdict> | undefined
   let deferredCalls = 0
-  const { histories, skipped } = readHistoriesFromPaths(positionals, hints)
+
   for (const imported of histories) {
     const decided = decideAndTime(imported, json)
     if (json) jsonLines.push(JSON.stringify(buildJsonReport(decided)))
+
     const isDeferred = !json && isLazyViolation(decided.verdict) && deferredCalls < MAX_DEFERRED_CALLS
     if (isDeferred) deferredCalls += imported.history.calls.length
     rows.push(summarizeCheck(decided, isDeferred))
     only = rows.length === 1 ? decided : undefined
   }
-  // Print only after reading everything, so that a parse error later in a file produces no partial output.
-  if (only) printReport(only, json, all)
-  else if (json) printEscapedLines(jsonLines)
-  else printSummaries(rows, all)
-  const skips = skipped.map(({ why }) => `Skipped: ${why}.`)
+  return { rows, jsonLines, only }
+}
+
+function printSkipped(skipped: readonly SkippedHistoryFile[], json: boolean): void {
+  const lines = skipped.map(({ why }) => `Skipped: ${why}.`)
   // Use stderr, because stdout must have exactly one JSON line per history.
-  if (values.json) for (const line of skips) printError(line)
-  else if (skips.length > 0) printEscapedLines(['', ...skips])
+  if (json) for (const line of lines) printError(line)
+  else if (lines.length > 0) printEscapedLines(['', ...lines])
+}
+
+function getExitStatus(rows: readonly CheckSummary[], skipped: readonly SkippedHistoryFile[]): ExitStatus {
   if (rows.some(({ holds }) => holds === false)) return 1
   if (skipped.some(({ isHistory }) => isHistory)) return 2
-  return rows.some(({ holds }) => holds === null) ? 3 : 0
+  if (rows.some(({ holds }) => holds === null)) return 3
+  return 0
 }
 
 function parseModelOption(input: string): HistoryImportOptions {

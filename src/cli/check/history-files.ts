@@ -19,19 +19,28 @@ export function readHistoriesFromPaths(
 ): { readonly histories: Iterable<ImportedHistory>; readonly skipped: readonly SkippedHistoryFile[] } {
   const [only = '', ...more] = paths
   if (more.length === 0 && !isDirectory(only)) return { histories: readHistoryFile(only, hints), skipped: [] }
-  const entries = more.length > 0 ? undefined : readdirSync(only).sort()
-  const names = entries?.map((name) => join(only, name)) ?? paths
-  const unreadable = names.flatMap((name): readonly SkippedHistoryFile[] => {
-    if (isDirectory(name)) return [{ name, why: `${name} is a directory`, isHistory: false }]
-    const why = `${name} is too large to be checked with other files. Check it separately`
-    return sizeOf(name) > defaultLimits.maxChars ? [{ name, why, isHistory: true }] : []
-  })
+
+  const names = more.length > 0 ? paths : listDirectory(only)
+  const unreadable = names.map(findReasonToSkip).filter((file) => file !== undefined)
   const files = names
     .filter((name) => !unreadable.some((file) => file.name === name))
     .map((name) => ({ name, text: readFileSync(name, 'utf8') }))
   if (files.length === 0) throw new UsageError(unreadable[0]?.why ?? `${only} is empty. Pass a history file.`)
+
   const { histories, skipped } = readHistoryFiles(files, hints)
   return { histories, skipped: [...skipped, ...unreadable] }
+}
+
+const listDirectory = (directory: string): readonly string[] =>
+  readdirSync(directory)
+    .sort()
+    .map((name) => join(directory, name))
+
+function findReasonToSkip(name: string): SkippedHistoryFile | undefined {
+  if (isDirectory(name)) return { name, why: `${name} is a directory`, isHistory: false }
+  if (sizeOf(name) <= defaultLimits.maxChars) return undefined
+
+  return { name, why: `${name} is too large to be checked with other files. Check it separately`, isHistory: true }
 }
 
 const isDirectory = (name: string): boolean => statSync(name, { throwIfNoEntry: false })?.isDirectory() === true

@@ -72,26 +72,26 @@ function toJson({ options: { title, siteUrl = '' }, maxPoints, notices, rows }: 
   return { title, maxPoints, notices, results }
 }
 
-function formatRow(
-  row: GradebookRow,
-  { maxPoints, options, gradeColumn }: Gradebook,
-  isBrief: boolean,
-): readonly string[] {
-  const { id, name, result, points } = row
+function formatRow(row: GradebookRow, gradebook: Gradebook, isBrief: boolean): readonly string[] {
+  const { maxPoints, options } = gradebook
+  const { id, name, result } = row
   const status = getExitStatus(result)
   const marks = row.marks.filter(({ kind }) => kind !== result?.status)
-  const outcome = points === null ? 'not graded' : `${points} of ${maxPoints} points`
-  const tags = [
-    outcome,
-    ...(gradeColumn?.scale && row.grade ? [row.grade] : []),
-    ...marks.map(({ kind }) => gradebookFlagLabels[kind]),
-  ].join('; ')
+
   const label = [name, id && `(${id})`].filter(Boolean).join(' ')
+  const tags = [...formatGrade(row, gradebook), ...marks.map(({ kind }) => gradebookFlagLabels[kind])].join('; ')
   const line = `${formatVerdictMark(status === 3 ? null : status === 0)} ${label}: ${result?.summary} [${tags}]`
   if (isBrief || !result) return [line]
+
   const remarks = [...marks.map(({ text }) => text), ...row.notes].filter((text) => !result.summary.includes(text))
   const details = status === 0 ? [] : formatRequirements(result, maxPoints, options.siteUrl ?? LOCAL_SITE_URL)
   return [line, ...[...remarks, ...details].map((text) => `  ${text}`), ...(details.length > 0 ? [''] : [])]
+}
+
+/** Returns the points, and also the grade if the column has a scale. */
+function formatGrade({ points, grade }: GradebookRow, { maxPoints, gradeColumn }: Gradebook): readonly string[] {
+  const outcome = points === null ? 'not graded' : `${points} of ${maxPoints} points`
+  return gradeColumn?.scale && grade ? [outcome, grade] : [outcome]
 }
 
 function formatRequirements({ requirements, summary }: SubmissionResult, maxPoints: number, siteUrl: string) {

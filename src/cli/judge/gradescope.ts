@@ -40,41 +40,13 @@ interface GradescopeInput {
   readonly siteUrl: string | undefined
 }
 
-export function buildGradescopeResults({ scored, isHidden, visible, problems, maxPoints, siteUrl }: GradescopeInput) {
-  const describe = ({ summary, score }: SubmissionResult) =>
-    score === null ? `${summary}\nThis score is not final: your lecturer must grade the submission.` : summary
-  const formatLink = (link: string) =>
-    siteUrl === undefined
-      ? `To open this run, add this to Faultline’s address: ${link}`
-      : `Open this run: ${siteUrl}${link}`
-  const listTests = (result: SubmissionResult, prefix: string, visibility: string, points: number) =>
-    result.requirements.map(({ title, weight, score, feedback, link }) => ({
-      name: prefix + title,
-      ...(points > 0 && {
-        score: roundPoints((score ?? 0) * weight * points),
-        max_score: roundPoints(weight * points),
-      }),
-      status: score === 1 ? 'passed' : 'failed',
-      output: link && score !== 1 ? `${feedback}\n\n${formatLink(link)}` : feedback,
-      visibility,
-    }))
+export function buildGradescopeResults(input: GradescopeInput) {
+  const { scored, isHidden, problems, maxPoints } = input
+  printRemarksForLecturer(scored)
+
   // A submission that was not tested has no hidden result, and the student must learn of the problem now.
-  const hides = isHidden && scored.status !== 'missing' && scored.status !== 'unreadable'
-  const output = hides
-    ? [...(visible ? [`Public tests: ${describe(visible)}`] : []), 'Your score is shown when the grades are published.']
-    : [describe(scored)]
-  const remarks = [
-    ...(scored.score === null ? [`Not graded: ${scored.summary}`] : []),
-    ...scored.flags.map(({ text }) => text),
-  ]
-  for (const remark of remarks) printError(remark)
-  const tests = hides
-    ? [
-        ...(visible ? listTests(visible, 'Public: ', 'visible', 0) : []),
-        { name: 'Summary', output: describe(scored), visibility: 'after_published' },
-        ...listTests(scored, '', 'after_published', maxPoints),
-      ]
-    : listTests(scored, '', 'visible', maxPoints)
+  const wasTested = scored.status !== 'missing' && scored.status !== 'unreadable'
+  const { output, tests } = isHidden && wasTested ? buildHiddenFeedback(input) : buildVisibleFeedback(input)
   return {
     score: roundPoints((scored.score ?? 0) * maxPoints),
     output: [...output, ...problems].join('\n'),
@@ -85,3 +57,55 @@ export function buildGradescopeResults({ scored, isHidden, visible, problems, ma
     tests,
   }
 }
+
+function printRemarksForLecturer({ score, summary, flags }: SubmissionResult): void {
+  if (score === null) printError(`Not graded: ${summary}`)
+  for (const { text } of flags) printError(text)
+}
+
+const buildVisibleFeedback = ({ scored, maxPoints, siteUrl }: GradescopeInput) => ({
+  output: [describeResult(scored)],
+  tests: listTests(scored, { visibility: 'visible', points: maxPoints, siteUrl }),
+})
+
+function buildHiddenFeedback({ scored, visible, maxPoints, siteUrl }: GradescopeInput) {
+  const publicOutput = visible ? [`Public tests: ${describeResult(visible)}`] : []
+  const publicTests = visible
+    ? listTests(visible, { prefix: 'Public: ', visibility: 'visible', points: 0, siteUrl })
+    : []
+  return {
+    output: [...publicOutput, 'Your score is shown when the grades are published.'],
+    tests: [
+      ...publicTests,
+      { name: 'Summary', output: describeResult(scored), visibility: 'after_published' },
+      ...listTests(scored, { visibility: 'after_published', points: maxPoints, siteUrl }),
+    ],
+  }
+}
+
+const describeResult = ({ summary, score }: SubmissionResult): string =>
+  score === null ? `${summary}\nThis score is not final: your lecturer must grade the submission.` : summary
+
+interface TestOptions {
+  readonly prefix?: string
+  readonly visibility: 'visible' | 'after_published'
+  readonly points: number
+  readonly siteUrl: string | undefined
+}
+
+const listTests = ({ requirements }: SubmissionResult, { prefix = '', visibility, points, siteUrl }: TestOptions) =>
+  requirements.map(({ title, weight, score, feedback, link }) => ({
+    name: prefix + title,
+    ...(points > 0 && {
+      score: roundPoints((score ?? 0) * weight * points),
+      max_score: roundPoints(weight * points),
+    }),
+    status: score === 1 ? 'passed' : 'failed',
+    output: link && score !== 1 ? `${feedback}\n\n${formatLink(link, siteUrl)}` : feedback,
+    visibility,
+  }))
+
+const formatLink = (link: string, siteUrl: string | undefined): string =>
+  siteUrl === undefined
+    ? `To open this run, add this to Faultline’s address: ${link}`
+    : `Open this run: ${siteUrl}${link}`

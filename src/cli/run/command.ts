@@ -68,37 +68,45 @@ const printLog = (node: string, text: string): void => printError(`${node}: ${te
 type RunOptions = NonNullable<Awaited<ReturnType<typeof parseRunOptions>>>
 
 async function runTest(options: RunOptions): Promise<ExitStatus> {
-  const { settings, initTimeoutMs, maxLagMs, out, printsJson, printsLogs } = options
+  const { settings, initTimeoutMs, maxLagMs, out, printsLogs } = options
   const plan = { ...planMaelstromRun(settings), initTimeoutMs, maxLagMs, ...(printsLogs && { onLog: printLog }) }
   if (process.stderr.isTTY) printError(`Sending requests for ${settings.durationMs / 1000} s…`)
+
   const [run, signal] = await recordUntilSignal(plan)
-  if (run.failure || signal) {
-    const lines = run.failure ? formatRealRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
-    for (const line of [...lines, ...savePartialRecording(out, run)]) printError(line)
-    if (signal) process.exit(128 + osConstants.signals[signal])
-    return 2
-  }
+  return run.failure || signal ? reportAbortedRun(run, signal, out) : reportFinishedRun(run, options)
+}
+
+function reportAbortedRun(run: RecordedRealRun, signal: NodeJS.Signals | undefined, out: string): ExitStatus {
+  const lines = run.failure ? formatRealRunFailure(run, run.failure) : [`The run was stopped by ${signal}.`]
+  for (const line of [...lines, ...savePartialRecording(out, run)]) printError(line)
+
+  if (signal) process.exit(128 + osConstants.signals[signal])
+  return 2
+}
+
+function reportFinishedRun(run: RecordedRealRun, { out, printsJson, warnings }: RunOptions): ExitStatus {
   const result = checkRealRun(run)
   const report = buildRealRunReport(run, result)
   const recording = sealRecording(run, result.verdicts, result.violation)
   const saveError = trySave(out, recording)
-  printEscapedLines(
-    printsJson
-      ? [
-          JSON.stringify({
-            ...report,
-            warnings: [...options.warnings, ...report.warnings],
-            recording: saveError ? null : out,
-          }),
-        ]
-      : [
-          ...formatRealRunReport(run, report),
-          ...(saveError ? [] : describeRecordingFile(out, recording, result.violation)),
-        ],
-  )
+
+  if (printsJson) {
+    const json = { ...report, warnings: [...warnings, ...report.warnings], recording: saveError ? null : out }
+    printEscapedLines([JSON.stringify(json)])
+  } else {
+    printEscapedLines([
+      ...formatRealRunReport(run, report),
+      ...(saveError ? [] : describeRecordingFile(out, recording, result.violation)),
+    ])
+  }
   for (const warning of report.warnings) printError(`Warning: ${warning}`)
-  if (saveError) printError(saveError)
-  return saveError ? 2 : report.holds === null ? 3 : report.holds ? 0 : 1
+
+  if (saveError) {
+    printError(saveError)
+    return 2
+  }
+  if (report.holds === null) return 3
+  return report.holds ? 0 : 1
 }
 
 export async function runProgramCommand(args: readonly string[]): Promise<ExitStatus> {

@@ -76,32 +76,43 @@ export function parseFaultScript(
 } {
   const fields = isRecord(input) ? input : { script: input }
   const scenario = parseScenario(withFileDefaults({ protocol: RECORDED_PROTOCOL_ID, nodes: [{ id: 'n0' }], ...fields }))
-  for (const [i, { do: kind }] of scenario.script.entries()) {
-    if (!supportedInterventions.includes(kind))
-      throw invalidValueError(
-        `script[${i}].do`,
-        kind,
-        `one that works on real processes: ${supportedInterventions.join(', ')}`,
-      )
-  }
-  if (fields['nodes'] === undefined) return { script: scenario.script }
+  const { script } = scenario
+  assertSupported(script)
+  if (fields['nodes'] === undefined) return { script }
+
   const servers = toNodeSpecs('n', scenario.nodes)
   const ids = new Map([
     ...servers.map(({ id }, i) => [id.toLowerCase(), serverNames[i] ?? `n${i}`] as const),
     ...toNodeSpecs('c', scenario.clients ?? 1).map(({ id }, i) => [id.toLowerCase(), `c${i + 1}`] as const),
   ])
-  const rename = (ref: unknown): unknown =>
-    Array.isArray(ref) ? ref.map(rename) : (ids.get(String(ref).toLowerCase()) ?? ref)
-  const nodeFields = ['node', 'client', 'from', 'to', 'sides', 'reaching']
-  // Programs rely on integer keys.
-  const keys: unknown[] = [...new Set(scenario.script.flatMap((entry) => (entry.do === 'op' ? (entry.key ?? []) : [])))]
-  const renameField = (field: string, value: unknown) =>
-    field === 'key' ? `k${keys.indexOf(value)}` : nodeFields.includes(field) ? rename(value) : value
-  const renameFields = (intervention: Intervention) =>
-    Object.fromEntries(
-      Object.entries(intervention).map(([field, value]) => [field, renameField(field, value)]),
-    ) as Intervention
-  return { script: scenario.script.map(renameFields), nodes: servers.length }
+  return { script: renameNodesAndKeys(script, ids), nodes: servers.length }
+}
+
+function assertSupported(script: readonly Intervention[]): void {
+  const expected = `one that works on real processes: ${supportedInterventions.join(', ')}`
+  for (const [i, { do: kind }] of script.entries()) {
+    if (!supportedInterventions.includes(kind)) throw invalidValueError(`script[${i}].do`, kind, expected)
+  }
+}
+
+const nodeFields = new Set(['node', 'client', 'from', 'to', 'sides', 'reaching'])
+
+/** `ids` has the new id for each old id in lower case. Keys are numbered, because programs rely on integer keys. */
+function renameNodesAndKeys(
+  script: readonly Intervention[],
+  ids: ReadonlyMap<string, string>,
+): readonly Intervention[] {
+  const keys: unknown[] = [...new Set(script.flatMap((entry) => (entry.do === 'op' ? (entry.key ?? []) : [])))]
+
+  const renameNodes = (ref: unknown): unknown =>
+    Array.isArray(ref) ? ref.map(renameNodes) : (ids.get(String(ref).toLowerCase()) ?? ref)
+
+  function renameField([field, value]: [string, unknown]): [string, unknown] {
+    if (field === 'key') return [field, `k${keys.indexOf(value)}`]
+    return [field, nodeFields.has(field) ? renameNodes(value) : value]
+  }
+
+  return script.map((entry) => Object.fromEntries(Object.entries(entry).map(renameField)) as Intervention)
 }
 
 /** Spells out a scripted request, so that the checkers see what the program gets. Throws a `ScenarioError`. */
@@ -116,18 +127,22 @@ function completeRequest(
   const spec = operations.find((operation) => operation.op === op)
   if (value === undefined && spec?.takes.includes('value'))
     throw invalidValueError(`script[${index}].value`, value, `a value, because "${op}" takes one`)
-  // The keys 3 and k3 are both sent as 3.
-  const nameKey = <T>(name: T) =>
-    /^k?\d{1,15}$/.test(String(name)) ? `k${Number(String(name).replace('k', ''))}` : name
-  const nameStepKey = (step: Value) =>
-    Array.isArray(step) ? step.map((part, i) => (i === 1 ? nameKey(part) : part)) : step
+
   return {
     ...entry,
     to,
-    ...(key !== undefined && { key: nameKey(key) }),
-    ...(spec?.semantics === 'txn' && Array.isArray(value) && { value: value.map(nameStepKey) }),
+    ...(key !== undefined && { key: normalizeKey(key) }),
+    ...(spec?.semantics === 'txn' && Array.isArray(value) && { value: value.map(normalizeStepKey) }),
   }
 }
+
+/** The keys 3 and k3 are both sent as 3. */
+const normalizeKey = <T>(key: T) =>
+  /^k?\d{1,15}$/.test(String(key)) ? `k${Number(String(key).replace('k', ''))}` : key
+
+/** The key is the second part of a transaction's step. */
+const normalizeStepKey = (step: Value) =>
+  Array.isArray(step) ? step.map((part, i) => (i === 1 ? normalizeKey(part) : part)) : step
 
 function placeOnEllipse(turns: number, width: number, height: number): readonly [number, number] {
   const round = (position: number) => Math.round(position * 1000) / 1000

@@ -206,21 +206,32 @@ class Recorder {
   }
 
   private advanceTo(now: Micros): void {
+    this.scheduleDueFaults(now)
+    this.simulation.runTo(now)
+
+    const events = this.trace.slice(this.handledEvents)
+    for (const event of events) this.handleEvent(event)
+    this.handledEvents = this.trace.length
+
+    if (events.some(({ kind }) => kind === 'script')) this.applyNodeStates()
+  }
+
+  private scheduleDueFaults(now: Micros): void {
     while (this.faults[0] && msToMicros(this.faults[0].atMs) <= now) {
       const fault = this.faults.shift() as PlannedFault
       this.addToScript(fault.choose(findLikelyLeader(this.simulation, this.trace)))
     }
-    this.simulation.runTo(now)
-    let hasIntervened = false
-    for (const event of this.trace.slice(this.handledEvents)) {
-      hasIntervened ||= event.kind === 'script'
-      this.clients?.observe(event)
-      if (event.kind === 'deliver') this.deliver(event.messageId.from, event.node, event.message as MaelstromBody)
-      else if (event.kind === 'start' && event.isRestart && this.servers.includes(event.node))
-        this.startNode(event.node)
-    }
-    this.handledEvents = this.trace.length
-    for (const { id, up } of hasIntervened ? this.simulation.nodeStates : []) {
+  }
+
+  private handleEvent(event: TraceEvent): void {
+    this.clients?.observe(event)
+    if (event.kind === 'deliver') this.deliver(event.messageId.from, event.node, event.message as MaelstromBody)
+    else if (event.kind === 'start' && event.isRestart && this.servers.includes(event.node)) this.startNode(event.node)
+  }
+
+  /** Kills, pauses or resumes each process to match its node in the simulation. */
+  private applyNodeStates(): void {
+    for (const { id, up } of this.simulation.nodeStates) {
       if (up === 'down') this.killNode(id)
       else this.nodes.get(id)?.setPaused(up === 'paused')
     }

@@ -78,10 +78,29 @@ function mergePeriods(moments: readonly Micros[], margin: Micros, endsAt: Micros
  * Selects the lines around `moments`, with the widest margin that fits. A response is kept if its request is, and all
  * role reports are kept. The delay of a message depends only on its link, type and time, so the excerpt replays exactly.
  */
-function selectLines({ plan, trace, lines }: RecordedRealRun, moments: readonly Micros[]) {
-  const clients = new Set(plan.nodes.flatMap(({ id, client }) => (client ? id : [])))
-  const requests = listRequests(trace)
-  const outputs = lines
+function selectLines(run: RecordedRealRun, moments: readonly Micros[]) {
+  const requests = listRequests(run.trace)
+  const outputs = listOutputs(run)
+
+  for (let margin = MAX_MARGIN_US; ; margin = Math.floor(margin / 2)) {
+    const periods = mergePeriods(moments, margin, run.plan.endsAt)
+    const isShown = ({ at }: StdioLine) => periods.some(([from, to]) => from <= at && at <= to)
+
+    const sent = requests.filter(({ line }) => isShown(line))
+    const replyKeys = new Set(sent.flatMap((request) => request.replyKeys))
+    const written = outputs.filter(({ line, replyKey, isReport }) =>
+      replyKey ? replyKeys.has(replyKey) : (isReport && margin > 0) || isShown(line),
+    )
+
+    const lines = [...written, ...sent].map(({ line }) => line).toSorted((a, b) => a.at - b.at)
+    if (fitsInExcerpt(lines, sent.length) || margin === 0) return { periods, lines }
+  }
+}
+
+/** Lists the lines that the programs wrote. A response to a client has the `replyKey` of its request. */
+function listOutputs({ plan, lines }: RecordedRealRun) {
+  const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
+  return lines
     .filter(({ stream }) => stream !== 'request')
     .map((line) => {
       const { send, report } = parseStdioLine(line) ?? {}
@@ -89,22 +108,12 @@ function selectLines({ plan, trace, lines }: RecordedRealRun, moments: readonly 
       const replyKey = typeof inReplyTo === 'number' ? `${send?.to} ${inReplyTo}` : undefined
       return { line, replyKey, isReport: report !== undefined }
     })
-  for (let margin = MAX_MARGIN_US; ; margin = Math.floor(margin / 2)) {
-    const periods = mergePeriods(moments, margin, plan.endsAt)
-    const isShown = ({ at }: StdioLine) => periods.some(([from, to]) => from <= at && at <= to)
-    const sent = requests.filter(({ line }) => isShown(line))
-    const replyKeys = new Set(sent.flatMap((request) => request.replyKeys))
-    const written = outputs.filter(({ line, replyKey, isReport }) =>
-      replyKey ? replyKeys.has(replyKey) : (isReport && margin > 0) || isShown(line),
-    )
-    const selected = [...written, ...sent].map(({ line }) => line).toSorted((a, b) => a.at - b.at)
-    const fits =
-      sent.length <= excerptLimits.requests &&
-      selected.length <= excerptLimits.lines &&
-      countBytes(selected) <= excerptLimits.bytes
-    if (fits || margin === 0) return { periods, lines: selected }
-  }
 }
+
+const fitsInExcerpt = (lines: readonly StdioLine[], requestCount: number): boolean =>
+  requestCount <= excerptLimits.requests &&
+  lines.length <= excerptLimits.lines &&
+  countBytes(lines) <= excerptLimits.bytes
 
 /** Returns the moments that an excerpt shows. */
 function listMomentsOfInterest(
