@@ -151,24 +151,33 @@ export function drawCells(cells: readonly CardCell[], area: Rect, canvas: CardCa
   const isTight = getMinRowWidth(cells, CELL_PADDING_EM.usual, canvas) > width + 1
   const { detailScale, widthsEm, totalEm } = measureCells(cells, CELL_PADDING_EM[isTight ? 'tight' : 'usual'], canvas)
   const em = toLegiblePx(Math.min(canvas.em, width / totalEm), canvas.box)
-  const middle = (area.top + area.bottom) / 2
+
   let left = (area.left + area.right - totalEm * em) / 2
-  return cells.flatMap(({ text, detail, style }, i) => {
+  return cells.flatMap((cell, i) => {
     const box = { ...area, left, right: left + (widthsEm[i] ?? 0) * em }
     left = box.right + CELL_GAP_EM * em
-    const { textTone: tone, ...boxStyle } = CELL_STYLES[style ?? 'plain'] ?? {}
-    const x = (box.left + box.right) / 2
-    const y = middle - (detail ? em * 0.55 : 0)
+    return drawCell(cell, box, em, em * detailScale)
+  })
+}
+
+function drawCell({ text, detail, style }: CardCell, box: Rect, em: number, detailPx: number): readonly Mark[] {
+  const { textTone: tone, ...boxStyle } = CELL_STYLES[style ?? 'plain'] ?? {}
+  const x = (box.left + box.right) / 2
+  const middle = (box.top + box.bottom) / 2
+  const y = middle - (detail ? em * 0.55 : 0)
+
+  const marks: Mark[] = []
+  if (style !== 'bare') marks.push({ ...boxStyle, path: boxPath(box, em * 0.35), strokePx: 1.5, covers: box })
+  if (style === 'out') {
     // A slash would make a detail hard to read.
     const rise = detail ? 0 : (box.bottom - box.top) / 2 - 3
     const strike = linePath({ x: box.left + 3, y: y + rise }, { x: box.right - 3, y: y - rise })
-    return [
-      ...(style === 'bare' ? [] : [{ ...boxStyle, path: boxPath(box, em * 0.35), strokePx: 1.5, covers: box }]),
-      ...(style === 'out' ? [{ path: strike, strokePx: 1.5, tone, covers: box }] : []),
-      { text, x, y, sizePx: em, isBold: true, tone },
-      ...(detail ? [{ text: detail, x, y: middle + em * 0.7, sizePx: em * detailScale, tone }] : []),
-    ]
-  })
+    marks.push({ path: strike, strokePx: 1.5, tone, covers: box })
+  }
+
+  marks.push({ text, x, y, sizePx: em, isBold: true, tone })
+  if (detail) marks.push({ text: detail, x, y: middle + em * 0.7, sizePx: detailPx, tone })
+  return marks
 }
 
 /** Draws a bar for each cell, with its text above and its detail below. */

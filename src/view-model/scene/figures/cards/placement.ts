@@ -12,6 +12,8 @@ import {
   type Rect,
 } from '../../layout/geometry.ts'
 import { CROWN_HEIGHT, getNodeRect, getStageBounds } from '../../layout/nodes/extents.ts'
+import type { NodePlacement } from '../../layout/nodes/placement.ts'
+import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
 import { layOutAt } from '../../layout/stage-layout.ts'
 import { getMaxNodeRadius, getStageElementSizes, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { FigureLayout } from '../figure.ts'
@@ -74,67 +76,98 @@ export const createNodeLayout =
   (full: CardsFigure): FigureLayout =>
   (nodes, box, layOutGraph) => {
     if (box.isSmall) return layOutGraph(nodes, box)
+
     const em = getCardFontPx(box, getStageElementSizes(0, box).small)
     const data = fitToStage(full, box, em)
     const { graph } = splitStage(data, box, em)
     if (data.shape === 'graph') return layOutGraph(nodes, graph)
-    const isHub = (id: NodeId) => data.shape === 'star' && data.cards?.has(id) === true
-    const servers = nodes.filter(({ client }) => !client).toSorted((a, b) => Number(isHub(b.id)) - Number(isHub(a.id)))
-    const clients = nodes.filter(({ client }) => client)
-    const place = (radius: number) => placeServers(data, servers.length, clients.length > 0, graph, radius, em)
-    const largest = getMaxNodeRadius(box, Math.max(4, servers.length))
-    const isSpacious = data.shape === 'ring' && (isWide(box) || Boolean(box.minFontPx))
-    const radius = clamp(minPairDistance(place(largest)) * (isSpacious ? 0.22 : 0.3), em, largest)
-    const sizes = getStageElementSizes(radius, box)
-    const points = place(radius)
-    // Clients alternate between the left and the right edge, between the first server and the last ones.
-    const inset = sizes.client + em * (isWide(box) ? 4 : 1.2)
-    const placeClient = (i: number): Point => ({
-      x: i % 2 === 0 ? inset : box.width - inset,
-      y: (points[0]?.y ?? 0) - (isWide(box) ? 0 : radius) + Math.floor(i / 2) * (2 * sizes.client + 2 * em),
-    })
-    const positions = new Map([
-      ...servers.map(({ id }, i) => [id, points[i] as Point] as const),
-      ...clients.map(({ id }, i) => [id, placeClient(i)] as const),
-    ])
-    return layOutAt(nodes, { sizes, positions }, graph)
+
+    return layOutAt(nodes, placeNodes(nodes, box, { data, graph, em }), graph)
   }
 
-/** Returns the servers' positions. Cards need room beside them on a wide stage, and else above and below them. */
-function placeServers(
-  { shape, cards, trips }: CardsFigure,
-  count: number,
-  hasClients: boolean,
-  box: StageViewport,
-  radius: number,
-  em: number,
-): readonly Point[] {
-  const center = { x: box.width / 2, y: box.height / 2 }
-  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count)
-  if (shape === 'ring') {
-    const outside = Math.max(trips ? TRIPS_EM * em : 2.4 * em, CROWN_HEIGHT * getStageElementSizes(radius, box).unit)
-    const ring = Math.min(center.x - (trips ? TRIPS_EM * em * 0.8 : 0), center.y - outside) - radius - MARGIN_PX
-    return angles.map((angle) => ({ x: center.x + ring * Math.sin(angle), y: center.y - ring * Math.cos(angle) }))
-  }
-  const [card] = cards?.values() ?? []
+interface GraphArea {
+  readonly data: CardsFigure
+  /** The part of the stage that the summary leaves free. */
+  readonly graph: StageViewport
+  readonly em: number
+}
+
+function placeNodes(nodes: readonly NodeLayoutInput[], box: StageViewport, area: GraphArea): NodePlacement {
+  const { data, em } = area
+  const isHub = (id: NodeId) => data.shape === 'star' && data.cards?.has(id) === true
+  const servers = nodes.filter(({ client }) => !client).toSorted((a, b) => Number(isHub(b.id)) - Number(isHub(a.id)))
+  const clients = nodes.filter(({ client }) => client)
+  const placeServers = (radius: number) =>
+    data.shape === 'ring'
+      ? placeOnRing(servers.length, radius, area)
+      : placeInShape(servers.length, radius, clients.length > 0, area)
+
+  // The radius follows from the distance between servers of the largest size.
+  const largest = getMaxNodeRadius(box, Math.max(4, servers.length))
+  const isSpacious = data.shape === 'ring' && (isWide(box) || Boolean(box.minFontPx))
+  const radius = clamp(minPairDistance(placeServers(largest)) * (isSpacious ? 0.22 : 0.3), em, largest)
+  const sizes = getStageElementSizes(radius, box)
+  const points = placeServers(radius)
+
+  // Clients alternate between the left and the right edge, between the first server and the last ones.
+  const inset = sizes.client + em * (isWide(box) ? 4 : 1.2)
+  const placeClient = (i: number): Point => ({
+    x: i % 2 === 0 ? inset : box.width - inset,
+    y: (points[0]?.y ?? 0) - (isWide(box) ? 0 : radius) + Math.floor(i / 2) * (2 * sizes.client + 2 * em),
+  })
+
+  const positions = new Map([
+    ...servers.map(({ id }, i) => [id, points[i] as Point] as const),
+    ...clients.map(({ id }, i) => [id, placeClient(i)] as const),
+  ])
+  return { sizes, positions }
+}
+
+const listAngles = (count: number): readonly number[] =>
+  Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count)
+
+function placeOnRing(count: number, radius: number, { data: { trips }, graph, em }: GraphArea): readonly Point[] {
+  const center = { x: graph.width / 2, y: graph.height / 2 }
+  const crownHeight = CROWN_HEIGHT * getStageElementSizes(radius, graph).unit
+  const roomAbove = Math.max(trips ? TRIPS_EM * em : 2.4 * em, crownHeight)
+  const roomBeside = trips ? TRIPS_EM * em * 0.8 : 0
+
+  const ring = Math.min(center.x - roomBeside, center.y - roomAbove) - radius - MARGIN_PX
+  return listAngles(count).map((angle) => ({
+    x: center.x + ring * Math.sin(angle),
+    y: center.y - ring * Math.cos(angle),
+  }))
+}
+
+/** Stretches a star or a polygon. Cards need room beside the servers on a wide stage, and else above and below them. */
+function placeInShape(count: number, radius: number, hasClients: boolean, area: GraphArea): readonly Point[] {
+  const { data, graph, em } = area
+  const isStar = data.shape === 'star'
+  const [card] = data.cards?.values() ?? []
   const cardHeight = card ? getCardHeight(card, em) : 0
+
   const stacked = radius + CARD_GAP_EM * em + cardHeight + MARGIN_PX
   const level = Math.max(radius + 1.9 * em, cardHeight / 2 + MARGIN_PX)
-  const side = isWide(box) ? radius + CARD_GAP_EM * em + getCardWidth(box, em) + em : box.width * 0.17
-  const isStar = shape === 'star'
-  const bounds = {
-    left: isStar && count > 4 ? radius + em : side,
-    top: isWide(box) && !hasClients && !isStar ? level : stacked,
-    bottom: box.height - (isWide(box) || isStar ? level : stacked),
-  }
-  // An even polygon stands on a side, so that no server is alone at the bottom.
-  const turn = count % 2 === 0 ? Math.PI / count : 0
-  const points = isStar
-    ? angles.map((_, i) => (i === 0 ? { x: count / 2, y: 0 } : { x: i, y: 1 }))
-    : angles.map((angle) => ({ x: Math.sin(angle - turn), y: -Math.cos(angle - turn) }))
-  const scaleX = createScale(points, 'x', bounds.left, box.width - bounds.left)
-  const scaleY = createScale(points, 'y', bounds.top, bounds.bottom)
+  const beside = isWide(graph) ? radius + CARD_GAP_EM * em + getCardWidth(graph, em) + em : graph.width * 0.17
+
+  const sideMargin = isStar && count > 4 ? radius + em : beside
+  const topMargin = isWide(graph) && !hasClients && !isStar ? level : stacked
+  const bottomMargin = isWide(graph) || isStar ? level : stacked
+
+  const points = isStar ? getStar(count) : getPolygon(count)
+  const scaleX = createScale(points, 'x', sideMargin, graph.width - sideMargin)
+  const scaleY = createScale(points, 'y', topMargin, graph.height - bottomMargin)
   return points.map(({ x, y }) => ({ x: scaleX(x), y: scaleY(y) }))
+}
+
+/** The hub is above a row of the other servers. */
+const getStar = (count: number): readonly Point[] =>
+  Array.from({ length: count }, (_, i) => (i === 0 ? { x: count / 2, y: 0 } : { x: i, y: 1 }))
+
+/** An even polygon stands on a side, so that no server is alone at the bottom. */
+function getPolygon(count: number): readonly Point[] {
+  const turn = count % 2 === 0 ? Math.PI / count : 0
+  return listAngles(count).map((angle) => ({ x: Math.sin(angle - turn), y: -Math.cos(angle - turn) }))
 }
 
 function createScale(points: readonly Point[], axis: keyof Point, from: number, to: number) {

@@ -1,6 +1,6 @@
 import type { CardsFigure, Hop } from '#core/engine/protocol/figures/cards.ts'
 import { distance, lerpPoint, rectAround, rectsOverlap, type Point, type Rect } from '../../layout/geometry.ts'
-import type { Mark } from '../figure.ts'
+import type { Mark, ShapeMark } from '../figure.ts'
 import { boxPath, discPath, drawArrow, linePath, touchesCrack } from '../marks.ts'
 import { drawCells, type CardCanvas } from './card.ts'
 import { getCentroid, TRIPS_EM } from './placement.ts'
@@ -10,8 +10,10 @@ import { toLegiblePx } from '../../layout/stage-sizes.ts'
 function getSegments({ from, to }: Hop, { positions, sizes }: CardCanvas): readonly { from: Point; to: Point }[] {
   const a = positions.get(from)
   const b = positions.get(to)
-  const rim = a && b ? (sizes.radius + 4) / distance(a, b) : Infinity
-  return a && b && rim < 0.5 ? [{ from: lerpPoint(a, b, rim), to: lerpPoint(b, a, rim) }] : []
+  if (!a || !b) return []
+
+  const rim = (sizes.radius + 4) / distance(a, b)
+  return rim < 0.5 ? [{ from: lerpPoint(a, b, rim), to: lerpPoint(b, a, rim) }] : []
 }
 
 export const drawArrows = ({ arrows = [] }: CardsFigure, canvas: CardCanvas): readonly Mark[] =>
@@ -59,32 +61,39 @@ export function drawTrips({ trips = [], servers }: CardsFigure, canvas: CardCanv
     const { x, y } = positions.get(id) ?? center
     return Math.atan2(y - center.y, x - center.x)
   }
+
   const lanes = assignLanes(trips.map(({ hops }) => hops))
   const laneGap = Math.min(em * 1.1, ((TRIPS_EM - 1.6) * em) / Math.max(1, ...lanes))
+
   return trips.flatMap(({ text, hops }, i) => {
     const radius = inner + (lanes[i] ?? 0) * laneGap
-    const style = i === 0 ? ({ tone: 'accent', strokePx: 3.5 } as const) : ({ tone: 'muted', strokePx: 2 } as const)
+    const style: TripStyle = i === 0 ? { tone: 'accent', strokePx: 3.5 } : { tone: 'muted', strokePx: 2 }
+    const at = (angle: number) => ({ x: center.x + radius * Math.cos(angle), y: center.y + radius * Math.sin(angle) })
+
     return hops.flatMap(({ from, to }, hop): readonly Mark[] => {
       const start = getAngle(from)
       const sweep = (getAngle(to) - start + 2 * Math.PI) % (2 * Math.PI) || 2 * Math.PI
-      const at = (angle: number) => ({ x: center.x + radius * Math.cos(angle), y: center.y + radius * Math.sin(angle) })
       const isLast = hop === hops.length - 1
       const end = start + sweep - (isLast ? ARC_INSET : 0)
       const arc = Array.from({ length: ARC_SAMPLES + 1 }, (_, k) => at(start + ((end - start) * k) / ARC_SAMPLES))
-      const label = at(start + sweep * 0.35)
-      const covers = rectAround(label, em * 0.85, em * 0.85)
+
       return [
         { ...style, path: linePath(...(isLast ? arc.slice(0, -1) : arc)) },
         ...(isLast ? drawArrow({ from: arc.at(-2) as Point, to: at(end) }, style) : []),
-        ...(hop === 0
-          ? [
-              { ...style, path: discPath(label, em * 0.85), fill: 'bg', strokePx: 2, covers } as const,
-              { ...label, text, sizePx: em * (text.length > 2 ? 0.7 : 1), isBold: true, tone: style.tone },
-            ]
-          : []),
+        ...(hop === 0 ? drawTripLabel(text, at(start + sweep * 0.35), style, em) : []),
       ]
     })
   })
+}
+
+type TripStyle = Pick<ShapeMark, 'tone' | 'strokePx'>
+
+function drawTripLabel(text: string, center: Point, style: TripStyle, em: number): readonly Mark[] {
+  const radius = em * 0.85
+  return [
+    { ...style, path: discPath(center, radius), fill: 'bg', strokePx: 2, covers: rectAround(center, radius, radius) },
+    { ...center, text, sizePx: em * (text.length > 2 ? 0.7 : 1), isBold: true, tone: style.tone },
+  ]
 }
 
 /** Gives each trip the innermost lane that is free on all its links. */

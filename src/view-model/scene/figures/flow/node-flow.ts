@@ -9,6 +9,7 @@ import {
   rectsOverlap,
   segmentTouchesRect,
   type Point,
+  type Rect,
 } from '../../layout/geometry.ts'
 import { CROWN_HEIGHT, getNodeRect, getStageBounds, NODE_RIM_WIDTH } from '../../layout/nodes/extents.ts'
 import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
@@ -72,41 +73,27 @@ function measure({ columns, above }: NodeFlow, box: StageViewport) {
 }
 
 function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageViewport): StageLayout {
-  const { em, spacing, getX, hasCardsBeside } = measure(flow, box)
+  const { getX } = measure(flow, box)
   const { width, height } = box
   const ids = nodes.map(({ id }) => id)
-  const above = ids.filter((id) => flow.above?.includes(id))
   const inColumns = new Set(flow.columns.flatMap((column) => column.nodes.map(({ id }) => id)))
+  const above = ids.filter((id) => flow.above?.includes(id))
   const below = ids.filter((id) => !inColumns.has(id) && !above.includes(id))
-  const top = HEADING_EM * em
+
   const bottom = height * (below.length > 0 ? 0.8 : 1) - 4
-  const columns = flow.columns.map((column, index) => {
-    const placed = column.nodes.filter(({ id }) => ids.includes(id))
-    // A single node is in the middle, well above the result.
-    const end = flow.result && index === 0 && placed.length > 1 ? Math.min(bottom, height - RESULT_EM * em) : bottom
-    const slot = (end - top) / Math.max(1, placed.length)
-    const cards = hasCardsBeside(column) ? 0 : Math.min((column.cardCount ?? 0) * CARD_EM * em, slot * 0.6)
-    // A slide has no spare height, so it reserves a line for the cards' caption, such as `stale`.
-    const hasCaption = box.minFontPx && cards > 0 && slot - cards > (CAPTION_EM + MIN_NODE_EM) * em
-    return { placed, slot, cards: cards + (hasCaption ? CAPTION_EM * em : 0) }
-  })
-  const radius = clamp(
-    Math.min(
-      ...columns.map(({ slot, cards }) => (slot - cards) * 0.42),
-      spacing * (flow.above ? 0.26 : 0.31),
-      height / (flow.above ? 11 : 8),
-    ),
-    7,
-    getMaxNodeRadius(box, inColumns.size),
-  )
+  const columns = divideColumns(flow, ids, bottom, box)
+  const radius = clamp(getFittingRadius(flow, columns, box), 7, getMaxNodeRadius(box, inColumns.size))
+
   const positions = new Map<NodeId, Point>()
-  for (const [index, { placed, slot }] of columns.entries()) {
+  for (const [index, { placed, top, slotHeight }] of columns.entries()) {
     // Columns with equally many nodes line up, so that the arrows between them are level.
     const peers = columns.filter((other) => other.placed.length === placed.length)
-    const offset = Math.min(slot / 2, slot - Math.max(...peers.map(({ cards }) => cards)) - radius * 1.19)
+    const cardsHeight = Math.max(...peers.map((peer) => peer.cardsHeight))
+    const offset = Math.min(slotHeight / 2, slotHeight - cardsHeight - radius * 1.19)
     for (const [row, { id }] of placed.entries())
-      positions.set(id, { x: getX(index), y: flow.above ? height * TIERS.columns : top + slot * row + offset })
+      positions.set(id, { x: getX(index), y: flow.above ? height * TIERS.columns : top + slotHeight * row + offset })
   }
+
   const placeRow = (row: readonly NodeId[], y: number) => {
     for (const [i, id] of row.entries()) positions.set(id, { x: (width * (i + 1)) / (row.length + 1), y })
   }
@@ -114,6 +101,39 @@ function layOut(flow: NodeFlow, nodes: readonly NodeLayoutInput[], box: StageVie
   placeRow(below, height * TIERS.below)
   return layOutAt(nodes, { sizes: getStageElementSizes(radius, box), positions }, box)
 }
+
+/** A column has one slot for each of its nodes, which also holds the cards below that node. */
+interface ColumnSlots {
+  readonly placed: readonly FlowNode[]
+  readonly top: number
+  readonly slotHeight: number
+  readonly cardsHeight: number
+}
+
+function divideColumns(flow: NodeFlow, ids: readonly NodeId[], bottom: number, box: StageViewport) {
+  const { em, hasCardsBeside } = measure(flow, box)
+  const top = HEADING_EM * em
+
+  return flow.columns.map((column, index): ColumnSlots => {
+    const placed = column.nodes.filter(({ id }) => ids.includes(id))
+    // A single node is in the middle, well above the result.
+    const endsAboveResult = flow.result && index === 0 && placed.length > 1
+    const end = endsAboveResult ? Math.min(bottom, box.height - RESULT_EM * em) : bottom
+    const slotHeight = (end - top) / Math.max(1, placed.length)
+
+    const cards = hasCardsBeside(column) ? 0 : Math.min((column.cardCount ?? 0) * CARD_EM * em, slotHeight * 0.6)
+    // A slide has no spare height, so it reserves a line for the cards' caption, such as `stale`.
+    const hasCaption = box.minFontPx && cards > 0 && slotHeight - cards > (CAPTION_EM + MIN_NODE_EM) * em
+    return { placed, top, slotHeight, cardsHeight: cards + (hasCaption ? CAPTION_EM * em : 0) }
+  })
+}
+
+const getFittingRadius = (flow: NodeFlow, columns: readonly ColumnSlots[], box: StageViewport): number =>
+  Math.min(
+    ...columns.map(({ slotHeight, cardsHeight }) => (slotHeight - cardsHeight) * 0.42),
+    measure(flow, box).spacing * (flow.above ? 0.26 : 0.31),
+    box.height / (flow.above ? 11 : 8),
+  )
 
 function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
   const canvas = { ...stage, em: measure(flow, stage.box).em }
@@ -124,40 +144,46 @@ function draw(flow: NodeFlow, stage: FigureCanvas): readonly Mark[] {
     ]),
     ...drawResult(flow, canvas),
   ]
-  const taken = [
-    ...(canvas.nodeAreas ?? []),
-    ...marks.flatMap((mark) => getMarkArea(mark, canvas.textWidth) ?? []),
-    ...[...canvas.positions.values()].map((center) => {
-      const { left, right, bottom } = getNodeRect({ ...center, client: false }, canvas.sizes)
-      return { left, right, bottom, top: center.y - canvas.sizes.radius }
-    }),
-  ]
-  // An arrow's label is left out where it has no space, or could be taken for that of another arrow.
-  const fits = (label: TextMark, arrow: FlowArrow): boolean => {
-    const rect = getTextRect(label, canvas.textWidth)
-    const surroundings = { ...rect, top: rect.top - canvas.em / 2, bottom: rect.bottom + canvas.em / 2 }
-    const isNear = ({ from, to }: FlowArrow): boolean => {
-      const a = canvas.positions.get(from)
-      const b = canvas.positions.get(to)
-      return (
-        from === arrow.from &&
-        to !== arrow.to &&
-        a !== undefined &&
-        b !== undefined &&
-        segmentTouchesRect(surroundings, a, b)
-      )
-    }
-    const isFree = !taken.some((other) => rectsOverlap(rect, other)) && !flow.arrows.some(isNear)
-    return isFree && !touchesCrack(rect, canvas) && isRectWithin(rect, getStageBounds(canvas.box))
-  }
+
+  const taken = listTakenAreas(marks, canvas)
   for (const arrow of flow.arrows) {
     for (const mark of drawLink(flow, arrow, canvas)) {
-      if ('text' in mark && !fits(mark, arrow)) continue
-      if ('text' in mark) taken.push(getTextRect(mark, canvas.textWidth))
+      if ('text' in mark) {
+        const rect = getTextRect(mark, canvas.textWidth)
+        if (!isFreeArea(rect, taken, canvas) || isNearOtherArrow(rect, arrow, flow, canvas)) continue
+        taken.push(rect)
+      }
       marks.push(mark)
     }
   }
   return marks
+}
+
+function listTakenAreas(marks: readonly Mark[], { nodeAreas = [], positions, sizes, textWidth }: FlowCanvas): Rect[] {
+  const nodes = [...positions.values()].map((center) => {
+    const { left, right, bottom } = getNodeRect({ ...center, client: false }, sizes)
+    return { left, right, bottom, top: center.y - sizes.radius }
+  })
+  return [...nodeAreas, ...marks.flatMap((mark) => getMarkArea(mark, textWidth) ?? []), ...nodes]
+}
+
+const isFreeArea = (rect: Rect, taken: readonly Rect[], canvas: FlowCanvas): boolean =>
+  !taken.some((other) => rectsOverlap(rect, other)) &&
+  !touchesCrack(rect, canvas) &&
+  isRectWithin(rect, getStageBounds(canvas.box))
+
+/** Returns true if an arrow's label could be taken for that of another arrow from the same node. */
+function isNearOtherArrow(label: Rect, arrow: FlowArrow, { arrows }: NodeFlow, canvas: FlowCanvas): boolean {
+  const surroundings = { ...label, top: label.top - canvas.em / 2, bottom: label.bottom + canvas.em / 2 }
+  return arrows.some(
+    (other) => other.from === arrow.from && other.to !== arrow.to && crosses(other, surroundings, canvas),
+  )
+}
+
+function crosses({ from, to }: FlowArrow, rect: Rect, { positions }: FlowCanvas): boolean {
+  const a = positions.get(from)
+  const b = positions.get(to)
+  return a !== undefined && b !== undefined && segmentTouchesRect(rect, a, b)
 }
 
 /** Returns the distance from a node's center at which its cards and arrows begin. */
@@ -187,17 +213,13 @@ function drawHeadings(flow: NodeFlow, column: NodeColumn, index: number, canvas:
 
 /** Moves a heading to the side if an arrow runs through it, as one from a client above its node does. */
 function moveOffArrows(heading: TextMark, { arrows }: NodeFlow, canvas: FlowCanvas): TextMark {
-  const { box, positions, em, textWidth } = canvas
+  const { box, em, textWidth } = canvas
   const half = textWidth(heading.text, heading.sizePx) / 2 + em * 0.7
 
   const isFree = (place: Point): boolean => {
     const rect = rectAround(place, half, em * 0.8)
-    const crosses = ({ from, to }: FlowArrow) => {
-      const a = positions.get(from)
-      const b = positions.get(to)
-      return a && b && segmentTouchesRect(rect, a, b)
-    }
-    return !arrows.some(crosses) && (place === heading || isRectWithin(rect, getStageBounds(box)))
+    const isCrossed = arrows.some((arrow) => crosses(arrow, rect, canvas))
+    return !isCrossed && (place === heading || isRectWithin(rect, getStageBounds(box)))
   }
   const beside = [-0.5, 0.5, -1.1, 1.1, -1.8, 1.8].map((shift) => ({ ...heading, x: heading.x + shift * half }))
   return [heading, ...beside].find(isFree) ?? heading
@@ -253,34 +275,48 @@ function drawResult({ result }: NodeFlow, { box, em }: FlowCanvas): readonly Tex
 
 /** Draws an arrow along the link between two nodes. Opposite arrows run side by side, each with its label outside. */
 function drawLink(flow: NodeFlow, arrow: FlowArrow, canvas: FlowCanvas): readonly Mark[] {
-  const { box, sizes, positions, em, textWidth } = canvas
-  const a = positions.get(arrow.from)
-  const b = positions.get(arrow.to)
-  const reach = getReach(canvas)
-  if (!a || !b || distance(a, b) < 2 * reach + 4) return []
-  const length = distance(a, b)
-  const normal = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
-  const shift = ({ x, y }: Point, by: number): Point => ({ x: x + normal.x * by, y: y + normal.y * by })
-  const lane = flow.arrows.some(({ from, to }) => from === arrow.to && to === arrow.from) ? em * 0.5 : 0
-  const others = [...positions.values()].filter((center) => center !== a && center !== b)
-  const bend = findLinkBend(
-    a,
-    b,
-    others.map(({ x, y }) => ({ x, y, radius: sizes.radius + sizes.small })),
-    box,
-  )
-  const halfway = shift(lerpPoint(a, b, 0.5), lane)
-  const via = { x: halfway.x + 2 * bend.x, y: halfway.y + 2 * bend.y }
-  const leave = (center: Point) => lerpPoint(shift(center, lane), via, reach / distance(center, via))
+  const { em, textWidth } = canvas
+  const hasOpposite = flow.arrows.some(({ from, to }) => from === arrow.to && to === arrow.from)
+  const curve = routeArrow(arrow, hasOpposite ? em * 0.5 : 0, canvas)
+  if (!curve) return []
+
   const { status = 'plain', label } = arrow
   const tone = STATUS_TONES[status]
   const isStrong = status !== 'plain' && status !== 'empty'
-  const style = { tone, strokePx: em * (isStrong ? 0.16 : 0.09), isDashed: status === 'empty' }
-  const shape = drawArrow({ from: leave(a), to: leave(b), via }, style)
+  const shape = drawArrow(curve, { tone, strokePx: em * (isStrong ? 0.16 : 0.09), isDashed: status === 'empty' })
   if (label === undefined) return shape
+
+  const { from, to, via, normal } = curve
+  const apex = lerpPoint(lerpPoint(from, to, 0.5), via, 0.5)
+  const side = !hasOpposite && normal.y > 0 ? -1 : 1
   // The gap leaves space for a message on the link.
   const gap = (Math.abs(normal.x) * textWidth(label, em)) / 2 + em * 1.2
-  const side = lane === 0 && normal.y > 0 ? -1 : 1
-  const apex = lerpPoint(lerpPoint(leave(a), leave(b), 0.5), via, 0.5)
-  return [...shape, { text: label, ...shift(apex, side * gap), sizePx: em, tone }]
+  return [...shape, { text: label, ...shift(apex, normal, side * gap), sizePx: em, tone }]
 }
+
+/** Returns a curve that runs `offset` beside the link and around other nodes, unless its nodes are too close. */
+function routeArrow(arrow: FlowArrow, offset: number, canvas: FlowCanvas) {
+  const { box, sizes, positions } = canvas
+  const a = positions.get(arrow.from)
+  const b = positions.get(arrow.to)
+  const reach = getReach(canvas)
+  if (!a || !b || distance(a, b) < 2 * reach + 4) return undefined
+
+  const obstacles = [...positions.values()]
+    .filter((center) => center !== a && center !== b)
+    .map(({ x, y }) => ({ x, y, radius: sizes.radius + sizes.small }))
+  const bend = findLinkBend(a, b, obstacles, box)
+
+  const length = distance(a, b)
+  const normal = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
+  const halfway = shift(lerpPoint(a, b, 0.5), normal, offset)
+  const via = shift(halfway, bend, 2)
+
+  const leave = (center: Point) => lerpPoint(shift(center, normal, offset), via, reach / distance(center, via))
+  return { from: leave(a), to: leave(b), via, normal }
+}
+
+const shift = ({ x, y }: Point, direction: Point, by: number): Point => ({
+  x: x + direction.x * by,
+  y: y + direction.y * by,
+})

@@ -111,27 +111,45 @@ export function drawVerticesAndEdges(graph: Digraph, area: Rect, em: number, can
 }
 
 /** Spreads the vertices over the area, clockwise or along its longer side. They stay in place while the edges change. */
-function placeVertices({ vertices, order }: Digraph, area: Rect, em: number, canvas: Canvas) {
-  const count = vertices.length
+function placeVertices(graph: Digraph, area: Rect, em: number, canvas: Canvas) {
+  const { vertices, order } = graph
   const width = area.right - area.left
   const height = area.bottom - area.top
-  const isLine = order !== undefined || count <= 2
-  const isVertical = order !== undefined && height > 0.7 * width
-  const shape = Array.from({ length: count }, (_, i): Point => {
-    if (isLine) return isVertical ? { x: 0, y: i } : { x: i, y: 0 }
-    const angle = (2 * Math.PI * (count % 2 === 0 ? i - 0.5 : i)) / count
-    return { x: Math.sin(angle), y: -Math.cos(angle) }
-  })
+  const arrangement = chooseArrangement(graph, width, height)
+
   const minRadius = Math.max(0, ...vertices.map(({ text }) => getMinTextWidth(text, canvas))) / VERTEX_TEXT_WIDTH
   const maxRadius = clamp(Math.min(width, height) / 8.2, Math.max(1.15 * em, minRadius), 3 * em)
-  const endLabel = order ? (isVertical ? 1.6 : 4.9) * em : 0
-  const spanX = width - 2 * (maxRadius + (isVertical ? 0 : endLabel)) - 0.5 * em
-  const spanY = height - 2 * (maxRadius + (isVertical ? endLabel : 0)) - 0.5 * em
-  const maxSpanX = Math.max(2.6 * spanY, LABELED_SPAN_EM * (canvas.box.minFontPx ?? 0))
-  const xs = spread(shape, 'x', (area.left + area.right) / 2, isLine ? spanX : Math.min(spanX, maxSpanX))
-  const ys = spread(shape, 'y', (area.top + area.bottom) / 2, isLine ? spanY : Math.min(spanY, 0.95 * spanX))
+
+  const endLabelWidth = order && arrangement === 'row' ? 4.9 * em : 0
+  const endLabelHeight = arrangement === 'column' ? 1.6 * em : 0
+  const roomX = width - 2 * (maxRadius + endLabelWidth) - 0.5 * em
+  const roomY = height - 2 * (maxRadius + endLabelHeight) - 0.5 * em
+
+  // A circle must not become too flat or too narrow.
+  const maxSpanX = Math.max(2.6 * roomY, LABELED_SPAN_EM * (canvas.box.minFontPx ?? 0))
+  const spanX = arrangement === 'circle' ? Math.min(roomX, maxSpanX) : roomX
+  const spanY = arrangement === 'circle' ? Math.min(roomY, 0.95 * roomX) : roomY
+
+  const shape = vertices.map((_, i) => getUnscaledPosition(arrangement, i, vertices.length))
+  const xs = spread(shape, 'x', (area.left + area.right) / 2, spanX)
+  const ys = spread(shape, 'y', (area.top + area.bottom) / 2, spanY)
   const points = xs.map((x, i) => ({ x, y: ys[i] ?? 0 }))
   return { points, radius: Math.min(maxRadius, Math.max(minRadius, 0.33 * minPairDistance(points))) }
+}
+
+type Arrangement = 'row' | 'column' | 'circle'
+
+function chooseArrangement({ vertices, order }: Digraph, width: number, height: number): Arrangement {
+  if (order) return height > 0.7 * width ? 'column' : 'row'
+  return vertices.length <= 2 ? 'row' : 'circle'
+}
+
+function getUnscaledPosition(arrangement: Arrangement, i: number, count: number): Point {
+  if (arrangement === 'row') return { x: i, y: 0 }
+  if (arrangement === 'column') return { x: 0, y: i }
+
+  const angle = (2 * Math.PI * (count % 2 === 0 ? i - 0.5 : i)) / count
+  return { x: Math.sin(angle), y: -Math.cos(angle) }
 }
 
 /** Scales one coordinate of the points, so that they cover `span` around `center`. */

@@ -78,17 +78,8 @@ export function drawTree(tree: Tree, area: Rect, em: number, canvas: TextCanvas)
   }
   for (const [i, { x }] of newestFirst) {
     if (!owners || !markers[i]?.marks.length) continue
-    placer.place([
-      [
-        {
-          text: owners.tipLabel,
-          x,
-          y: markers[i].area.bottom + 0.7 * em,
-          sizePx: toLegiblePx(0.9 * em, canvas.box),
-          tone: 'muted',
-        },
-      ],
-    ])
+    const y = markers[i].area.bottom + 0.7 * em
+    placer.place([[{ text: owners.tipLabel, x, y, sizePx: toLegiblePx(0.9 * em, canvas.box), tone: 'muted' }]])
   }
 
   return [
