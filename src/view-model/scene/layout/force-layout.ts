@@ -32,18 +32,33 @@ export function layOutSparseTopology(
   nodes: readonly NodeLayoutInput[],
   box: StageViewport,
 ): StageLayout {
-  const { width, height, scale } = box
   const points = getServerPoints(plan.nodes, plan)
+  return usesRingLayout(nodes.length) ? layOutLargeGraph(points, nodes, box) : layOutSmallGraph(points, nodes, box)
+}
+
+function layOutSmallGraph(
+  points: ReadonlyMap<NodeId, Point>,
+  nodes: readonly NodeLayoutInput[],
+  box: StageViewport,
+): StageLayout {
+  const { width, height } = box
   const others = nodes.filter(({ id }) => !points.has(id))
-  if (!usesRingLayout(nodes.length)) {
-    const bottom = height * (others.length > 0 ? 0.76 : 1)
-    const servers = fitPoints(points, { left: 0, top: 0, right: width, bottom })
-    const placed = nodes.map((node): NodeLayoutInput => {
-      const { x, y } = servers.get(node.id) ?? { x: (width * (others.indexOf(node) + 0.3)) / others.length, y: height }
-      return { ...node, at: [x / width, y / height] }
-    })
-    return layOutSmallCluster(fitNodesToStage(placed, box), [], box)
-  }
+  const bottom = height * (others.length > 0 ? 0.76 : 1)
+  const servers = fitPoints(points, { left: 0, top: 0, right: width, bottom })
+
+  const placed = nodes.map((node): NodeLayoutInput => {
+    const { x, y } = servers.get(node.id) ?? { x: (width * (others.indexOf(node) + 0.3)) / others.length, y: height }
+    return { ...node, at: [x / width, y / height] }
+  })
+  return layOutSmallCluster(fitNodesToStage(placed, box), [], box)
+}
+
+function layOutLargeGraph(
+  points: ReadonlyMap<NodeId, Point>,
+  nodes: readonly NodeLayoutInput[],
+  box: StageViewport,
+): StageLayout {
+  const { width, height, scale } = box
   const row = BOTTOM_ROW_PX * scale
   const fitWith = (radius: number) => {
     const inset = radius + 8 * scale
@@ -54,11 +69,15 @@ export function layOutSparseTopology(
       bottom: height - row - radius,
     })
   }
+
+  // The radius and the distances depend on each other, so the radius is estimated twice.
   const largest = getMaxNodeRadius(box, nodes.length)
   const radiusAfter = (radius: number) =>
     clamp(minPairDistance([...fitWith(radius).values()]) / PITCH_RADII, 2, largest)
   const radius = radiusAfter(radiusAfter(largest))
   const servers = fitWith(radius)
+
+  const others = nodes.filter(({ id }) => !points.has(id))
   const step = Math.min(2.5 * row, (width - row) / Math.max(1, others.length))
   const positions = new Map(
     nodes.map((node) => [
@@ -66,6 +85,7 @@ export function layOutSparseTopology(
       servers.get(node.id) ?? { x: row * 0.6 + step * others.indexOf(node), y: height - row * 0.45 },
     ]),
   )
+
   const sizes = {
     ...getRingSizes(radius, box),
     client: Math.min(radius * 0.9, row * 0.3),

@@ -80,7 +80,13 @@ const hopsFrom = (root: number, neighbors: Neighbors): readonly number[] => {
   return neighbors.map((_, node) => hops.get(node) ?? 0)
 }
 
-const indexOfMax = (values: readonly number[]): number => values.indexOf(Math.max(...values))
+/** Returns the linked node whose farthest node is the fewest hops away. */
+function findCenter(neighbors: Neighbors): number {
+  const maxHops = neighbors.map((linked, node) =>
+    linked.length > 0 ? Math.max(...hopsFrom(node, neighbors)) : Infinity,
+  )
+  return maxHops.indexOf(Math.min(...maxHops))
+}
 
 /** Derives coordinates from the hop counts to two adjacent corners. This is exact for a grid that is listed by rows. */
 function startAsLattice(neighbors: Neighbors): readonly Point[] {
@@ -111,9 +117,8 @@ function startAsCircle(neighbors: Neighbors): readonly Point[] {
 
 /** Places a spanning tree on circles around the graph's center. Each subtree gets its own sector. */
 function startAsTree(neighbors: Neighbors): readonly Point[] {
-  const center = indexOfMax(
-    neighbors.map((linked, node) => (linked.length > 0 ? -Math.max(...hopsFrom(node, neighbors)) : -Infinity)),
-  )
+  const center = findCenter(neighbors)
+
   const polar = new Map<number, { readonly depth: number; readonly turn: number }>()
   let leaves = 0
   for (const root of [center, ...neighbors.keys()]) {
@@ -128,6 +133,7 @@ function startAsTree(neighbors: Neighbors): readonly Point[] {
     // Other connected components start away from the center.
     place(root, root === center ? 0 : 2)
   }
+
   return neighbors.map((_, node) => {
     const { depth = 0, turn = 0 } = polar.get(node) ?? {}
     const angle = (2 * Math.PI * turn) / leaves

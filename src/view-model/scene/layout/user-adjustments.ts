@@ -1,6 +1,6 @@
 import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
 import type { NodeId } from '#core/engine/protocol.ts'
-import { clamp, distance, type Point } from './geometry.ts'
+import { clamp, distance, type Point, type Rect } from './geometry.ts'
 import { reserveSpaceAroundNodes } from './nodes/reserved-space.ts'
 import type { NodeLayoutInput } from './partition/columns.ts'
 import { getNodeCenterBounds } from './nodes/placement.ts'
@@ -34,11 +34,12 @@ export function applyUserAdjustments(
   const placed = toPlacedNodes(nodes, positions)
   const [firstSlot] = layout.ringSlots?.values() ?? []
   const ringSlots = layout.ringSlots && getRingSlots(nodes, layout.ringSlots, (firstSlot?.arcLength ?? 1) * zoom, sizes)
-  const slots = ringSlots
-    ? reserveRingNameSpace({ sizes, positions, ringSlots })
-    : crowded
-      ? getClientNameSlots(placed, sizes)
-      : reserveSpaceAroundNodes(placed, box, sizes)
+
+  const reserveSpace = () => {
+    if (ringSlots) return reserveRingNameSpace({ sizes, positions, ringSlots })
+    return crowded ? getClientNameSlots(placed, sizes) : reserveSpaceAroundNodes(placed, box, sizes)
+  }
+  const slots = reserveSpace()
   const regionLabels = placeRegionLabels(nodes, placed, slots, box, sizes)
   return { ...layout, box, sizes, positions, slots, ringSlots, regionLabels }
 }
@@ -55,34 +56,36 @@ function applyMovedNodes(
   const positions = new Map(automatic)
   const pending = new Map(movedNodes.map((node) => [node.id, node]))
   const radiusOf = ({ client }: NodeLayoutInput) => (client ? sizes.client * 1.4 : sizes.radius * 1.1)
+
   for (const { id, x, y } of pending.values()) {
     const node = nodes.find((candidate) => candidate.id === id)
     if (!node) continue
+
     const own = radiusOf(node)
-    const { left, right, top, bottom } = sizes.crowded
+    const bounds = sizes.crowded
       ? { left: own, top: own, right: box.width - own, bottom: box.height - own }
       : getNodeCenterBounds(node.client, box, sizes)
     const others = nodes.filter((other) => other !== node && !pending.has(other.id))
     const isFree = (point: Point) =>
       others.every((other) => distance(point, positions.get(other.id) ?? point) >= own + radiusOf(other))
-    const around = (offset: number): readonly Point[] =>
-      Array.from({ length: offset === 0 ? 1 : DIRECTIONS }, (_, i) => ({
-        x: clamp(
-          (x * box.width) / MAX_NODE_COORDINATE + offset * Math.cos((2 * Math.PI * i) / DIRECTIONS),
-          left,
-          right,
-        ),
-        y: clamp(
-          (y * box.height) / MAX_NODE_COORDINATE + offset * Math.sin((2 * Math.PI * i) / DIRECTIONS),
-          top,
-          bottom,
-        ),
-      }))
+
+    const wanted = { x: (x * box.width) / MAX_NODE_COORDINATE, y: (y * box.height) / MAX_NODE_COORDINATE }
     let free: Point | undefined
     for (let offset = 0; !free && offset < box.width + box.height; offset += sizes.radius / 8)
-      free = around(offset).find(isFree)
+      free = listPointsAround(wanted, offset, bounds).find(isFree)
+
     if (free) positions.set(id, free)
     pending.delete(id)
   }
   return positions
+}
+
+function listPointsAround({ x, y }: Point, radius: number, { left, right, top, bottom }: Rect): readonly Point[] {
+  return Array.from({ length: radius === 0 ? 1 : DIRECTIONS }, (_, i) => {
+    const angle = (2 * Math.PI * i) / DIRECTIONS
+    return {
+      x: clamp(x + radius * Math.cos(angle), left, right),
+      y: clamp(y + radius * Math.sin(angle), top, bottom),
+    }
+  })
 }

@@ -91,43 +91,90 @@ export function placeWaitingMessages(
   measure: TextWidthMeasurer,
   before?: WaitingMessageSlots,
 ): WaitingMessageSlots {
-  const { pill } = sizes
-  // The fronts of all queues come first.
-  const ordered = [...groupBy(messages, ({ link }) => link).values()]
+  const space = { fixed, box, sizes, measure }
+  const ordered = sortByQueuePosition(messages)
+
+  const fresh = placeWithLongestLabels(ordered, space)
+  if (!fresh) return { slots: new Map() }
+  if (fresh.attempt !== before?.attempt) return fresh
+
+  const steady = tryPlacing(ordered, fresh.attempt, space, findKeptSlots(before, messages, space))
+  return steady && steady.slots.size >= fresh.slots.size ? steady : fresh
+}
+
+interface MessageSpace extends StageMetrics {
+  readonly fixed: readonly OccupiedStageArea[]
+  readonly measure: TextWidthMeasurer
+}
+
+/** The fronts of all queues come first. */
+const sortByQueuePosition = (messages: readonly WaitingMessageToPlace[]): readonly WaitingMessageToPlace[] =>
+  [...groupBy(messages, ({ link }) => link).values()]
     .flatMap((queue) => queue.map((message, position) => ({ message, position })))
     .sort((a, b) => a.position - b.position)
-  const tryPlacing = (attempt: PlacementAttempt, kept: WaitingMessageSlots['slots'] = new Map()) => {
-    const { maxChars, reachEm } = attempt
-    const slots = new Map(kept)
-    const occupied = [...fixed, ...[...kept.values()].map((slot) => getSlotRect(slot, slot.halfSize))]
-    for (const { message } of ordered) {
-      if (slots.has(message.id)) continue
-      const text = shortenLabel(message.text, maxChars)
-      const width = pill * MESSAGE_HOTKEY_WIDTH_EM + (text === '' ? pill * 0.3 : measure(text, pill) + pill * 0.65)
-      const halfSize = { x: width / 2, y: pill * (text === '' ? 0.95 : 0.85) }
-      const position = listPositions(message.path, halfSize, pill * reachEm).find((center) =>
-        isStageRectUnoccupied(getSlotRect(center, halfSize), occupied, box),
-      )
-      if (!position && maxChars > 0) return undefined
-      if (!position) continue
-      slots.set(message.id, { x: position.x, y: position.y, link: message.link, text, halfSize })
-      occupied.push(getSlotRect(position, halfSize))
-    }
-    return { attempt, slots }
+    .map(({ message }) => message)
+
+function placeWithLongestLabels(messages: readonly WaitingMessageToPlace[], space: MessageSpace) {
+  const attempts = space.sizes.crowded ? ATTEMPTS.slice(-1) : ATTEMPTS
+  for (const attempt of attempts) {
+    const placed = tryPlacing(messages, attempt, space)
+    if (placed) return placed
   }
-  let best: WaitingMessageSlots | undefined
-  for (const attempt of ATTEMPTS.slice(sizes.crowded ? -1 : 0)) best ??= tryPlacing(attempt)
-  if (!best?.attempt || best.attempt !== before?.attempt) return best ?? { slots: new Map() }
-  // A queue advances when one of its messages leaves.
+  return undefined
+}
+
+/** Fails if a message has no room. Only the attempt without labels leaves such a message out instead. */
+function tryPlacing(
+  messages: readonly WaitingMessageToPlace[],
+  attempt: PlacementAttempt,
+  space: MessageSpace,
+  kept: WaitingMessageSlots['slots'] = new Map(),
+): Required<WaitingMessageSlots> | undefined {
+  const slots = new Map(kept)
+  const occupied = [...space.fixed, ...[...kept.values()].map((slot) => getSlotRect(slot, slot.halfSize))]
+
+  for (const message of messages) {
+    if (slots.has(message.id)) continue
+
+    const slot = findSlot(message, attempt, occupied, space)
+    if (!slot && attempt.maxChars > 0) return undefined
+    if (!slot) continue
+
+    slots.set(message.id, slot)
+    occupied.push(getSlotRect(slot, slot.halfSize))
+  }
+  return { attempt, slots }
+}
+
+function findSlot(
+  message: WaitingMessageToPlace,
+  { maxChars, reachEm }: PlacementAttempt,
+  occupied: readonly OccupiedStageArea[],
+  { box, sizes: { pill }, measure }: MessageSpace,
+): WaitingMessageSlot | undefined {
+  const text = shortenLabel(message.text, maxChars)
+  const width = pill * MESSAGE_HOTKEY_WIDTH_EM + (text === '' ? pill * 0.3 : measure(text, pill) + pill * 0.65)
+  const halfSize = { x: width / 2, y: pill * (text === '' ? 0.95 : 0.85) }
+
+  const isFree = (center: Point) => isStageRectUnoccupied(getSlotRect(center, halfSize), occupied, box)
+  const position = listPositions(message.path, halfSize, pill * reachEm).find(isFree)
+  return position && { x: position.x, y: position.y, link: message.link, text, halfSize }
+}
+
+function findKeptSlots(
+  { slots }: WaitingMessageSlots,
+  messages: readonly WaitingMessageToPlace[],
+  { fixed, box }: MessageSpace,
+): WaitingMessageSlots['slots'] {
   const ids = new Set(messages.map(({ id }) => id))
-  const advancing = new Set([...before.slots].flatMap(([id, { link }]) => (ids.has(id) ? [] : link)))
-  const unlabeled = new Set(messages.flatMap(({ id, text }) => (text === '' ? id : [])))
-  const kept = [...before.slots].filter(
-    ([id, slot]) =>
-      !advancing.has(slot.link) &&
-      (slot.text === '' || !unlabeled.has(id)) &&
-      isStageRectUnoccupied(getSlotRect(slot, slot.halfSize), fixed, box),
-  )
-  const steady = tryPlacing(best.attempt, new Map(kept))
-  return steady && steady.slots.size >= best.slots.size ? steady : best
+  const unlabeled = new Set(messages.filter(({ text }) => text === '').map(({ id }) => id))
+  // A queue advances when one of its messages leaves.
+  const advancing = new Set([...slots].filter(([id]) => !ids.has(id)).map(([, { link }]) => link))
+
+  const kept = [...slots].filter(([id, slot]) => {
+    const hasLostLabel = slot.text !== '' && unlabeled.has(id)
+    if (advancing.has(slot.link) || hasLostLabel) return false
+    return isStageRectUnoccupied(getSlotRect(slot, slot.halfSize), fixed, box)
+  })
+  return new Map(kept)
 }

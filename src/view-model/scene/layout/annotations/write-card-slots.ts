@@ -106,12 +106,11 @@ const withOverhang = (card: Rect, { overhang }: ReceiptSize, { small }: StageEle
 })
 
 /** Returns the area that a client's write card in `slot` covers, with its count. */
-export const getReceiptCardBounds = (slot: Rect, sizes: StageElementSizes): Rect =>
-  withOverhang(
-    slot,
-    (slot.bottom - slot.top > 2 * sizes.small && RECEIPT_CARD_SIZES[0]) || MINI_RECEIPT_CARD_SIZE,
-    sizes,
-  )
+export function getReceiptCardBounds(slot: Rect, sizes: StageElementSizes): Rect {
+  // All cards with two lines have the same overhang.
+  const hasTwoLines = slot.bottom - slot.top > 2 * sizes.small
+  return withOverhang(slot, hasTwoLines ? NARROW_RECEIPT_CARD_SIZE : MINI_RECEIPT_CARD_SIZE, sizes)
+}
 
 const SEARCH_ANGLES = 16
 const SEARCH_RINGS = 8

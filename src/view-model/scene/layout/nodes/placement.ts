@@ -60,8 +60,13 @@ function arrangeColumn(
     top: 0,
     bottom: box.height,
   }
-  const edge: ClientPlacementEdge = count === 1 ? 'both' : index === 0 ? 'left' : index === count - 1 ? 'right' : 'both'
-  return arrangeNodesInArea(area, column.nodes.length - clients, clients, edge, sizes)
+  return arrangeNodesInArea(area, column.nodes.length - clients, clients, getClientEdge(index, count), sizes)
+}
+
+function getClientEdge(column: number, columnCount: number): ClientPlacementEdge {
+  if (columnCount === 1) return 'both'
+  if (column === 0) return 'left'
+  return column === columnCount - 1 ? 'right' : 'both'
 }
 
 /** Minimum padding at the left and right of the stage, as a fraction of its width. */

@@ -56,37 +56,58 @@ export function reserveSpaceAroundNodes(
 ): ReadonlyMap<NodeId, ReservedSpace> {
   const slotsById = new Map(nodes.map((node) => [node.id, getSlotsUnder(node, nodes, box, sizes)]))
   const taken = nodes.flatMap((node) => [getNodeRect(node, sizes), ...getNodeSlotRects(slotsById.get(node.id), sizes)])
+
+  const findReceipt = (node: PlacedNode, obstacles: readonly Rect[]): Rect | undefined => {
+    for (const size of RECEIPT_CARD_SIZES) {
+      const rect = placeAtRiskWritesCard(node, size, nodes, obstacles, box, sizes)
+      if (rect) return rect
+    }
+    return undefined
+  }
+
   for (const node of nodes) {
     const slots = slotsById.get(node.id)
     if (!slots || !node.client) continue
-    const textRect = slots.text.lines > 0 ? getTextSlotRect(slots.text, sizes) : undefined
+
     // A receipt takes priority over the client's own text.
-    const others = taken.filter((rect) => rect.left !== textRect?.left || rect.top !== textRect.top)
-    const receipt = [taken, others]
-      .flatMap((obstacles) => RECEIPT_CARD_SIZES.map((size) => ({ obstacles, size })))
-      .reduce<Rect | undefined>(
-        (found, { obstacles, size }) => found ?? placeAtRiskWritesCard(node, size, nodes, obstacles, box, sizes),
-        undefined,
-      )
+    const textRect = slots.text.lines > 0 ? getTextSlotRect(slots.text, sizes) : undefined
+    const withoutText = taken.filter((rect) => !textRect || !hasSameCorner(rect, textRect))
+    const receipt = findReceipt(node, taken) ?? findReceipt(node, withoutText)
     if (!receipt) continue
+
     taken.push(receipt)
     const text = textRect && rectsOverlap(receipt, textRect) ? emptyTextLabelSlot(node) : slots.text
     slotsById.set(node.id, { ...slots, text, receipt })
   }
+
+  return extendStoredItems(slotsById, taken, box, sizes)
+}
+
+const hasSameCorner = (a: Rect, b: Rect): boolean => a.left === b.left && a.top === b.top
+
+/** Gives each node's stored items the room that is still free below and beside them. */
+function extendStoredItems(
+  slotsById: ReadonlyMap<NodeId, ReservedSpace>,
+  taken: readonly Rect[],
+  box: StageViewport,
+  sizes: StageElementSizes,
+): ReadonlyMap<NodeId, ReservedSpace> {
   const receipts = new Set([...slotsById.values()].map(({ receipt }) => receipt))
-  return new Map(
-    [...slotsById].map(([id, slots]) => {
-      const own = getNodeSlotRects(slots, sizes)
-      const others = taken.filter((rect) => !own.some(({ left, top }) => left === rect.left && top === rect.top))
-      const depth = getDepth(slots, others, box, sizes)
-      const fixed = others.filter((rect) => !receipts.has(rect))
-      const maxDepth = getDepth(slots, fixed, box, sizes)
-      const stretch = getStretch(slots.cells, others, box, sizes)
+
+  const extend = (slots: ReservedSpace): StoredItemsLayoutSlot => {
+    const own = getNodeSlotRects(slots, sizes)
+    const others = taken.filter((rect) => !own.some((ownRect) => hasSameCorner(ownRect, rect)))
+    const withoutReceipts = others.filter((rect) => !receipts.has(rect))
+    return {
+      ...slots.cells,
+      depth: getDepth(slots, others, box, sizes),
+      maxDepth: getDepth(slots, withoutReceipts, box, sizes),
+      ...getStretch(slots.cells, others, box, sizes),
       // In a slide's large text, a lower row would use the whole width, and cover a neighbor's row.
-      const lower = sizes.minFontPx ? { lowerWidth: getFreeWidthBelow(slots) } : {}
-      return [id, { ...slots, cells: { ...slots.cells, depth, maxDepth, ...stretch, ...lower } }]
-    }),
-  )
+      ...(sizes.minFontPx ? { lowerWidth: getFreeWidthBelow(slots) } : {}),
+    }
+  }
+  return new Map([...slotsById].map(([id, slots]) => [id, { ...slots, cells: extend(slots) }]))
 }
 
 /** Returns how far a row of stored items at the edge of the stage can extend inward without hitting anything. */
@@ -98,18 +119,22 @@ function getStretch(
 ): Pick<StoredItemsLayoutSlot, 'stretch'> {
   const row = getStoredItemsRect(cells, sizes)
   const edges = getStageBounds(box)
-  const isLeft = row.left < edges.left + 1
-  const isRight = row.right > edges.right - 1
-  if (cells.width === 0 || isLeft === isRight) return {}
+  const isAtLeftEdge = (rect: Rect) => rect.left < edges.left + 1
+  const isAtRightEdge = (rect: Rect) => rect.right > edges.right - 1
+  const isLeft = isAtLeftEdge(row)
+  const isAtOneEdge = isLeft !== isAtRightEdge(row)
+  if (cells.width === 0 || !isAtOneEdge) return {}
+
   const neighbors = others.filter(({ top, bottom }) => top < row.bottom && bottom > row.top)
-  const hasOppositeRow = neighbors.some((rect) => (isLeft ? rect.right > edges.right - 1 : rect.left < edges.left + 1))
+  const hasOppositeRow = neighbors.some(isLeft ? isAtRightEdge : isAtLeftEdge)
   const maxWidth = Math.min(MAX_STRETCH_EM * sizes.small, box.width / (hasOppositeRow ? 2 : 1) - 2 * STAGE_MARGIN_PX)
-  const free = neighbors.map((rect) => {
-    const isInward = isLeft ? rect.right > row.right : rect.left < row.left
-    return isInward ? (isLeft ? rect.left - row.left : row.right - rect.right) - STAGE_MARGIN_PX : maxWidth
-  })
-  const width = Math.min(maxWidth, ...free)
+
+  const distances = isLeft
+    ? neighbors.filter(({ right }) => right > row.right).map(({ left }) => left - row.left)
+    : neighbors.filter(({ left }) => left < row.left).map(({ right }) => row.right - right)
+  const width = Math.min(maxWidth, Math.min(...distances) - STAGE_MARGIN_PX)
   if (width <= cells.width) return {}
+
   return {
     stretch: isLeft ? { left: row.left, right: row.left + width } : { left: row.right - width, right: row.right },
   }
@@ -156,19 +181,13 @@ function getSlotsUnder(
   const { cellHeight, small } = sizes
   const { x } = node
   const top = getSlotsTop(node, sizes)
-  const rowHeight = node.client ? 0 : cellHeight + 3
   const width = node.client ? 0 : getAvailableWidth(node, top, top + cellHeight, nodes, box, sizes)
   const cells = { x, y: top + cellHeight / 2, towards: 'below', width, depth: 0 } as const
-  const textTop = top + (width > 0 ? rowHeight : 0)
+
+  const textTop = top + (width > 0 ? getRowHeight(node, sizes) : 0)
   for (let lines = MAX_LINES; lines > 0; lines--) {
-    const textWidth = getAvailableWidth(
-      node,
-      textTop,
-      textTop + lines * small * LABEL_LINE_HEIGHT_EM,
-      nodes,
-      box,
-      sizes,
-    )
+    const textBottom = textTop + lines * small * LABEL_LINE_HEIGHT_EM
+    const textWidth = getAvailableWidth(node, textTop, textBottom, nodes, box, sizes)
     if (textWidth === 0) continue
     return {
       cells,
@@ -181,6 +200,10 @@ function getSlotsUnder(
 const getSlotsTop = (node: PlacedNode, sizes: StageElementSizes): number =>
   getNodeRect(node, sizes).bottom + 2 * sizes.unit
 
+/** A client has no row of stored items. */
+const getRowHeight = ({ client }: PlacedNode, { cellHeight }: StageElementSizes): number =>
+  client ? 0 : cellHeight + 3
+
 /** Returns the width available under a node between `top` and `bottom`, or 0 if it is too narrow or off stage. */
 function getAvailableWidth(
   node: PlacedNode,
@@ -190,20 +213,25 @@ function getAvailableWidth(
   { width, height }: StageViewport,
   sizes: StageElementSizes,
 ): number {
-  const { small, cellHeight } = sizes
+  const { small } = sizes
   if (bottom > height - STAGE_MARGIN_PX) return 0
+
   const own = getNodeRect(node, sizes)
+  const isLevelWith = (from: number, to: number) => from < bottom && to > top
   let half = Math.min(node.x, width - node.x, (MAX_WIDTH_EM * small) / 2 + STAGE_MARGIN_PX) - STAGE_MARGIN_PX
+
   for (const other of nodes) {
     if (other === node) continue
+
     const dx = Math.abs(other.x - node.x)
     const body = getNodeRect(other, sizes)
-    const otherTop = getSlotsTop(other, sizes)
-    const otherBottom = otherTop + (other.client ? 0 : cellHeight + 3) + MAX_LINES * small * LABEL_LINE_HEIGHT_EM
-    if (body.top < bottom && body.bottom > top) half = Math.min(half, dx - (body.right - body.left) / 2 - 5)
+    if (isLevelWith(body.top, body.bottom)) half = Math.min(half, dx - (body.right - body.left) / 2 - 5)
+
     // Side-by-side nodes split the space evenly. The slots of a node directly above end before this node.
     const isBeside = other.y >= node.y || dx > (own.right - own.left) / 2 + 5
-    if (isBeside && otherTop < bottom && otherBottom > top) half = Math.min(half, dx / 2 - 4)
+    const slotsTop = getSlotsTop(other, sizes)
+    const slotsBottom = slotsTop + getRowHeight(other, sizes) + MAX_LINES * small * LABEL_LINE_HEIGHT_EM
+    if (isBeside && isLevelWith(slotsTop, slotsBottom)) half = Math.min(half, dx / 2 - 4)
   }
   return half * 2 < MIN_WIDTH_EM * small ? 0 : half * 2
 }

@@ -69,36 +69,55 @@ export function layOutNodeText(model: NodeTexts, sizes: StageElementSizes, measu
 }
 
 function fitNodeText(model: NodeTexts, sizes: StageElementSizes, measure: TextWidthMeasurer): NodeTextLayout {
-  const { radius, label } = sizes
-  const isTiny = !doNamesFitInNodes(sizes)
-  const small = toLegiblePx(sizes.small * (isTiny ? NUMBER_SCALE : 1), sizes)
-  const name =
-    getNameVariants(model.name, sizes).find((text) => nameFitsInNode(text, { ...sizes, small }, measure)) ?? ''
-  const largestNamePx = Math.max(small, Math.min(isTiny ? sizes.small : sizes.name, (radius * 1.6) / measure(name, 1)))
+  const { name, fontSizes } = fitName(model.name, sizes, measure)
   const texts = { ...model, name }
   const isEssential = model.isDetailEssential === true && model.detail !== ''
-  const widen = (part: Part, line: NodeTextLine): NodeTextLine =>
-    isEssential && part === 'label' && line.text.length < TYPICAL_ROLE.length ? { ...line, text: TYPICAL_ROLE } : line
-  const fits = ({ text, px, y }: NodeTextLine, margin: number): boolean => {
-    const edge = Math.max(px * NODE_TEXT_EXTENT_EM.above - y, y + px * NODE_TEXT_EXTENT_EM.below)
-    return Math.hypot(measure(text, px) / 2, edge) <= radius - margin
+
+  const fits = ([part, line]: PlacedLine): boolean => {
+    const isShortRole = isEssential && part === 'label' && line.text.length < TYPICAL_ROLE.length
+    const width = measure(isShortRole ? TYPICAL_ROLE : line.text, line.px)
+    // Keep the role and the detail clear of the outline.
+    return getCornerDistance(line, width) <= sizes.radius - (part === 'name' ? 0 : OUTLINE_MARGIN_PX)
   }
+
   for (const choice of isEssential ? ESSENTIAL_CHOICES : CHOICES) {
     const parts = (['name', ...choice] as const).filter((part) => texts[part] !== '')
-    for (const namePx of [largestNamePx, (largestNamePx + small) / 2, small]) {
+    for (const namePx of fontSizes) {
       for (const { scale, gap } of DENSITIES) {
-        let bottom = -gap * label
-        const lines = parts.map((part): [Part, NodeTextLine] => {
-          const px = part === 'name' ? namePx : toLegiblePx(label * scale, sizes)
-          bottom += gap * label + px * NODE_TEXT_EXTENT_EM.above
-          return [part, { text: texts[part], px, y: bottom }]
-        })
-        const centered = lines.map(([part, line]) => [part, { ...line, y: line.y - bottom / 2 }] as const)
-        // Keep the role and the detail clear of the outline.
-        if (centered.every(([part, line]) => fits(widen(part, line), part === 'name' ? 0 : OUTLINE_MARGIN_PX)))
-          return Object.fromEntries(centered)
+        const labelPx = toLegiblePx(sizes.label * scale, sizes)
+        const lines = parts.map((part) => ({ part, text: texts[part], px: part === 'name' ? namePx : labelPx }))
+        const placed = stackAroundCenter(lines, gap * sizes.label)
+        if (placed.every(fits)) return Object.fromEntries(placed)
       }
     }
   }
   return {}
+}
+
+/** Returns the form of a name that fits into the circle, if any, and the font sizes to try for it, largest first. */
+function fitName(fullName: string, sizes: StageElementSizes, measure: TextWidthMeasurer) {
+  const isTiny = !doNamesFitInNodes(sizes)
+  const small = toLegiblePx(sizes.small * (isTiny ? NUMBER_SCALE : 1), sizes)
+  const name = getNameVariants(fullName, sizes).find((text) => nameFitsInNode(text, { ...sizes, small }, measure)) ?? ''
+
+  const fillingPx = (sizes.radius * 1.6) / measure(name, 1)
+  const large = Math.max(small, Math.min(isTiny ? sizes.small : sizes.name, fillingPx))
+  return { name, fontSizes: [large, (large + small) / 2, small] }
+}
+
+type PlacedLine = readonly [Part, NodeTextLine]
+
+function stackAroundCenter(lines: readonly { part: Part; text: string; px: number }[], gap: number): PlacedLine[] {
+  let bottom = -gap
+  const stacked = lines.map((line) => {
+    bottom += gap + line.px * NODE_TEXT_EXTENT_EM.above
+    return { ...line, y: bottom }
+  })
+  return stacked.map(({ part, text, px, y }) => [part, { text, px, y: y - bottom / 2 }])
+}
+
+/** Returns the distance from the circle's center to the farthest corner of a line. */
+function getCornerDistance({ px, y }: NodeTextLine, width: number): number {
+  const edge = Math.max(px * NODE_TEXT_EXTENT_EM.above - y, y + px * NODE_TEXT_EXTENT_EM.below)
+  return Math.hypot(width / 2, edge)
 }

@@ -25,8 +25,10 @@ const hasOutline = ({ outline }: PartitionShapes['areas'][number]): boolean => o
 function clipAt(points: readonly Point[], axis: keyof Point, limit: number, isClosed: boolean): readonly Point[] {
   return points.flatMap((point, i) => {
     const previous = (isClosed ? points.at(i - 1) : points[i - 1]) ?? point
-    const kept = point[axis] <= limit ? [point] : []
-    if (previous[axis] <= limit === point[axis] <= limit) return kept
+    const wasInside = previous[axis] <= limit
+    const isInside = point[axis] <= limit
+    const kept = isInside ? [point] : []
+    if (wasInside === isInside) return kept
 
     const fraction = (limit - previous[axis]) / (point[axis] - previous[axis])
     return [lerpPoint(previous, point, fraction), ...kept]

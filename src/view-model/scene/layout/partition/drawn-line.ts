@@ -79,28 +79,14 @@ export function layOutDrawnPartition(
   const [before, after] = splitNodesByLine(along, positions, box)
   const order = [findCommonSide(before, sides), findCommonSide(after, sides)]
   if (sides.length !== 2 || order.includes(undefined) || order[0] === order[1]) return undefined
-  const { isVertical, across } = fitStroke(toPixels(along, box), box)
-  const { unit } = sizes
-  const toothWidth = Math.max(38 * unit, 24)
-  const amplitude = getZigzagAmplitude(unit) * 0.75
-  // Bend the line around any node that it crosses.
-  const avoidNodes = (pos: number): number =>
-    nodes.reduce((offset, { id, client, x, y }) => {
-      const [at, from] = isVertical ? [x, y] : [y, x]
-      const clearance = (client ? sizes.client : sizes.radius) + amplitude + NODE_RIM_WIDTH * unit
-      const half = Math.sqrt(Math.max(0, clearance ** 2 - (pos - from) ** 2))
-      return half === 0 ? offset : before.includes(id) ? Math.max(offset, at + half) : Math.min(offset, at - half)
-    }, across(pos))
-  const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN_PX, box.width + STAGE_OVERSCAN_PX]
-  const crack: Point[] = []
-  for (let i = Math.floor(from / toothWidth) - 1; i * toothWidth <= to + toothWidth; i++) {
-    const pos = i * toothWidth
-    const offset = avoidNodes(i * toothWidth) + getZigzagOffset(i) * amplitude
-    crack.push(isVertical ? { x: offset, y: pos } : { x: pos, y: offset })
-  }
+
+  const stroke = fitStroke(toPixels(along, box), box)
+  const crack = buildCrack(stroke, nodes, before, { box, sizes })
   const first = crack[0]
   const last = crack.at(-1)
   if (!first || !last) return undefined
+
+  const { isVertical } = stroke
   const corner = ({ x, y }: Point, edge: number): Point => (isVertical ? { x: edge, y } : { x, y: edge })
   const far = (isVertical ? box.width : box.height) + STAGE_OVERSCAN_PX
   return {
@@ -110,6 +96,40 @@ export function layOutDrawnPartition(
     })),
     cracks: [crack],
   }
+}
+
+/** Builds a zigzag along the stroke. It bends around each node, and keeps the nodes in `before` left of it or above it. */
+function buildCrack(
+  { isVertical, across }: StrokeFunction,
+  nodes: readonly PlacedNode[],
+  before: readonly NodeId[],
+  { box, sizes }: { readonly box: StageViewport; readonly sizes: StageElementSizes },
+): readonly Point[] {
+  const { unit } = sizes
+  const toothWidth = Math.max(38 * unit, 24)
+  const amplitude = getZigzagAmplitude(unit) * 0.75
+
+  const avoidNodes = (pos: number): number => {
+    let offset = across(pos)
+    for (const { id, client, x, y } of nodes) {
+      const [nodeOffset, nodePos] = isVertical ? [x, y] : [y, x]
+      const clearance = (client ? sizes.client : sizes.radius) + amplitude + NODE_RIM_WIDTH * unit
+      const halfChord = Math.sqrt(Math.max(0, clearance ** 2 - (pos - nodePos) ** 2))
+      if (halfChord === 0) continue
+
+      offset = before.includes(id) ? Math.max(offset, nodeOffset + halfChord) : Math.min(offset, nodeOffset - halfChord)
+    }
+    return offset
+  }
+
+  const [from, to] = isVertical ? [0, box.height] : [-STAGE_OVERSCAN_PX, box.width + STAGE_OVERSCAN_PX]
+  const crack: Point[] = []
+  for (let i = Math.floor(from / toothWidth) - 1; i * toothWidth <= to + toothWidth; i++) {
+    const pos = i * toothWidth
+    const offset = avoidNodes(pos) + getZigzagOffset(i) * amplitude
+    crack.push(isVertical ? { x: offset, y: pos } : { x: pos, y: offset })
+  }
+  return crack
 }
 
 /** Returns the index of the only side that contains any of `ids`, or `undefined` if none or several do. */

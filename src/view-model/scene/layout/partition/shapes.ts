@@ -41,15 +41,14 @@ export function buildPartitionShapes(
     })
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
   const neutral = islands(others)
-  const groupings = [withNeutralNodes(groups, others), groups]
+
   // A line that touches a node is the last resort.
-  const borders = [true, false]
-    .flatMap((mustClearNodes) => groupings.map((grouping) => ({ grouping, mustClearNodes })))
-    .reduce<readonly Border[] | undefined>(
-      (found, { grouping, mustClearNodes }) => found ?? findBorders(grouping, sizes, mustClearNodes),
-      undefined,
-    )
+  const extended = withNeutralNodes(groups, others)
+  const findWith = (mustClearNodes: boolean) =>
+    findBorders(extended, sizes, mustClearNodes) ?? findBorders(groups, sizes, mustClearNodes)
+  const borders = findWith(true) ?? findWith(false)
   if (!borders) return { areas: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
+
   const stage = rectAround(
     { x: box.width / 2, y: box.height / 2 },
     box.width / 2 + STAGE_OVERSCAN_PX,
