@@ -117,45 +117,18 @@ export interface StageSceneInput {
 /** How long the icon for an undelivered message stays visible, in real seconds at 1× speed. */
 const MARKER_SECONDS = 1.8
 
-/** The paths of messages by sender and receiver. */
-const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | undefined>>>()
-
 export function buildStageScene(input: StageSceneInput): StageScene {
-  const { world, at, plan, layout, positions, marks = [] } = input
-  const stepData = stepDataCache(
-    world,
-    [input.risks, input.hidden, input.hidesRows, input.hidesData, input.hidesLinks, layout.box.isSmall],
-    () => buildStepData(input),
-  )
+  const { world, at, plan, layout, marks = [] } = input
+  const stepData = getStepData(input)
   const { nameOf, clients } = stepData
-  const ringed = marks.filter(({ is }) => is !== 'message').flatMap(getMarkedNodes)
+  const getPath = createPathLookup(input, clients)
+
   const hasArrow = (event: UndeliveredEvent) => !layout.box.isSmall && marks.some((mark) => isShownBy(event, mark))
   const undelivered = stepData.undelivered.filter((event) => !hasArrow(event))
-  const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
-  const paths = flightPaths(positions, [layout], () => new Map())
-  const getPath = (from: NodeId, to: NodeId): MessageFlightPath | undefined => {
-    const fromSender = paths.get(from) ?? new Map<NodeId, MessageFlightPath | undefined>()
-    if (!fromSender.has(to))
-      paths.set(from, fromSender.set(to, getMessageFlightPath(from, to, positions, layout, radiusOf)))
-    return fromSender.get(to)
-  }
-  const formatClock = plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock
   const { since } = getEffectivePartition(world, plan)
+
   return {
-    nodes: stepData.nodes.flatMap((model) => {
-      const position = positions.get(model.id)
-      if (!position) return []
-      return {
-        model,
-        x: position.x,
-        y: position.y,
-        timerFractionLeft: getTimerFractionLeft(model, at, world.at),
-        countdown: getCountdownAt(model, at, world.at),
-        clock: input.hidesClocks && !layout.box.isSmall ? '' : formatClock(model, at, plan),
-        isRinged: ringed.includes(model.id),
-        isDimmed: isOutsideSpotlight(input.focus, model.id),
-      }
-    }),
+    nodes: getSceneNodes(stepData.nodes, input),
     links: stepData.links,
     bends: layout.sizes.crowded ? [] : stepData.links.map(({ a, b }) => getPath(a, b)?.bend),
     receipts: stepData.receipts,
@@ -166,10 +139,51 @@ export function buildStageScene(input: StageSceneInput): StageScene {
   }
 }
 
+type PathLookup = (from: NodeId, to: NodeId) => MessageFlightPath | undefined
+
+/** The paths of messages by sender and receiver. */
+const flightPaths = createWeakCache<Map<NodeId, Map<NodeId, MessageFlightPath | undefined>>>()
+
+function createPathLookup({ positions, layout }: StageSceneInput, clients: ReadonlySet<NodeId>): PathLookup {
+  const radiusOf = (id: NodeId) => (clients.has(id) ? layout.sizes.client : layout.sizes.radius)
+  const paths = flightPaths(positions, [layout], () => new Map())
+
+  return (from, to) => {
+    const fromSender = paths.get(from) ?? new Map<NodeId, MessageFlightPath | undefined>()
+    if (!fromSender.has(to)) {
+      fromSender.set(to, getMessageFlightPath(from, to, positions, layout, radiusOf))
+      paths.set(from, fromSender)
+    }
+    return fromSender.get(to)
+  }
+}
+
+function getSceneNodes(models: readonly NodeViewModel[], input: StageSceneInput): readonly SceneNode[] {
+  const { world, at, plan, layout, positions, focus, marks = [] } = input
+  const ringed = marks.filter(({ is }) => is !== 'message').flatMap(getMarkedNodes)
+  const showsClocks = !input.hidesClocks || layout.box.isSmall
+  const formatClock = plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock
+
+  return models.flatMap((model) => {
+    const position = positions.get(model.id)
+    if (!position) return []
+    return {
+      model,
+      x: position.x,
+      y: position.y,
+      timerFractionLeft: getTimerFractionLeft(model, at, world.at),
+      countdown: getCountdownAt(model, at, world.at),
+      clock: showsClocks ? formatClock(model, at, plan) : '',
+      isRinged: ringed.includes(model.id),
+      isDimmed: isOutsideSpotlight(focus, model.id),
+    }
+  })
+}
+
 function getScenePackets(
   models: readonly PacketModel[],
   { at, focus, layout, motion }: StageSceneInput,
-  getPath: (from: NodeId, to: NodeId) => MessageFlightPath | undefined,
+  getPath: PathLookup,
 ): readonly ScenePacket[] {
   const queues = new Map<string, number>()
   const getQueuedProgress = (model: PacketModel, progress: number): number => {
@@ -183,21 +197,21 @@ function getScenePackets(
     const { from, to } = model.messageId
     const path = getPath(from, to)
     if (!path) return []
-    const pillHalfSize = estimatePacketHalfSize(
-      model.text,
-      model.routine || model.isRepeated || model.isQueued,
-      layout.sizes,
-    )
-    // A packet that is wider than its path is drawn as a dot and travels the whole path.
-    const half =
-      getBoxExtentAlongLink(path, pillHalfSize) * 2 > path.length
-        ? estimatePacketHalfSize('', true, layout.sizes)
-        : pillHalfSize
+
+    const half = getPacketHalfSize(model, path, layout)
     const progress = getPacketProgress(model, at)
     const shown = waiting.get(model) ?? (motion ? easePacketProgress(progress) : getQueuedProgress(model, progress))
     const { x, y } = getPacketPosition(path, shown, model.isBlocked, half)
     return { model, path, x, y, isDimmed: isOutsideSpotlight(focus, from, to) }
   })
+}
+
+/** A packet that is wider than its path is drawn as a dot and travels the whole path. */
+function getPacketHalfSize(model: PacketModel, path: MessageFlightPath, { sizes }: StageLayout): Point {
+  const isDot = model.routine || model.isRepeated || model.isQueued
+  const halfSize = estimatePacketHalfSize(model.text, isDot, sizes)
+  const isTooWide = getBoxExtentAlongLink(path, halfSize) * 2 > path.length
+  return isTooWide ? estimatePacketHalfSize('', true, sizes) : halfSize
 }
 
 /** Returns true if some nodes are highlighted and at least one of `ids` is not among them. */
@@ -219,56 +233,64 @@ interface StepData {
 
 const stepDataCache = createWeakCache<StepData>()
 
-function buildStepData({
-  world,
-  plan,
-  trace,
-  eventCount,
-  risks,
-  hidden,
-  hidesRows,
-  hidesData,
-  hidesLinks,
-  layout,
-}: StageSceneInput): StepData {
-  const { isSmall } = layout.box
+function getStepData(input: StageSceneInput): StepData {
+  const { world, risks, hidden, hidesRows, hidesData, hidesLinks, layout } = input
+  const inputs = [risks, hidden, hidesRows, hidesData, hidesLinks, layout.box.isSmall]
+  return stepDataCache(world, inputs, () => buildStepData(input))
+}
+
+function buildStepData(input: StageSceneInput): StepData {
+  const { world, plan, trace, eventCount, risks, hidden, hidesLinks } = input
   const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const nameOf: NodeNameLookup = (id) => names.get(id) ?? id
   const clients = new Set(world.nodes.filter((view) => view.client).map((view) => view.state.id))
-  const isVisible = ({ from, to }: Pick<MessageId, 'from' | 'to'>) => !hidden?.has(from) && !hidden?.has(to)
-  const isCovered = hidden !== undefined && hidden === getNodesWithHiddenState(plan)
+
   const getLastContacted = (client: NodeId) => getLastContactedServers(client, trace, eventCount, plan)
   const links = buildLinkModels(world, plan, nameOf, { getLastContacted, hidesLinks, hidden })
-  // Hide the markers of blocked messages once their link is healed.
-  const intact = new Set(links.flatMap(({ a, b, state }) => (state === 'whole' ? [unorderedNodePairKey(a, b)] : [])))
-  const isHealed = ({ why, messageId }: UndeliveredEvent) =>
-    why === 'blocked' && intact.has(unorderedNodePairKey(messageId.from, messageId.to))
+  const nodes = buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage)
+
   return {
-    nodes: buildNodeModels(world, plan.protocol, nameOf, risks, plan.scenario.stage).map((model) =>
-      hidden?.has(model.id)
-        ? toHiddenStateNodeModel(model, isCovered ? 'hidden' : 'silent')
-        : isSmall
-          ? toSmallNode(model)
-          : hidesData
-            ? { ...model, store: NO_STORE, countdown: undefined }
-            : hidesRows
-              ? { ...model, store: withoutRows(model.store) }
-              : model,
-    ),
+    nodes: nodes.map((model) => toShownNode(model, input)),
     links,
     clients,
-    // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
-    packets: buildPacketModels(world, plan, nameOf).flatMap((model) => {
-      if (isVisible(model.messageId)) return model
-      if (!hidden?.has(model.messageId.from)) return { ...model, isBlocked: false }
-      return isCovered && !model.isBlocked ? model : []
-    }),
-    undelivered: getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan)).filter(
-      (event) => !isHealed(event) && isVisible(event.messageId),
-    ),
+    packets: buildPacketModels(world, plan, nameOf).flatMap((model) => toShownPacket(model, input) ?? []),
+    undelivered: listShownUndelivered(links, input),
     receipts: buildWriteReceipts(world.operations, risks, trace, plan),
     nameOf,
   }
+}
+
+const isHiddenByScenario = ({ hidden, plan }: StageSceneInput): boolean =>
+  hidden !== undefined && hidden === getNodesWithHiddenState(plan)
+
+const isVisible = ({ from, to }: MessageId, { hidden }: StageSceneInput): boolean =>
+  !hidden?.has(from) && !hidden?.has(to)
+
+function toShownNode(model: NodeViewModel, input: StageSceneInput): NodeViewModel {
+  if (input.hidden?.has(model.id)) return toHiddenStateNodeModel(model, isHiddenByScenario(input) ? 'hidden' : 'silent')
+  if (input.layout.box.isSmall) return toSmallNode(model)
+  if (input.hidesData) return { ...model, store: NO_STORE, countdown: undefined }
+  if (input.hidesRows) return { ...model, store: withoutRows(model.store) }
+  return model
+}
+
+function toShownPacket(model: PacketModel, input: StageSceneInput): PacketModel | undefined {
+  if (isVisible(model.messageId, input)) return model
+
+  // Show messages sent to a hidden node, but do not reveal whether they will be blocked.
+  if (!input.hidden?.has(model.messageId.from)) return { ...model, isBlocked: false }
+  return isHiddenByScenario(input) && !model.isBlocked ? model : undefined
+}
+
+/** Leaves out the blocked messages of a link that has healed since. */
+function listShownUndelivered(links: readonly LinkViewModel[], input: StageSceneInput): readonly UndeliveredEvent[] {
+  const { world, plan, trace, eventCount } = input
+  const intact = new Set(links.filter(({ state }) => state === 'whole').map(({ a, b }) => unorderedNodePairKey(a, b)))
+  const isHealed = ({ why, messageId }: UndeliveredEvent) =>
+    why === 'blocked' && intact.has(unorderedNodePairKey(messageId.from, messageId.to))
+
+  const recent = getUndeliveredEvents(trace, eventCount, world.at - markerLifetimeUs(plan))
+  return recent.filter((event) => !isHealed(event) && isVisible(event.messageId, input))
 }
 
 const NO_STORE: NodeViewModel['store'] = []

@@ -1,7 +1,7 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 
 /** The recipients of the messages that a client sent at one instant. */
 interface SendBatch {
@@ -27,15 +27,20 @@ export function getLastContactedServers(
   const index = getSendIndex(trace)
   for (; index.eventCount < count; index.eventCount++) {
     const event = trace[index.eventCount]
-    if (event?.kind !== 'send') continue
-    const batches = index.byClient.get(event.messageId.from) ?? []
-    if (batches.length === 0) index.byClient.set(event.messageId.from, batches)
-    const last = batches.at(-1)
-    if (last?.at === event.at) last.to.push(event.messageId.to)
-    else batches.push({ id: event.id, at: event.at, to: [event.messageId.to] })
+    if (event?.kind === 'send') addSend(index, event)
   }
+
   const last = index.byClient.get(client)?.findLast(({ id }) => id < count)
   return last?.to ?? getFirstContact(client, plan)
+}
+
+function addSend({ byClient }: SendIndex, { id, at, messageId: { from, to } }: TraceEventOf<'send'>): void {
+  const batches = byClient.get(from) ?? []
+  byClient.set(from, batches)
+
+  const last = batches.at(-1)
+  if (last?.at === at) last.to.push(to)
+  else batches.push({ id, at, to: [to] })
 }
 
 /** Returns the target of the client's first request, or else its home server, a server in its region or the first one. */

@@ -23,33 +23,42 @@ export function getLastResponses(
   trace: readonly TraceEvent[],
   plan: RunPlan,
 ): readonly LastClientResponse[] {
-  const last = new Map<NodeId, OperationRecord>()
-  for (const record of operations) {
-    const { op, client, returnId = -1 } = record
-    if (returnId <= (last.get(client)?.returnId ?? -1) || !wasResponseAwaited(record)) continue
-    if (getResponseTemplate(op, plan) !== undefined || isReadOnlyOp(op, plan.protocol)) last.set(client, record)
-  }
+  const last = findLastShownOperations(operations, plan)
+
   return nodes.flatMap(({ state, client }) => {
     const record = client ? last.get(state.id) : undefined
     if (!record) return []
-    const response = buildLastResponse(record, trace, plan)
+
     // A sandbox has no narration that tells an old response from a stale one, so it shows no old one.
-    const isOld =
-      plan.scenario.sandbox && response.isOk && response.isReadOnly && precedesWrite(record, operations, plan)
-    return isOld ? [] : response
+    if (plan.scenario.sandbox && isOutdatedRead(record, operations, plan)) return []
+    return buildLastResponse(record, trace, plan)
   })
 }
 
-/** Returns true if a write of the same key has succeeded since the read returned. */
-const precedesWrite = (read: OperationRecord, operations: WorldSnapshot['operations'], plan: RunPlan): boolean =>
-  read.op.key !== undefined &&
-  operations.some(
-    ({ op, outcome, returnId = -1 }) =>
-      outcome === 'ok' &&
-      op.key === read.op.key &&
-      returnId > (read.returnId ?? -1) &&
-      !isReadOnlyOp(op, plan.protocol),
-  )
+function findLastShownOperations(operations: WorldSnapshot['operations'], plan: RunPlan) {
+  const isShown = ({ op }: OperationRecord) =>
+    getResponseTemplate(op, plan) !== undefined || isReadOnlyOp(op, plan.protocol)
+
+  const last = new Map<NodeId, OperationRecord>()
+  for (const record of operations) {
+    const isNewest = returnedAfter(record, last.get(record.client))
+    if (isNewest && wasResponseAwaited(record) && isShown(record)) last.set(record.client, record)
+  }
+  return last
+}
+
+const returnedAfter = ({ returnId = -1 }: OperationRecord, other: OperationRecord | undefined): boolean =>
+  returnId > (other?.returnId ?? -1)
+
+/** Returns true for a successful read after which a write of the same key has succeeded. */
+function isOutdatedRead(record: OperationRecord, operations: WorldSnapshot['operations'], plan: RunPlan): boolean {
+  const { op, outcome } = record
+  if (outcome !== 'ok' || op.key === undefined || !isReadOnlyOp(op, plan.protocol)) return false
+
+  const isLaterWrite = (other: OperationRecord) =>
+    other.op.key === op.key && returnedAfter(other, record) && !isReadOnlyOp(other.op, plan.protocol)
+  return operations.some((other) => other.outcome === 'ok' && isLaterWrite(other))
+}
 
 function buildLastResponse(record: OperationRecord, trace: readonly TraceEvent[], plan: RunPlan): LastClientResponse {
   const { client, op, outcome } = record

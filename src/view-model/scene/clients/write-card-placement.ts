@@ -35,11 +35,14 @@ export function placeWriteReceipts(
     placed.set(client, slot)
     taken.push(getReceiptCardBounds(slot, sizes))
   }
+
   for (const { client } of receipts) {
     const reserved = slots.get(client)?.receipt
     if (reserved && isFree(reserved)) place(client, reserved)
   }
-  for (const { client } of sizes.crowded ? [] : receipts) {
+  if (sizes.crowded) return placed
+
+  for (const { client } of receipts) {
     const node = nodes.find(({ id }) => id === client)
     if (!node || placed.has(client)) continue
     const others = [...taken, ...nodes.map((other) => getNodeRect(other, sizes))]

@@ -25,29 +25,37 @@ export function buildWriteReceipts(
   plan: RunPlan,
 ): readonly AtRiskWritesCard[] {
   if (risks.size === 0) return []
-  return plan.nodes.flatMap(({ id, client }) => {
-    const atRisk = client
-      ? operations.filter((record) => record.client === id && risks.get(record.op.id) === 'atRisk')
-      : []
+
+  const clients = plan.nodes.filter(({ client }) => client)
+  return clients.flatMap(({ id }) => {
+    const atRisk = operations.filter((record) => record.client === id && risks.get(record.op.id) === 'atRisk')
     if (atRisk.length === 0) return []
-    const items = atRisk.map((record) => ({
-      text: formatTemplatedResponse(record, plan) ?? formatShortRequest(record.op, plan),
-    }))
-    const texts = [...new Set(items.map(({ text }) => text))]
-    const [firstText = '', ...others] = texts
-    const summary =
-      others.length === 0 ? firstText : joinWithCommas(groupIntoRanges(items, new Map(), true).map(({ text }) => text))
+
+    const summary = summarizeWrites(atRisk, plan)
     const countText = countWithNoun(atRisk.length, 'entry', 'entries')
-    const servers = new Set(atRisk.flatMap(({ returnId }) => findRespondingNode(returnId, trace)))
-    const server = formatList([...servers].map((node) => getNodeName(plan, node)))
     return {
       client: id,
       requestTexts: atRisk.length > 1 && summary !== countText ? [summary, countText] : [summary],
-      ackTexts: servers.size > 0 ? [`OK from ${server}`, 'OK'] : ['OK'],
+      ackTexts: listAckTexts(atRisk, trace, plan),
       // `10 entries` already includes the count.
       count: summary === countText ? 1 : atRisk.length,
     }
   })
+}
+
+function summarizeWrites(writes: readonly OperationRecord[], plan: RunPlan): string {
+  const texts = writes.map((record) => formatTemplatedResponse(record, plan) ?? formatShortRequest(record.op, plan))
+  const [first = ''] = texts
+  if (texts.every((text) => text === first)) return first
+
+  const items = texts.map((text) => ({ text }))
+  return joinWithCommas(groupIntoRanges(items, new Map(), true).map(({ text }) => text))
+}
+
+function listAckTexts(writes: readonly OperationRecord[], trace: readonly TraceEvent[], plan: RunPlan) {
+  const servers = new Set(writes.flatMap(({ returnId }) => findRespondingNode(returnId, trace)))
+  const names = [...servers].map((node) => getNodeName(plan, node))
+  return names.length > 0 ? [`OK from ${formatList(names)}`, 'OK'] : ['OK']
 }
 
 /** Returns the scenario's text template for an operation's response, if any. '' selects the default text. */

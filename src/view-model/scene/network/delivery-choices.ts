@@ -7,8 +7,8 @@ import type {
   StateTableDefinition,
 } from '#core/engine/protocol/state-tables.ts'
 import type { MessageId } from '#core/engine/trace.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { getNodeName } from '../text/format.ts'
+import type { InFlightMessage, NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
+import { getNodeName, type NodeNameLookup } from '../text/format.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { isLinkBlocked } from './link-model.ts'
 import { messageIdToKey } from './packet-model.ts'
@@ -42,44 +42,63 @@ export function buildDeliveryChoices(
   spoilers: ReadonlySet<NodeId>,
 ): ManualDeliveryChoices {
   if (!world.isManual) return { messages: [], timers: [] }
-  const { nodes, inFlight, config, at } = world
-  const names = new Map(nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
+
+  const names = new Map(world.nodes.map(({ state }) => [state.id, getNodeName(plan, state.id)]))
   const nameOf = (id: string) => names.get(id) ?? id
   const format = (text: string) => replaceNodeIdsWithNames(text, nameOf)
+
   const secret = getNodesWithHiddenState(plan) ?? spoilers
-  const servers = nodes.flatMap(({ state, client }) => (client || state.role === 'newcomer' ? [] : [state]))
-  const input: ManualDeliveryHintInput = { servers, nodes, config, at, inFlight, selected: undefined }
-  const advice = secret.size === 0 && servers.length > 0 ? definition?.schedulerAdvice?.(input as never) : undefined
+  const advice = secret.size === 0 ? getAdvice(world, definition) : undefined
+  const messages = world.inFlight.filter((one) => isDeliverable(one, world) && !spoilers.has(one.messageId.from))
+  const timerNodes = world.nodes.filter(({ state }) => state.up === 'up' && !secret.has(state.id))
+
   return {
     ...(advice && { status: format(advice.status), hintLabel: format(advice.hintLabel) }),
-    messages: inFlight.flatMap(({ messageId, message, sendId, isBlocked, waitsFor }): ManualDeliveryChoice[] => {
-      const { from, to, type, sentAt, k, copy } = messageId
-      if (isBlocked || waitsFor === 'link' || isLinkBlocked(from, to, world) || spoilers.has(from)) return []
-      const delivery = advice?.deliveries.get(sendId)
-      const which = { sentAtMs: microsToMs(sentAt), ...(k > 0 && { k }), ...(copy > 0 && { copy }) }
-      return [
-        {
-          id: messageIdToKey(messageId),
-          node: to,
-          text: formatMessageLabel(plan.protocol, message, nameOf) || type,
-          move: { do: 'release', from, to, type, ...which },
-          messageId,
-          ...(delivery && { advice: { kind: delivery.kind, why: format(delivery.why) } }),
-        },
-      ]
+    messages: messages.map((message) => {
+      const choice = toMessageChoice(message, plan, nameOf)
+      const delivery = advice?.deliveries.get(message.sendId)
+      return delivery ? { ...choice, advice: { kind: delivery.kind, why: format(delivery.why) } } : choice
     }),
-    timers: nodes.flatMap(({ state: { id, up }, timers }) =>
-      (up === 'up' && !secret.has(id) ? timers : [])
-        .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-        .map(({ name, dueAt }): ManualDeliveryChoice => ({
-          id: `${id} ${name}`,
-          node: id,
-          text: getIdLabel(plan.protocol, 'timers', name),
-          move: { do: 'timeout', node: id, timer: name },
-          dueAt,
-        })),
-    ),
+    timers: timerNodes.flatMap((node) => listTimerChoices(node, plan)),
   }
+}
+
+function getAdvice({ nodes, inFlight, config, at }: WorldSnapshot, definition: StateTableDefinition | undefined) {
+  const servers = nodes.filter(({ state, client }) => !client && state.role !== 'newcomer').map(({ state }) => state)
+  if (servers.length === 0) return undefined
+
+  const input: ManualDeliveryHintInput = { servers, nodes, config, at, inFlight, selected: undefined }
+  return definition?.schedulerAdvice?.(input as never)
+}
+
+const isDeliverable = ({ messageId, isBlocked, waitsFor }: InFlightMessage, world: WorldSnapshot): boolean =>
+  !isBlocked && waitsFor !== 'link' && !isLinkBlocked(messageId.from, messageId.to, world)
+
+function toMessageChoice(
+  { messageId, message }: InFlightMessage,
+  { protocol }: RunPlan,
+  nameOf: NodeNameLookup,
+): ManualDeliveryChoice {
+  const { from, to, type, sentAt, k, copy } = messageId
+  const which = { sentAtMs: microsToMs(sentAt), ...(k > 0 && { k }), ...(copy > 0 && { copy }) }
+  return {
+    id: messageIdToKey(messageId),
+    node: to,
+    text: formatMessageLabel(protocol, message, nameOf) || type,
+    move: { do: 'release', from, to, type, ...which },
+    messageId,
+  }
+}
+
+function listTimerChoices({ state: { id }, timers }: NodeSnapshot, { protocol }: RunPlan): ManualDeliveryChoice[] {
+  const byName = timers.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+  return byName.map(({ name, dueAt }) => ({
+    id: `${id} ${name}`,
+    node: id,
+    text: getIdLabel(protocol, 'timers', name),
+    move: { do: 'timeout', node: id, timer: name },
+    dueAt,
+  }))
 }
 
 /** Leaves out the letters of the fault tools, the request, undo and manual delivery itself. */

@@ -31,8 +31,11 @@ export function bendPoint(point: Point, { a, b, bend }: LinkCurve): Point {
 export function findLinkBend(a: Point, b: Point, obstacles: readonly Obstacle[], box: StageViewport): Point {
   // Both directions must give the same curve.
   if (a.x > b.x || (a.x === b.x && a.y > b.y)) return findLinkBend(b, a, obstacles, box)
+
   const length = distance(a, b)
   const normal = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
+
+  // Each obstacle between the ends rules out a range of bends.
   const blockedRanges = obstacles.flatMap(({ x, y, radius }) => {
     const fraction = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / length ** 2
     const offset = (x - a.x) * normal.x + (y - a.y) * normal.y
@@ -41,13 +44,17 @@ export function findLinkBend(a: Point, b: Point, obstacles: readonly Obstacle[],
   })
   const isFree = (size: number) => blockedRanges.every(({ min, max }) => size <= min || size >= max)
   if (isFree(0)) return NO_BEND
-  const stage = { left: 0, top: 0, right: box.width, bottom: box.height }
-  const isOnStage = (bend: Point) =>
-    isRectWithin(rectAround(bendPoint(lerpPoint(a, b, 0.5), { a, b, bend }), 4, 4), stage)
+
+  // The smallest free bend is at an end of one of these ranges.
   const bends = blockedRanges
     .flatMap(({ min, max }) => [max, min])
     .filter((size) => Math.abs(size) <= length * MAX_BEND && isFree(size))
     .toSorted((one, other) => Math.abs(one) - Math.abs(other))
     .map((size) => ({ x: normal.x * size, y: normal.y * size }))
-  return bends.find(isOnStage) ?? NO_BEND
+  return bends.find((bend) => isMiddleOnStage({ a, b, bend }, box)) ?? NO_BEND
+}
+
+function isMiddleOnStage(curve: LinkCurve, { width, height }: StageViewport): boolean {
+  const middle = bendPoint(lerpPoint(curve.a, curve.b, 0.5), curve)
+  return isRectWithin(rectAround(middle, 4, 4), { left: 0, top: 0, right: width, bottom: height })
 }

@@ -163,35 +163,51 @@ export interface EffectivePartition {
 
 /** Returns the current partition, including one formed by cutting every link between two groups of servers. */
 export const getEffectivePartition = memoizeWeak((world: WorldSnapshot, plan: RunPlan): EffectivePartition => {
-  const { sides, partitionedAt, partitionPath } = world
-  const explicit = { sides, since: partitionedAt, along: partitionPath }
+  const explicit = { sides: world.sides, since: world.partitionedAt, along: world.partitionPath }
+  const fromCuts = findPartitionFromCuts(world, plan)
+  return fromCuts && fromCuts.sides.length > explicit.sides.length ? fromCuts : explicit
+})
+
+function findPartitionFromCuts(world: WorldSnapshot, plan: RunPlan): EffectivePartition | undefined {
   const cuts = world.links.filter(
     ({ from, to, cut, isPartialCut }) => cut && !isPartialCut && areNodesLinked(from, to, plan),
   )
+  if (cuts.length === 0) return undefined
+
   const cutDirections = new Set(cuts.map(({ from, to }) => `${from}>${to}`))
-  const canReach = (a: NodeId, b: NodeId): boolean =>
-    areNodesLinked(a, b, plan) &&
-    !arePartitioned(a, b, world) &&
-    !(cutDirections.has(`${a}>${b}`) && cutDirections.has(`${b}>${a}`))
-  const components = cuts.length > 0 ? findConnectedGroups(world.nodes, canReach) : []
+  const isCutBothWays = (a: NodeId, b: NodeId) => cutDirections.has(`${a}>${b}`) && cutDirections.has(`${b}>${a}`)
+  const canReach: ReachTest = (a, b) =>
+    areNodesLinked(a, b, plan) && !arePartitioned(a, b, world) && !isCutBothWays(a, b)
+  const sides = findConnectedGroups(world.nodes, canReach)
+
   // Groups that the topology never connected do not count as a partition.
-  const cutTimes = cuts
-    .filter(({ from, to }) => arePartitioned(from, to, { sides: components }))
-    .map(({ since }) => since)
-  return cutTimes.length > 0 && components.length > sides.length
-    ? { sides: components, since: Math.max(...cutTimes), along: undefined }
-    : explicit
-})
+  const separating = cuts.filter(({ from, to }) => arePartitioned(from, to, { sides }))
+  if (separating.length === 0) return undefined
+
+  return { sides, since: Math.max(...separating.map(({ since }) => since)), along: undefined }
+}
+
+type ReachTest = (a: NodeId, b: NodeId) => boolean
 
 /**
  * Groups the servers that can reach each other, directly or indirectly. A client that reaches exactly one group joins
  * that group. A client that reaches none forms a group alone.
  */
-function findConnectedGroups(
-  nodes: readonly NodeSnapshot[],
-  canReach: (a: NodeId, b: NodeId) => boolean,
-): readonly (readonly NodeId[])[] {
-  const unvisited = new Set(nodes.flatMap(({ state, client }) => (client ? [] : state.id)))
+function findConnectedGroups(nodes: readonly NodeSnapshot[], canReach: ReachTest): readonly (readonly NodeId[])[] {
+  const servers = nodes.filter(({ client }) => !client).map(({ state }) => state.id)
+  const groups = findConnectedComponents(servers, canReach)
+
+  for (const { state } of nodes.filter(({ client }) => client)) {
+    const reachable = groups.filter((group) => group.some((id) => canReach(state.id, id)))
+    if (reachable.length === 0) groups.push([state.id])
+    else if (reachable.length === 1) reachable[0]?.push(state.id)
+  }
+  return groups
+}
+
+/** Searches breadth-first: a group grows while its loop runs. */
+function findConnectedComponents(ids: readonly NodeId[], canReach: ReachTest): NodeId[][] {
+  const unvisited = new Set(ids)
   const groups: NodeId[][] = []
   for (const first of unvisited) {
     const group = [first]
@@ -204,12 +220,6 @@ function findConnectedGroups(
       }
     }
     groups.push(group)
-  }
-  for (const { state, client } of nodes) {
-    if (!client) continue
-    const reachable = groups.filter((group) => group.some((id) => canReach(state.id, id)))
-    if (reachable.length === 0) groups.push([state.id])
-    else if (reachable.length === 1) reachable[0]?.push(state.id)
   }
   return groups
 }
@@ -278,12 +288,17 @@ function buildLinkModel(
     a,
     b,
     client,
-    state: severed ? 'severed' : ab?.cut ? (ba?.cut ? 'cut' : 'cutA') : ba?.cut ? 'cutB' : 'whole',
+    state: severed ? 'severed' : getCutState(ab, ba),
     lineStyle: getLineStyle(ab, ba),
     faultLabel,
     name,
     title: severed ? `${name}, cut by the partition` : joinWithCommas([name, faultLabel].filter(Boolean)),
   }
+}
+
+function getCutState(ab: FaultyLinkSnapshot | undefined, ba: FaultyLinkSnapshot | undefined): LinkViewModel['state'] {
+  if (ab?.cut) return ba?.cut ? 'cut' : 'cutA'
+  return ba?.cut ? 'cutB' : 'whole'
 }
 
 function getLineStyle(...directions: readonly (FaultyLinkSnapshot | undefined)[]): LinkViewModel['lineStyle'] {
@@ -292,28 +307,29 @@ function getLineStyle(...directions: readonly (FaultyLinkSnapshot | undefined)[]
   return directions.some((link) => link?.kbps !== undefined) ? 'narrow' : 'plain'
 }
 
+type LinkFault = Exclude<keyof FaultyLinkSnapshot, 'from' | 'to' | 'since' | 'isPartialCut'>
+
+/** Each formatter returns an empty string if its fault is not active. */
+const linkFaultFormatters: Readonly<Record<LinkFault, (link: FaultyLinkSnapshot) => string>> = {
+  cut: (link) => (link.cut ? 'cut' : ''),
+  slowUs: (link) => (link.slowUs > 0 ? `slow +${formatDuration(link.slowUs)}` : ''),
+  lossPct: (link) => (link.lossPct > 0 ? `${link.lossPct}% loss` : ''),
+  kbps: (link) => (link.kbps === undefined ? '' : `${link.kbps} kbit/s`),
+}
+
+/** Names a fault's direction only if the two directions differ. */
 function describeLinkFaults(
   ab: FaultyLinkSnapshot | undefined,
   ba: FaultyLinkSnapshot | undefined,
   [a, b]: readonly [a: string, b: string],
 ): string {
-  type Fault = Exclude<keyof FaultyLinkSnapshot, 'from' | 'to' | 'since' | 'isPartialCut'>
-  const formatters: Record<Fault, (link: FaultyLinkSnapshot) => string> = {
-    cut: (link) => (link.cut ? 'cut' : ''),
-    slowUs: (link) => (link.slowUs > 0 ? `slow +${formatDuration(link.slowUs)}` : ''),
-    lossPct: (link) => (link.lossPct > 0 ? `${link.lossPct}% loss` : ''),
-    kbps: (link) => (link.kbps === undefined ? '' : `${link.kbps} kbit/s`),
-  }
-  return Object.values(formatters)
-    .map((format) => {
-      const forward = ab ? format(ab) : ''
-      const backward = ba ? format(ba) : ''
-      if (forward === backward) return forward
-      return joinWithCommas([
-        ...(forward === '' ? [] : [`${forward} ${a} → ${b}`]),
-        ...(backward === '' ? [] : [`${backward} ${b} → ${a}`]),
-      ])
-    })
-    .filter((text) => text !== '')
-    .join(' · ')
+  const texts = Object.values(linkFaultFormatters).map((format) => {
+    const forward = ab ? format(ab) : ''
+    const backward = ba ? format(ba) : ''
+    if (forward === backward) return forward
+
+    const directions = [forward && `${forward} ${a} → ${b}`, backward && `${backward} ${b} → ${a}`]
+    return joinWithCommas(directions.filter(Boolean))
+  })
+  return texts.filter(Boolean).join(' · ')
 }

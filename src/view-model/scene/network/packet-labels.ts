@@ -243,38 +243,56 @@ export function placeUndeliveredMarkers(
   measure: TextWidthMeasurer,
 ): { readonly markers: readonly PlacedUndeliveredMarker[]; readonly occupied: readonly OccupiedStageArea[] } {
   if (markers.length === 0) return { markers: [], occupied: fixed }
+
   const { box, sizes } = stage
   const radius = MARKER_RADIUS * getUndeliveredMarkerScale(sizes)
-  const solids = fixed.filter((area) => !isLineArea(area))
-  const nonDiscs = solids.filter(({ kind }) => kind !== 'disc')
-  const placed = markers.flatMap((marker) => {
-    // A marker may overlap the edge of a disc, such as the node that refused the message.
-    const isFree = (position: Point) =>
-      isStageRectUnoccupied(rectAround(position, radius, radius), nonDiscs, box) &&
-      isStageRectUnoccupied(rectAround(position, radius * 0.6, radius * 0.6), solids, box)
-    if (isFree(marker)) return [marker]
-    const back = BACKTRACK_FRACTIONS.map((fraction) => lerpPoint(marker, marker.from, fraction))
-    const around = [1, 2, 3, 4].flatMap((steps) =>
-      LABEL_DIRECTIONS.map(([right, down]) => ({
-        x: marker.x + right * steps * radius,
-        y: marker.y + down * steps * radius,
-      })),
-    )
-    const position = [...back, ...around].toSorted((a, b) => distance(a, marker) - distance(b, marker)).find(isFree)
-    return position ? [{ ...marker, ...position }] : []
-  })
+  const placed = placeMarkerIcons(markers, radius, fixed, stage)
   const occupied = [...fixed, ...placed.map((marker) => circularOccupiedArea(marker, radius))]
+
+  const hasRoomForLabels = !isPhoneWidthStage(box) && !sizes.crowded
   const labeled = placed.map((marker): PlacedUndeliveredMarker => {
     const side = marker.side === 'left' ? -1 : 1
     const directions = [[side, 0], [-side, 0], ...LABEL_DIRECTIONS] as const
-    // Phones and ring layouts have no space for labels.
     const placement =
-      !isPhoneWidthStage(box) &&
-      !sizes.crowded &&
+      hasRoomForLabels &&
       placeLabelBeside(marker, { x: radius, y: radius }, marker.text, occupied, stage, measure, directions)
     if (!placement) return { ...marker, text: '', labelOffset: NO_OFFSET }
+
     occupied.push(placement.rect)
     return { ...marker, labelOffset: placement.offset }
   })
   return { markers: labeled, occupied }
+}
+
+function placeMarkerIcons(
+  markers: readonly UndeliveredMarker[],
+  radius: number,
+  fixed: readonly OccupiedStageArea[],
+  { box }: StageMetrics,
+): readonly UndeliveredMarker[] {
+  const solids = fixed.filter((area) => !isLineArea(area))
+  const nonDiscs = solids.filter(({ kind }) => kind !== 'disc')
+  // A marker may overlap the edge of a disc, such as the node that refused the message.
+  const isFree = (position: Point) =>
+    isStageRectUnoccupied(rectAround(position, radius, radius), nonDiscs, box) &&
+    isStageRectUnoccupied(rectAround(position, radius * 0.6, radius * 0.6), solids, box)
+
+  return markers.flatMap((marker) => {
+    if (isFree(marker)) return [marker]
+
+    const position = listFallbackPositions(marker, radius).find(isFree)
+    return position ? [{ ...marker, ...position }] : []
+  })
+}
+
+/** Lists the positions back along the message's path and around its end, nearest first. */
+function listFallbackPositions(marker: UndeliveredMarker, radius: number): readonly Point[] {
+  const back = BACKTRACK_FRACTIONS.map((fraction) => lerpPoint(marker, marker.from, fraction))
+  const around = [1, 2, 3, 4].flatMap((steps) =>
+    LABEL_DIRECTIONS.map(([right, down]) => ({
+      x: marker.x + right * steps * radius,
+      y: marker.y + down * steps * radius,
+    })),
+  )
+  return [...back, ...around].toSorted((a, b) => distance(a, marker) - distance(b, marker))
 }

@@ -89,7 +89,9 @@ function getLabelSide(
   { start, end }: MessageFlightPath,
 ): UndeliveredMarker['side'] {
   const isBackwards = why === 'refused' || (why !== 'blocked' && progress >= 0.5)
-  return end.x < start.x === isBackwards ? 'right' : 'left'
+  const goesLeft = end.x < start.x
+  if (isBackwards) return goesLeft ? 'right' : 'left'
+  return goesLeft ? 'left' : 'right'
 }
 
 const lossTexts = {

@@ -93,25 +93,43 @@ export function buildNodeModels(
   risks: AckedWriteRiskByOp,
   options = NO_OPTIONS,
 ): readonly NodeViewModel[] {
+  const { nodes, at, config } = world
+  const stores = nodes.map(({ state }) =>
+    getStableCollectionModels(getCachedNodeCollections(protocol, state), risks, nameOf),
+  )
+
+  const { leaders, hasEpochConflict } = findLeaders(nodes, protocol)
+  const { onDisks, shared } = locateAtRiskWrites(nodes, stores)
+  const context = { leaders, hasEpochConflict, at, config, nameOf, onDisks, shared, options }
+  return nodes.map((view, i) => buildNodeModel(view, protocol, stores[i] ?? [], context))
+}
+
+function findLeaders(nodes: readonly NodeSnapshot[], protocol: Protocol) {
   const leaders: Leader[] = []
   const epochs = new Set<number>()
-  const onRunningNodes = new Set<string>()
-  const onDisks = new Set<string>()
-  const shared = new Set<string>()
-  const stores = world.nodes.map(({ state }) => {
-    const store = getStableCollectionModels(getCachedNodeCollections(protocol, state), risks, nameOf)
-    const isDown = state.up === 'down'
-    for (const op of getAtRiskWriteIds(store))
-      (isDown ? onDisks : onRunningNodes.has(op) ? shared : onRunningNodes).add(op)
-    if (isDown) return store
+  for (const { state } of nodes) {
+    if (state.up === 'down') continue
+
     const role = getNodeRoleDisplay(protocol, state)
     if (role.epoch !== undefined) epochs.add(role.epoch)
     if (role.kind === 'leader') leaders.push({ id: state.id, ...role })
-    return store
-  })
-  const { at, config } = world
-  const context = { leaders, hasEpochConflict: epochs.size > 1, at, config, nameOf, onDisks, shared, options }
-  return world.nodes.map((view, i) => buildNodeModel(view, protocol, stores[i] ?? [], context))
+  }
+  return { leaders, hasEpochConflict: epochs.size > 1 }
+}
+
+function locateAtRiskWrites(nodes: readonly NodeSnapshot[], stores: readonly NodeViewModel['store'][]) {
+  const onDisks = new Set<string>()
+  const onRunningNodes = new Set<string>()
+  const shared = new Set<string>()
+  for (const [i, store] of stores.entries()) {
+    const isDown = nodes[i]?.state.up === 'down'
+    for (const op of getAtRiskWriteIds(store)) {
+      if (isDown) onDisks.add(op)
+      else if (onRunningNodes.has(op)) shared.add(op)
+      else onRunningNodes.add(op)
+    }
+  }
+  return { onDisks, shared }
 }
 
 /** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
@@ -253,30 +271,29 @@ function describeNode(
   options: StageDisplayOptions,
 ) {
   const { state, client } = view
-  const isDown = state.up === 'down'
   const label = formatNodeStatus(state.up) || (client ? '' : getScenarioRoleName(options, formatRoleLabel(role)))
-  // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
-  // A figure that renames the roles uses simpler terms than the protocol.
-  const hasDetail = !client && !options.roles && (!isDown || view.disk !== undefined)
-  const detail = hasDetail ? replaceNodeIdsWithNames(role.detail ?? '', nameOf) : ''
-  // A node that has not written anything has no unsaved data.
-  const hasWritten = view.disk !== undefined || view.noFsync
-  const unsaved = !isDown && hasWritten && !isSaved(state, view.disk)
+  const detail = showsDetail(view, options) ? replaceNodeIdsWithNames(role.detail ?? '', nameOf) : ''
+
   const takeover = newerLeader === undefined ? [] : [`${newerLeader} has taken over`]
   const faultLabel = [...takeover, ...describeNodeFaults(view)].join(' · ')
-  const parts = [
-    label || formatRoleLabel(role),
-    detail,
-    role.badge ?? '',
-    faultLabel,
-    unsaved ? 'has unsynced data' : '',
-  ]
-  return {
-    label,
-    detail,
-    faultLabel,
-    title: joinWithCommas([nameOf(state.id), ...parts.filter((part) => part !== '')]),
-  }
+
+  const diskWarning = hasUnsyncedData(view) ? 'has unsynced data' : ''
+  const parts = [label || formatRoleLabel(role), detail, role.badge ?? '', faultLabel, diskWarning]
+  const title = joinWithCommas([nameOf(state.id), ...parts.filter((part) => part !== '')])
+  return { label, detail, faultLabel, title }
+}
+
+function showsDetail({ state, client, disk }: NodeSnapshot, options: StageDisplayOptions): boolean {
+  // A figure that renames the roles uses simpler terms than the protocol.
+  if (client || options.roles) return false
+
+  // A crashed node's state is rebuilt from its disk, so without a disk nothing has survived.
+  return state.up !== 'down' || disk !== undefined
+}
+
+function hasUnsyncedData({ state, disk, noFsync }: NodeSnapshot): boolean {
+  const hasWritten = disk !== undefined || noFsync
+  return state.up !== 'down' && hasWritten && !isSaved(state, disk)
 }
 
 /** Returns the first running timer that the protocol wants shown as a countdown, such as a lease. */
@@ -286,9 +303,13 @@ function findCountdown(
   config: WorldSnapshot['config'],
   nameOf: NodeNameLookup,
 ): NodeViewModel['countdown'] {
-  for (const visual of state.up === 'down' ? [] : visuals) {
-    const timer = visual.is === 'countdown' ? timers.find(({ name }) => name === visual.timer) : undefined
-    if (visual.is !== 'countdown' || !timer) continue
+  if (state.up === 'down') return undefined
+
+  for (const visual of visuals) {
+    if (visual.is !== 'countdown') continue
+    const timer = timers.find(({ name }) => name === visual.timer)
+    if (!timer) continue
+
     const { text } = visual.withoutRule && !config.rules[visual.withoutRule.id] ? visual.withoutRule : visual
     return { text: replaceNodeIdsWithNames(text, nameOf), timer }
   }

@@ -25,20 +25,25 @@ export function getAtRiskWritesWarning(
   shared: ReadonlySet<string>,
 ): string {
   if (!hasAtRiskWrites(store)) return ''
-  const describe = (wanted: StoredItemCell['state'], warning: string, collections = store): string => {
-    const collection = collections.find(({ groups }) => groups.some(({ state }) => state === wanted))
-    if (!collection) return ''
-    const matching = collection.groups.filter(({ state }) => state === wanted)
-    return collection.groups.at(-1)?.state === wanted
-      ? warning
-      : `${warning}: ${joinWithCommas(matching.map(({ text }) => text))}`
-  }
+
+  const atRiskOps = getAtRiskWriteIds(store)
+  const isOnlyCopy = !atRiskOps.some((op) => shared.has(op))
+  const copy = atRiskOps.some((op) => onDisks.has(op)) ? 'only live copy' : 'only copy'
+  const riskWarning = isOnlyCopy ? formatWarning(store, 'risk', copy) : ''
+
   // A box already labels its lost items.
   const rows = store.filter(({ as }) => as === 'row')
-  const atRiskOps = getAtRiskWriteIds(store)
-  const warning = atRiskOps.some((op) => onDisks.has(op)) ? 'only live copy' : 'only copy'
-  const atRisk = atRiskOps.some((op) => shared.has(op)) ? '' : describe('risk', warning)
-  return atRisk || describe('lost', durabilityLabels.lost, rows)
+  return riskWarning || formatWarning(rows, 'lost', durabilityLabels.lost)
+}
+
+/** Names the cells that the warning is about, unless the newest cell is one of them. Returns '' if there are none. */
+function formatWarning(store: readonly CollectionViewModel[], wanted: StoredItemCell['state'], warning: string) {
+  const collection = store.find(({ groups }) => groups.some(({ state }) => state === wanted))
+  if (!collection) return ''
+  if (collection.groups.at(-1)?.state === wanted) return warning
+
+  const texts = collection.groups.filter(({ state }) => state === wanted).map(({ text }) => text)
+  return `${warning}: ${joinWithCommas(texts)}`
 }
 
 type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: readonly CollectionViewModel[] }

@@ -79,37 +79,49 @@ export function groupIntoRanges(
   risks: AckedWriteRiskByOp,
   isForReceipt = false,
 ): readonly StoredItemCell[] {
+  const runs = groupIntoRuns(items, risks)
+  const hasOneKey = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key))).size === 1
+  const maxRanges = isForReceipt ? LIMITS.receiptItems : LIMITS.items
+
+  return runs.flatMap((run): readonly StoredItemCell[] => {
+    const { state, version, ranges } = run
+    if (ranges.length > maxRanges) return [toCountCell(run)]
+
+    return ranges.map((range) => ({
+      text: formatKeyedRange(range, hasOneKey && !isForReceipt),
+      ...(hasOneKey && range.key !== '' && { shortText: formatRange(range) }),
+      ...(version && { version }),
+      state,
+      ops: range.ops,
+    }))
+  })
+}
+
+/** Groups consecutive items that have the same state and version. */
+function groupIntoRuns(items: readonly CollectionItem[], risks: AckedWriteRiskByOp): readonly ItemRun[] {
   const runs: ItemRun[] = []
   for (const item of items) {
     if (item.text === '') continue
+
     const state = getItemState(item, risks)
+    const version = item.shortVersion
     let run = runs.at(-1)
-    const { shortVersion } = item
-    if (run?.state !== state || run.version !== shortVersion)
-      runs.push((run = { state, version: shortVersion, ranges: [], count: 0 }))
+    if (run?.state !== state || run.version !== version) {
+      run = { state, version, ranges: [], count: 0 }
+      runs.push(run)
+    }
     run.count++
     addToRanges(run.ranges, item.text, item.op)
   }
-  const keys = new Set(runs.flatMap(({ ranges }) => ranges.map(({ key }) => key)))
-  return runs.flatMap(({ state, version, ranges, count }): readonly StoredItemCell[] =>
-    ranges.length > (isForReceipt ? LIMITS.receiptItems : LIMITS.items)
-      ? [
-          {
-            text: countWithNoun(count, 'entry', 'entries'),
-            ...(version && { version }),
-            state,
-            ops: ranges.flatMap(getOps),
-          },
-        ]
-      : ranges.map((range) => ({
-          text: formatKeyedRange(range, keys.size === 1 && !isForReceipt),
-          ...(keys.size === 1 && range.key !== '' && { shortText: formatRange(range) }),
-          ...(version && { version }),
-          state,
-          ops: range.ops,
-        })),
-  )
+  return runs
 }
+
+const toCountCell = ({ state, version, ranges, count }: ItemRun): StoredItemCell => ({
+  text: countWithNoun(count, 'entry', 'entries'),
+  ...(version && { version }),
+  state,
+  ops: ranges.flatMap(({ ops }) => ops),
+})
 
 function getItemState({ state = 'plain', op }: CollectionItem, risks: AckedWriteRiskByOp): StoredItemCell['state'] {
   const risk = op === undefined ? undefined : risks.get(op)
@@ -117,8 +129,6 @@ function getItemState({ state = 'plain', op }: CollectionItem, risks: AckedWrite
   // A discarded copy is not marked as at risk: another server still has the write.
   return risk === undefined || state === 'out' ? state : 'risk'
 }
-
-const getOps = ({ ops }: ValueRange) => ops
 
 const ASSIGNMENT = /^([^=]+) = ([^=]+)$/
 
@@ -135,12 +145,12 @@ function addToRanges(ranges: ValueRange[], label: string, op: string | undefined
 
 const formatRange = ({ first, last }: ValueRange): string => (first === last ? first : `${first}–${last}`)
 
-const formatKeyedRange = (range: ValueRange, isOnlyKey: boolean): string =>
-  range.key === '' || (isOnlyKey && range.first !== range.last)
-    ? formatRange(range)
-    : range.first === range.last
-      ? `${range.key} = ${range.first}`
-      : `${range.key} = ${range.first} to ${range.last}`
+function formatKeyedRange(range: ValueRange, isOnlyKey: boolean): string {
+  const { key, first, last } = range
+  if (key === '') return formatRange(range)
+  if (first === last) return `${key} = ${first}`
+  return isOnlyKey ? formatRange(range) : `${key} = ${first} to ${last}`
+}
 
 const itemStateLabels: Readonly<Record<Exclude<StoredItemCell['state'], 'plain'>, string>> = {
   open: 'not final',
