@@ -44,39 +44,44 @@ export const getPseudocodeLines = memoizeWeak(({ text }: Pseudocode): readonly P
   for (const row of text.split('\n')) {
     const [, level, title] = /^(#{1,2}) (.+)/.exec(row) ?? []
     if (title !== undefined) section = { title, isExtension: level === '##' }
-    if (title !== undefined || row.trim() === '') continue
-    const [code = '', tags = ''] = row.split(' @ ')
-    const words = tags
-      .replace(/check:(\S+)/, 'line:$1 rule:$1')
-      .split(' ')
-      .filter((word) => word !== '')
-    const getValues = (prefix: string) =>
-      words.filter((word) => word.startsWith(prefix)).map((word) => word.slice(prefix.length))
-    const facts = words.filter((word) => !ANNOTATION.test(word)).join(' ')
-    const depth = code.search(/\S/) / 2
-    const parent = lines.findLast((line) => line.depth < depth)
-    const [report] = getValues('line:')
-    const [holds] = getValues('holds:')
-    const [show] = getValues('show:')
-    const runsWithParent = facts === '' && [report, holds, show].every((tag) => tag === undefined)
-    lines.push({
-      index: lines.length,
-      text: code.trim(),
-      depth,
-      parent,
-      section,
-      alternatives: facts.split('|').map((all) => all.split(' ').filter((fact) => fact !== '')),
-      settingConditions: [...(parent?.settingConditions ?? []), ...getValues('only:')],
-      report,
-      holds,
-      show,
-      rule: getValues('rule:')[0],
-      functions: [...getValues('code:'), ...getValues('do:'), ...(parent?.functions ?? [])],
-      isRoutine: words.includes('routine') || (runsWithParent && parent?.isRoutine === true),
-    })
+    else if (row.trim() !== '') lines.push(parseLine(row, section, lines))
   }
   return lines
 })
+
+function parseLine(row: string, section: PseudocodeSection, earlier: readonly PseudocodeLine[]): PseudocodeLine {
+  const [code = '', tags = ''] = row.split(' @ ')
+  const depth = code.search(/\S/) / 2
+  const parent = earlier.findLast((line) => line.depth < depth)
+
+  const words = splitWords(tags.replace(/check:(\S+)/, 'line:$1 rule:$1'))
+  const facts = words.filter((word) => !ANNOTATION.test(word)).join(' ')
+  const getValues = (prefix: string) =>
+    words.filter((word) => word.startsWith(prefix)).map((word) => word.slice(prefix.length))
+
+  const [report] = getValues('line:')
+  const [holds] = getValues('holds:')
+  const [show] = getValues('show:')
+  const runsWithParent = facts === '' && [report, holds, show].every((tag) => tag === undefined)
+
+  return {
+    index: earlier.length,
+    text: code.trim(),
+    depth,
+    parent,
+    section,
+    alternatives: facts.split('|').map(splitWords),
+    settingConditions: [...(parent?.settingConditions ?? []), ...getValues('only:')],
+    report,
+    holds,
+    show,
+    rule: getValues('rule:')[0],
+    functions: [...getValues('code:'), ...getValues('do:'), ...(parent?.functions ?? [])],
+    isRoutine: words.includes('routine') || (runsWithParent && parent?.isRoutine === true),
+  }
+}
+
+const splitWords = (text: string): readonly string[] => text.split(' ').filter((word) => word !== '')
 
 /** Parses a condition on a setting: `name`, `name=a,b`, `!name` or `!name=a,b`. In a value, `_` is a space. */
 export function parseSettingCondition(condition: string) {

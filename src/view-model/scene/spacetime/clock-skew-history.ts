@@ -8,7 +8,7 @@ import {
 } from '#core/engine/nodes/clock.ts'
 import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 
 /** A node's clock settings from time `at` onward. */
 interface ClockChange {
@@ -28,17 +28,22 @@ export class ClockSkewOverTime {
   }
 
   add(event: TraceEvent): void {
-    if (event.kind === 'clock') {
-      const changes = this.changes.get(event.node) ?? []
-      const last = changes.at(-1)
-      if (last) changes.push({ at: event.at, clock: withClockAdjustment(last.clock, event.at, event) })
-    }
-    const intervention = event.kind === 'script' && event.applied ? this.plan.script[event.line] : undefined
-    const [node] = event.kind === 'script' ? event.nodes : []
+    if (event.kind === 'clock') this.addAdjustment(event)
+    if (event.kind === 'script' && event.applied) this.addIntervention(event)
+  }
+
+  private addAdjustment(event: TraceEventOf<'clock'>): void {
+    const changes = this.changes.get(event.node) ?? []
+    const last = changes.at(-1)
+    if (last) changes.push({ at: event.at, clock: withClockAdjustment(last.clock, event.at, event) })
+  }
+
+  private addIntervention({ at, line, nodes: [node] }: TraceEventOf<'script'>): void {
+    const intervention = this.plan.script[line]
     if (!intervention || node === undefined) return
+
     const changes = this.changes.get(node) ?? []
     const { clock } = changes.at(-1) ?? { clock: createNodeClock(0, 0) }
-    const { at } = event
     if (intervention.do === 'skew')
       changes.push({ at, clock: withClockOffset(clock, at, msToMicros(intervention.offsetMs)) })
     if (intervention.do === 'drift') changes.push({ at, clock: withClockDrift(clock, at, intervention.driftPpm) })

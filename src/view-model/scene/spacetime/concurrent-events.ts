@@ -1,3 +1,5 @@
+import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeId } from '#core/engine/protocol.ts'
 import { formatList, getNodeName } from '../text/format.ts'
 import { formatRequest } from '../text/requests.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
@@ -19,31 +21,51 @@ export function describeConcurrentEvents(diagram: SpaceTimeDiagramModel, cone: C
 }
 
 /** Returns names for the concurrent elections, client requests, candidacies and crashes. */
-function nameNotableEvents(
-  { roleChanges, trace, plan }: SpaceTimeDiagramModel,
-  isConcurrent: (id: number) => boolean,
-): readonly string[] {
-  const { leaderTitle: title } = plan.protocol
-  const elections: string[] = []
-  const others: string[] = []
-  const kinds = new Map<string, string>()
-  for (const { node, up, kind: roleKind, event } of roleChanges) {
-    const kind = up === 'down' ? 'down' : roleKind
-    const previousKind = kinds.get(node)
-    kinds.set(node, kind)
-    if (kind === previousKind || !isConcurrent(event)) continue
-    const name = getNodeName(plan, node)
-    if (kind === 'down') others.push(`${name}’s crash`)
-    // A protocol with `leaderTitle: null` has fixed roles.
-    if (title === null) continue
-    const isElected = title === undefined || previousKind === 'candidate'
-    if (kind === 'leader') elections.push(isElected ? `${name}’s election` : `${name} becoming the ${title}`)
-    if (kind === 'candidate') others.push(`${name}’s candidacy`)
+function nameNotableEvents(diagram: SpaceTimeDiagramModel, isConcurrent: (id: number) => boolean): readonly string[] {
+  const { trace, plan } = diagram
+  const transitions = listRoleTransitions(diagram).filter(({ event }) => isConcurrent(event))
+  const elections = transitions.filter(({ to }) => to === 'leader')
+  const others = transitions.filter(({ to }) => to !== 'leader')
+  const calls = trace.filter((event) => event.kind === 'call').filter(({ id }) => isConcurrent(id))
+
+  const names = [
+    ...elections.flatMap((transition) => nameTransition(transition, plan) ?? []),
+    ...calls.map(({ node, op }) => `${getNodeName(plan, node)}’s ${formatRequest(op, plan)}`),
+    ...others.flatMap((transition) => nameTransition(transition, plan) ?? []),
+  ]
+  return [...new Set(names)]
+}
+
+/** `from` and `to` are kinds of roles, or `down`. */
+interface RoleTransition {
+  readonly node: NodeId
+  readonly event: number
+  readonly from: string | undefined
+  readonly to: string
+}
+
+function listRoleTransitions({ roleChanges }: SpaceTimeDiagramModel): readonly RoleTransition[] {
+  const current = new Map<NodeId, string>()
+  const transitions: RoleTransition[] = []
+  for (const { node, up, kind, event } of roleChanges) {
+    const from = current.get(node)
+    const to = up === 'down' ? 'down' : kind
+    if (from !== to) transitions.push({ node, event, from, to })
+    current.set(node, to)
   }
-  const calls = trace.flatMap((event) =>
-    event.kind === 'call' && isConcurrent(event.id)
-      ? [`${getNodeName(plan, event.node)}’s ${formatRequest(event.op, plan)}`]
-      : [],
-  )
-  return [...new Set([...elections, ...calls, ...others])]
+  return transitions
+}
+
+function nameTransition({ node, from, to }: RoleTransition, plan: RunPlan): string | undefined {
+  const name = getNodeName(plan, node)
+  if (to === 'down') return `${name}’s crash`
+
+  // A protocol with `leaderTitle: null` has fixed roles.
+  const { leaderTitle } = plan.protocol
+  if (leaderTitle === null) return undefined
+  if (to === 'candidate') return `${name}’s candidacy`
+  if (to !== 'leader') return undefined
+
+  const isElected = leaderTitle === undefined || from === 'candidate'
+  return isElected ? `${name}’s election` : `${name} becoming the ${leaderTitle}`
 }

@@ -69,16 +69,14 @@ export function getTimeX(coords: SpaceTimeCoordinates, at: Micros, node?: NodeId
   if (!columns || !Number.isFinite(at)) return at * coords.scale
   const stop = node === undefined ? undefined : columns.stopAt(node, at)
   if (stop) return getStopX(coords, stop)
-  const {
-    column,
-    isAfterSteps,
-    progress,
-    earlierProgress = 0,
-  } = columns.edges.get(at) ?? { column: columns.columnAt(at) }
-  if (progress !== undefined) return getColumnX(coords, column) + coords.scale * progress
-  return (
-    getColumnX(coords, column) + (isAfterSteps ? coords.scale * earlierProgress + getStepsWidth(coords) : -MARGIN_PX)
-  )
+
+  const edge = columns.edges.get(at)
+  const left = getColumnX(coords, edge?.column ?? columns.columnAt(at))
+  if (edge?.progress !== undefined) return left + coords.scale * edge.progress
+  if (!edge?.isAfterSteps) return left - MARGIN_PX
+
+  const pastSteps = coords.scale * (edge.earlierProgress ?? 0) + getStepsWidth(coords)
+  return left + pastSteps
 }
 
 /** Returns where an interval that has not ended is drawn to. In columns, that is the end of the newest. */

@@ -31,14 +31,19 @@ export class HappensBeforeRelation {
   add(event: TraceEvent): void {
     const node = getEventNode(event, this.script)
     this.causes.push(event.cause)
-    if (event.kind === 'undelivered') this.otherPredecessors.push(event.send)
-    else if (event.kind === 'send' && isSendFromReplayFault(event))
-      this.otherPredecessors.push(
-        this.sends.findLast(({ messageId }) => isSameMessageId(messageId, { ...event.messageId, copy: 0 }))?.id ?? -1,
-      )
-    else this.otherPredecessors.push((node === undefined ? undefined : this.lastByNode.get(node)) ?? -1)
+    this.otherPredecessors.push(this.findOtherPredecessor(event, node) ?? -1)
+
     if (event.kind === 'send') this.sends.push(event)
     if (node !== undefined) this.lastByNode.set(node, event.id)
+  }
+
+  private findOtherPredecessor(event: TraceEvent, node: NodeId | undefined): number | undefined {
+    if (event.kind === 'undelivered') return event.send
+    if (event.kind === 'send' && isSendFromReplayFault(event)) {
+      const original = { ...event.messageId, copy: 0 }
+      return this.sends.findLast(({ messageId }) => isSameMessageId(messageId, original))?.id
+    }
+    return node === undefined ? undefined : this.lastByNode.get(node)
   }
 
   /** Returns the direct predecessors of an event, with -1 for a missing one. */

@@ -26,20 +26,25 @@ export class LaneBarIndex {
   add(event: TraceEvent): void {
     if (event.kind !== 'note' && event.kind !== 'state' && event.kind !== 'start') return
     if (event.kind === 'note') this.addFinishedBars(event)
-    const { node } = event
-    for (const bar of this.open) if (bar.node === node && isEnd(bar, event)) bar.end = event
+
+    for (const bar of this.open) if (bar.node === event.node && isEnd(bar, event)) bar.end = event
     this.open = this.open.filter(({ end }) => !end)
-    for (const spec of this.specs.filter((one) => isStart(one, event))) {
-      if (this.open.some((bar) => bar.spec === spec && bar.node === node && isAboutSame(bar, event))) {
-        this.repeats.add(event.id)
-        continue
-      }
-      const bar: LaneBar = { spec, node, start: event }
-      const lengthMs = 'lastsMs' in spec && getNoteValue(event, spec.lastsMs)
-      if (typeof lengthMs === 'number') bar.end = { id: -1, at: event.at + msToMicros(lengthMs) }
-      else this.open.push(bar)
-      this.all.push(bar)
+
+    for (const spec of this.specs) if (isStart(spec, event)) this.startBar(spec, event.node, event)
+  }
+
+  private startBar(spec: LaneBarSpec, node: NodeId, start: TraceEvent): void {
+    const isRepeat = this.open.some((bar) => bar.spec === spec && bar.node === node && isAboutSame(bar, start))
+    if (isRepeat) {
+      this.repeats.add(start.id)
+      return
     }
+
+    const bar: LaneBar = { spec, node, start }
+    const lengthMs = 'lastsMs' in spec && getNoteValue(start, spec.lastsMs)
+    if (typeof lengthMs === 'number') bar.end = { id: -1, at: start.at + msToMicros(lengthMs) }
+    else this.open.push(bar)
+    this.all.push(bar)
   }
 
   private addFinishedBars(end: TraceEventOf<'note'>): void {

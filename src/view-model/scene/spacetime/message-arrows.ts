@@ -21,7 +21,7 @@ export interface MessageArrow {
 }
 
 interface ArrowEnd {
-  /** Trace id of the `deliver` or `gone` event. */
+  /** Trace id of the `deliver` or `undelivered` event. */
   readonly id: number
   readonly at: Micros
   readonly outcome: 'arrived' | MessageLossReason

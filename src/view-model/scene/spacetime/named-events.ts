@@ -63,22 +63,30 @@ export function getNamedEvents(diagram: SpaceTimeDiagramModel): Readonly<NamedEv
 
 function addNote(index: NamedEventIndex, note: TraceEvent, { plan, trace }: SpaceTimeDiagramModel): void {
   if (note.kind !== 'note' || plan.protocol.laneLabels?.[note.note] === undefined) return
-  const { id, step, at, node } = note
-  const { event: name, time, checkpoint, rollbackTo, snapshot } = note.values
-  const lane = index.byLane.get(node) ?? []
-  if (checkpoint !== undefined) index.checkpoints.set(`${node} ${checkpoint}`, note)
+
+  const { event: name, checkpoint, rollbackTo, snapshot } = note.values
+  if (checkpoint !== undefined) index.checkpoints.set(`${note.node} ${checkpoint}`, note)
   if (snapshot !== undefined) index.snapshots.set(snapshot, [...(index.snapshots.get(snapshot) ?? []), note])
-  if (rollbackTo !== undefined) {
-    const restored = index.checkpoints.get(`${node} ${rollbackTo}`)
-    index.rollbacks.push({ node, at, to: restored?.at ?? 0 })
-    for (const later of index.checkpoints.values())
-      if (later.node === node && later.id > (restored?.id ?? -1)) index.undoneCheckpoints.add(later)
-    for (const event of lane) if (event.id > (restored?.id ?? -1)) index.undone.add(event)
-  }
-  if (name === undefined) return
-  const cause = trace[note.cause]
+  if (rollbackTo !== undefined) addRollback(index, note, index.checkpoints.get(`${note.node} ${rollbackTo}`))
+  if (name !== undefined) addEvent(index, note, String(name), trace[note.cause])
+}
+
+/** Without a `restored` checkpoint, the node returns to its initial state. */
+function addRollback(index: NamedEventIndex, { node, at }: TraceEventOf<'note'>, restored: TraceEvent | undefined) {
+  index.rollbacks.push({ node, at, to: restored?.at ?? 0 })
+
+  const isUndone = (event: NamedEvent | TraceEventOf<'note'>) =>
+    event.node === node && (!restored || event.id > restored.id)
+  for (const checkpoint of index.checkpoints.values()) if (isUndone(checkpoint)) index.undoneCheckpoints.add(checkpoint)
+  for (const event of index.byLane.get(node) ?? []) if (isUndone(event)) index.undone.add(event)
+}
+
+function addEvent(index: NamedEventIndex, note: TraceEventOf<'note'>, name: string, cause: TraceEvent | undefined) {
+  const { id, step, at, node, values } = note
+  const lane = index.byLane.get(node) ?? []
   const receives = cause?.kind === 'deliver' ? cause.send : undefined
-  const event = { id, step, at, node, name: String(name), time: time?.toString(), index: lane.length, receives }
+  const event = { id, step, at, node, name, time: values.time?.toString(), index: lane.length, receives }
+
   lane.push(event)
   index.byLane.set(node, lane)
   index.byStep.set(step, event)
@@ -122,12 +130,16 @@ export function getSentMessageName({ plan, trace }: SpaceTimeDiagramModel, id: n
 /** Returns a sentence that says whether two different events are ordered or concurrent. */
 export function describeCausalOrder(diagram: SpaceTimeDiagramModel, a: NamedEvent, b: NamedEvent): string {
   const [first, second] = a.step < b.step ? [a, b] : [b, a]
-  const ordered = `${first.name} → ${second.name}: ${first.name} happened before ${second.name}`
-  const chain = findCausalMessageChain(diagram, first, second)?.map((id) => getSentMessageName(diagram, id))
-  const text = !chain
-    ? `${first.name} ∥ ${second.name}: the events are concurrent, because no chain of messages leads from one to the other.`
-    : chain.length === 0
-      ? `${ordered} in the same process.`
-      : `${ordered}, through ${formatList(chain)}.`
+  const text = describeOrder(diagram, first, second)
   return first.time && second.time ? `${text} Their timestamps are ${first.time} and ${second.time}.` : text
+}
+
+function describeOrder(diagram: SpaceTimeDiagramModel, first: NamedEvent, second: NamedEvent): string {
+  const chain = findCausalMessageChain(diagram, first, second)
+  if (!chain)
+    return `${first.name} ∥ ${second.name}: the events are concurrent, because no chain of messages leads from one to the other.`
+
+  const ordered = `${first.name} → ${second.name}: ${first.name} happened before ${second.name}`
+  if (chain.length === 0) return `${ordered} in the same process.`
+  return `${ordered}, through ${formatList(chain.map((id) => getSentMessageName(diagram, id)))}.`
 }

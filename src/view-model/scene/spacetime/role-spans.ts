@@ -26,10 +26,8 @@ export const getLaneRoleSpans = memoizeWeak(
     const startsByNode = new Map<NodeId, Omit<LaneRoleSpan, 'to'>[]>()
     for (const [change, leaders] of iterateLeadersOverTime(changes)) {
       // Update all leaders, because a new leader can make another one stale.
-      for (const { node, kind, up, label, isByzantine, epoch = Infinity, group } of new Set([
-        change,
-        ...leaders.values(),
-      ])) {
+      const affected = new Set([change, ...leaders.values()])
+      for (const { node, kind, up, label, isByzantine, epoch = Infinity, group } of affected) {
         const stale = leaders.has(node) && epoch < (getHighestEpochLeader(leaders.values(), group)?.epoch ?? 0)
         const starts = startsByNode.get(node) ?? []
         startsByNode.set(node, starts)

@@ -21,8 +21,7 @@ export function getRecentStatechartEvents(timeline: Timeline, moment: RunMoment,
     const event = trace[id]
     if (!event || event.kind === 'script' || event.node !== node) continue
     if (event.kind === 'state') {
-      const cause = trace[event.cause]
-      const trigger = cause && isMachineEvent(cause) ? cause : cause?.kind === 'script' && toStrategyChange(event)
+      const trigger = findTrigger(event, trace)
       const change = trigger ? replayEvent(trigger, timeline) : undefined
       return { last: last ?? change, change }
     }
@@ -31,6 +30,12 @@ export function getRecentStatechartEvents(timeline: Timeline, moment: RunMoment,
     if (event.kind === 'start') break
   }
   return { last, change: undefined }
+}
+
+function findTrigger(change: TraceEventOf<'state'>, trace: readonly TraceEvent[]): MachineEvent | undefined {
+  const cause = trace[change.cause]
+  if (cause?.kind === 'script') return toStrategyChange(change)
+  return cause && isMachineEvent(cause) ? cause : undefined
 }
 
 type TracedMachineEvent = TraceEventOf<'start' | 'deliver' | 'timer' | 'call'>
@@ -70,29 +75,34 @@ const getTracingStepper = memoizeWeak((machine: NodeMachine) => {
   return { tried, stepper: compileStatechart(machine, (edge, isTaken) => tried.push({ edge, isTaken })) }
 })
 
-/** Replays the run up to an event, to find the transitions that the event triggered. */
+/** Finds the transitions that an event triggered. */
 const replayEvent = memoizeWeak((event: MachineEvent, timeline: Timeline): HandledEvent => {
   const type = getEventType(event)
-  let handled: DispatchedEvent | undefined
-  const replay = timeline.replayFrom(event.step - 1, (dispatched) => {
-    const { step, before } = dispatched
-    if (step === event.step && before.id === event.node && dispatched.event.type === type) handled = dispatched
-  })
-  while (replay.steps < event.step && replay.step());
+  const handled = findDispatch(event, type, timeline)
   // A full disk, or an unreadable or altered message, discards the step.
   if (!handled || handled.verification === 'failed') return { event, type, edges: [], guards: [] }
+
   const { stepper, tried } = getTracingStepper(handled.before.leaf.machine)
   tried.length = 0
   stepper.step(handled.before, handled.event)
-  return {
-    event,
-    type,
-    edges: tried.flatMap(({ edge, isTaken }) => (isTaken ? [edge] : [])),
-    guards: tried.flatMap(({ edge, isTaken }) =>
-      edge.guard === undefined ? [] : [{ guard: edge.guard as string, passed: isTaken }],
-    ),
-  }
+
+  const edges = tried.filter(({ isTaken }) => isTaken).map(({ edge }) => edge)
+  const guards = tried
+    .filter(({ edge }) => edge.guard !== undefined)
+    .map(({ edge, isTaken }) => ({ guard: edge.guard as string, passed: isTaken }))
+  return { event, type, edges, guards }
 })
+
+/** Replays the event's step, to find what the node's machine was given. */
+function findDispatch(event: MachineEvent, type: string, timeline: Timeline): DispatchedEvent | undefined {
+  let found: DispatchedEvent | undefined
+  const replay = timeline.replayFrom(event.step - 1, (dispatched) => {
+    const { step, before } = dispatched
+    if (step === event.step && before.id === event.node && dispatched.event.type === type) found = dispatched
+  })
+  while (replay.steps < event.step && replay.step());
+  return found
+}
 
 function getEventType(event: MachineEvent): string {
   if (event.kind === 'deliver') return event.message.type

@@ -35,9 +35,10 @@ function getArrowEnds(
   // Paths from the root to each state.
   const source = from === null ? [] : getStateAndAncestors(chart, from).toReversed()
   const target = getStateAndAncestors(chart, to).toReversed()
-  const isSelfTransition = from === to
-  const shared = source.findIndex((id, depth) => id !== target[depth])
-  const depth = isSelfTransition ? source.length - 1 : shared < 0 ? source.length : shared
+  const firstDifference = source.findIndex((id, i) => id !== target[i])
+  const sharedDepth = firstDifference < 0 ? source.length : firstDifference
+  const depth = from === to ? source.length - 1 : sharedDepth
+
   const scope = source[depth - 1] ?? null
   const initial = chart.initials.find(({ parent }) => parent === scope)
   const entered = target[depth] ?? initial?.target
