@@ -4,6 +4,7 @@ import {
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
+  type InterventionOf,
 } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
@@ -70,7 +71,9 @@ export function getFaultBands({ timeline }: { readonly timeline: Timeline }, mom
     const index = bands.findIndex(
       ({ kind, text, to }) => to === interval.from && kind === interval.kind && text === interval.text,
     )
-    bands.splice(index < 0 ? bands.length : index, 1, { ...interval, from: bands[index]?.from ?? interval.from })
+    const replaced = bands[index]
+    if (replaced) bands[index] = { ...interval, from: replaced.from }
+    else bands.push(interval)
   }
   return bands.filter((band) => !isAlwaysMasked(band, bands)).map(({ text, from, to }) => ({ text, from, to }))
 }
@@ -147,7 +150,10 @@ const separatesSamePair =
   }
 
 /** Splits a flat list of node ids into groups of the same sizes as a partition's `sides`. */
-function resolveSides(nodes: readonly NodeId[], sides: readonly (readonly string[])[]): PartitionInterval['sides'] {
+export function resolveSides(
+  nodes: readonly NodeId[],
+  sides: readonly (readonly string[])[],
+): PartitionInterval['sides'] {
   let offset = 0
   return sides.map((side) => nodes.slice(offset, (offset += side.length)))
 }
@@ -186,12 +192,7 @@ function getInterventionTransition(
       }
     }
     case 'heal':
-      return {
-        ends: ({ kind, nodes: ends, isHealable }) =>
-          (isHealable && !intervention.partitionOnly && nodes.every((id) => ends.includes(id))) ||
-          (kind === 'partition' && nodes.length === 0) ||
-          (kind === 'paused' && intervention.all === true),
-      }
+      return { ends: (fault) => isEndedByHeal(fault, intervention, nodes) }
     case 'crash':
       return getCrashTransition(node, plan)
     case 'pause':
@@ -208,6 +209,14 @@ function getInterventionTransition(
     default:
       return getSettingTransition(intervention, nodes, plan)
   }
+}
+
+/** A `heal` that names nodes ends only the faults of their links. */
+function isEndedByHeal(fault: FaultKey, heal: InterventionOf<'heal'>, named: readonly NodeId[]): boolean {
+  if (fault.kind === 'partition') return named.length === 0
+  if (fault.kind === 'paused') return heal.all === true
+  if (!fault.isHealable || heal.partitionOnly) return false
+  return named.every((id) => fault.nodes.includes(id))
 }
 
 /** Returns the faults that end and begin when a setting such as a link's delay changes to a new value. */
@@ -243,17 +252,19 @@ const getCrashTransition = (node: NodeId, plan: RunPlan): FaultTransition => ({
 /** Describes a partition as `S1 isolated` if it isolates a single node, and otherwise by listing its sides. */
 function describePartition(sides: readonly (readonly string[])[], plan: RunPlan): string {
   const clients = new Set(plan.nodes.filter(({ client }) => client).map(({ id }) => id))
-  const servers = sides.map((side) => {
-    const own = side.filter((id) => !clients.has(id))
-    return (own.length > 0 ? own : side).map((id) => getNodeName(plan, id))
+  const isServer = (id: NodeId) => !clients.has(id)
+
+  // Clients are named only on a side that has no server.
+  const names = sides.map((side) => {
+    const named = side.some(isServer) ? side.filter(isServer) : side
+    return named.map((id) => getNodeName(plan, id))
   })
-  const singletons = servers.filter((side) => side.length === 1)
-  const [only] = singletons
-  const named = sides.flat().filter((id) => !clients.has(id))
-  const coversAllServers = named.length === plan.nodes.length - clients.size
-  if (coversAllServers && servers.length === 2 && singletons.length === 1 && only?.[0] !== undefined)
-    return `${only[0]} isolated`
-  return servers.map((side) => formatList(side)).join(' | ')
+
+  const alone = names.filter((side) => side.length === 1).flat()
+  const coversAllServers = sides.flat().filter(isServer).length === plan.nodes.length - clients.size
+  if (coversAllServers && sides.length === 2 && alone.length === 1) return `${alone[0]} isolated`
+
+  return names.map((side) => formatList(side)).join(' | ')
 }
 
 interface FaultEventCache {

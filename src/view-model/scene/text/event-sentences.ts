@@ -15,6 +15,7 @@ import {
   isFaultActiveAtEvent,
   getFaultIntervals,
   getDownOrPausedAtEvent,
+  resolveSides,
 } from '../fault-intervals.ts'
 import { narrateIntervention, narrateFaultOnInactiveNode, narrateRequest } from './intervention-sentences.ts'
 import { describeIntervention, isCrashWhileSending } from './intervention-labels.ts'
@@ -235,25 +236,33 @@ const simultaneousFaultPredicates = {
 
 /** Describes an event together with simultaneous faults of the same kind, such as three crashes at once. */
 export function narrateSimultaneousEvents(event: TraceEvent, context: NarrationContext): string {
-  const { plan, trace } = context
+  const { plan } = context
   const text = narrateEvent(event, context)
-  const intervention = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
-  if (!intervention || intervention.do === 'op' || intervention.do === 'set' || intervention.do === 'partition')
-    return text
-  if (isSchedulerMove(plan, intervention)) return text
-  const group: TraceEventOf<'script'>[] = []
-  for (let id = event.id; trace[id]?.at === event.at; id--) {
-    const other = trace[id]
-    if (other?.kind === 'script' && other.applied && plan.script[other.line]?.do === intervention.do)
-      group.unshift(other)
+  const fault = event.kind === 'script' && event.applied ? plan.script[event.line] : undefined
+  if (!fault || isNarratedAlone(fault, plan)) return text
+
+  const group = listSimultaneousFaults(event, fault.do, context)
+  if (isLifecycleIntervention(fault) && !group.some(({ line }) => isCrashWhileSending(plan.script[line]))) {
+    const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
+    return names.length > 1 ? `${formatList(names)} ${simultaneousFaultPredicates[fault.do]}` : text
   }
-  if (!isLifecycleIntervention(intervention) || group.some(({ line }) => isCrashWhileSending(plan.script[line]))) {
-    const more = group.length - 1
-    const changes = plural(more, 'One more change of this kind happens', `${more} more changes of this kind happen`)
-    return more > 0 ? `${text} ${changes} at the same time.` : text
+
+  const more = group.length - 1
+  const changes = plural(more, 'One more change of this kind happens', `${more} more changes of this kind happen`)
+  return more > 0 ? `${text} ${changes} at the same time.` : text
+}
+
+const isNarratedAlone = (intervention: Intervention, plan: RunPlan): boolean =>
+  ['op', 'set', 'partition'].includes(intervention.do) || isSchedulerMove(plan, intervention)
+
+/** Lists the faults of one kind that were applied at the time of `last`, up to and including it. */
+function listSimultaneousFaults(last: TraceEvent, kind: Intervention['do'], { plan, trace }: NarrationContext) {
+  const faults: TraceEventOf<'script'>[] = []
+  for (let id = last.id; trace[id]?.at === last.at; id--) {
+    const event = trace[id]
+    if (event?.kind === 'script' && event.applied && plan.script[event.line]?.do === kind) faults.unshift(event)
   }
-  const names = [...new Set(group.flatMap(({ nodes }) => nodes))].map((id) => getNodeName(plan, id))
-  return names.length > 1 ? `${formatList(names)} ${simultaneousFaultPredicates[intervention.do]}` : text
+  return faults
 }
 
 /** Returns the sentence for a scripted action that was applied, such as `S1 is restarted.` */
@@ -287,20 +296,8 @@ function narrateScriptEvent(
       return offers(plan.protocol, 'serverState')
         ? `${node} resumes and immediately handles any waiting messages and timers.`
         : `${node} resumes.`
-    case 'partition': {
-      const groups = intervention.sides
-        .map((members, i) => {
-          const first = intervention.sides.slice(0, i).flat().length
-          return formatList(names.slice(first, first + members.length))
-        })
-        .filter((side) => side !== '')
-      if (groups.length < 2) return 'All the listed nodes are on the same side, so the network is not partitioned now.'
-      const next = groups.length === 2 ? 'the other' : 'another'
-      const sides = groups.map((side, i) => `${side} on ${i === 0 ? 'one side' : next}`)
-      const text = `The network is partitioned: ${joinWithCommas(sides)}.`
-      const unaffected = getNodesOnNoSide(event, context).map((id) => getNodeName(plan, id))
-      return unaffected.length > 0 ? `${text} The partition does not affect ${formatList(unaffected)}.` : text
-    }
+    case 'partition':
+      return narratePartition(intervention, event, context)
     case 'cut':
       if (intervention.type !== undefined) return narrateIntervention(intervention, names, plan)
       return intervention.oneWay
@@ -317,6 +314,25 @@ function narrateScriptEvent(
       return humanizeIdsAndTimes(text, plan)
     }
   }
+}
+
+function narratePartition(
+  { sides }: InterventionOf<'partition'>,
+  event: TraceEventOf<'script'>,
+  context: NarrationContext,
+): string {
+  const nameOf = (id: NodeId) => getNodeName(context.plan, id)
+  const groups = resolveSides(event.nodes, sides)
+    .map((side) => formatList(side.map(nameOf)))
+    .filter((names) => names !== '')
+  if (groups.length < 2) return 'All the listed nodes are on the same side, so the network is not partitioned now.'
+
+  const next = groups.length === 2 ? 'the other' : 'another'
+  const clauses = groups.map((names, i) => `${names} on ${i === 0 ? 'one side' : next}`)
+  const text = `The network is partitioned: ${joinWithCommas(clauses)}.`
+
+  const unaffected = getNodesOnNoSide(event, context).map(nameOf)
+  return unaffected.length > 0 ? `${text} The partition does not affect ${formatList(unaffected)}.` : text
 }
 
 /** Returns the sentence for a `heal`. If it names nodes, it heals only their links and never a partition. */

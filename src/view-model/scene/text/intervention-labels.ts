@@ -152,14 +152,15 @@ export function describeInterventionGroup(interventions: readonly Intervention[]
   const [first, ...others] = interventions
   if (!first) return ''
   if (others.length === 0) return describeIntervention(first, plan)
+
   const nodes = interventions.flatMap((intervention) =>
     isLifecycleIntervention(intervention) && intervention.do === first.do ? intervention.node : [],
   )
-  return isLifecycleIntervention(first) &&
-    nodes.length === interventions.length &&
-    !interventions.some(isCrashWhileSending)
-    ? lifecycleLabels[first.do](formatList(nodes.map((id) => getNodeName(plan, id))))
-    : `${describeIntervention(first, plan)} and ${others.length} more at the same time`
+  const differOnlyInNode = nodes.length === interventions.length && !interventions.some(isCrashWhileSending)
+  if (isLifecycleIntervention(first) && differOnlyInNode)
+    return lifecycleLabels[first.do](formatList(nodes.map((id) => getNodeName(plan, id))))
+
+  return `${describeIntervention(first, plan)} and ${others.length} more at the same time`
 }
 
 interface LinkTarget {

@@ -56,32 +56,48 @@ interface Request {
 }
 
 /** Formats a request as `x = 2`, `read x` or `append 2 to x`, or with the protocol's own template. */
-export function formatRequest({ op, key, value, to }: Request, plan: RunPlan): string {
+export function formatRequest(request: Request, plan: RunPlan): string {
+  const operation = plan.protocol.operations.find(({ op }) => op === request.op)
+  return (
+    formatWithTemplate(request, operation, plan) ??
+    formatBySemantics(request, operation) ??
+    formatWithLabel(request, operation, plan)
+  )
+}
+
+function formatWithTemplate({ key, value, to }: Request, operation: ProtocolOperationSpec | undefined, plan: RunPlan) {
+  if (operation?.template === undefined) return undefined
+
+  const { template, serverArgument } = operation
   const name = (id: string): string => getNodeName(plan, id)
-  const operation = plan.protocol.operations.find((candidate) => candidate.op === op)
   const keyName = key === undefined ? '' : name(key)
-  const template = operation?.template
+
   // The protocol chooses omitted arguments, so skip a template that mentions one.
-  const canFillTemplate =
-    (keyName !== '' || !template?.includes('{key}')) && (value !== undefined || !template?.includes('{value}'))
-  if (template !== undefined && canFillTemplate) {
-    const argument = operation?.serverArgument?.in === 'value' ? parseNodeIds(value) : value
-    const values = Array.isArray(argument)
-      ? formatList(argument.map((item) => name(formatOpValue(item))))
-      : name(formatOpValue(argument))
-    return fillTemplate(template, {
-      key: keyName,
-      value: values === '' ? 'nothing' : values,
-      to: to === undefined ? 'any server' : name(to),
-    })
-  }
+  if (keyName === '' && template.includes('{key}')) return undefined
+  if (value === undefined && template.includes('{value}')) return undefined
+
+  const argument = serverArgument?.in === 'value' ? parseNodeIds(value) : value
+  const values = Array.isArray(argument)
+    ? formatList(argument.map((item) => name(formatOpValue(item))))
+    : name(formatOpValue(argument))
+  return fillTemplate(template, {
+    key: keyName,
+    value: values === '' ? 'nothing' : values,
+    to: to === undefined ? 'any server' : name(to),
+  })
+}
+
+function formatBySemantics({ op, key, value }: Request, operation: ProtocolOperationSpec | undefined) {
   // A write whose key the service assigns is shown as `insert Ana`, not as `3 = Ana`.
   const isKeyless = key === undefined && operation?.semantics === 'write' && !operation.takes.includes('key')
-  const standard = isKeyless ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
-  if (standard !== undefined) return standard
+  return isKeyless ? undefined : formatStandardOp(operation?.semantics ?? op, key ?? '', value)
+}
+
+function formatWithLabel({ op, key, value }: Request, operation: ProtocolOperationSpec | undefined, plan: RunPlan) {
   const label = (operation?.label ?? op).split(' ').map(lowerUnlessAcronym).join(' ')
-  const what = [keyName, ...(value === undefined ? [] : [formatOpValue(value)])].filter(Boolean).join(' ')
-  return what === '' ? label : `${label} ${what}`
+  const keyName = key === undefined ? '' : getNodeName(plan, key)
+  const valueText = value === undefined ? '' : formatOpValue(value)
+  return [label, ...[keyName, valueText].filter(Boolean)].join(' ')
 }
 
 const lowerUnlessAcronym = (word: string): string => (/^[A-Z]{2,}$/.test(word) ? word : word.toLowerCase())
