@@ -46,7 +46,7 @@ const createShownLink = (workspace: Workspace, options?: LinkOptions) =>
 
 /**
  * Returns the workspace's URL. It has a fragment only if the run or the playback position differs from what the path
- * alone opens. Returns `undefined` if the run is too large for a link (the share panel then offers a file).
+ * alone opens. If the run is too large for a link, it is the page that reopens a recording's file, or else `undefined`.
  */
 async function getWorkspacePage(
   workspace: Workspace,
@@ -66,31 +66,33 @@ async function getWorkspacePage(
   }
 }
 
-/** Returns the workspace's URL for the address bar, the same URL with speaker notes, and its fragment if they differ. */
+/** The address bar must not show speaker notes, so the history entry keeps a second link that has them. */
 async function getWorkspaceEntry(workspace: Workspace, createLink = createShownLink) {
-  const [page, fullPage] = await Promise.all([
+  const [page, pageWithNotes] = await Promise.all([
     getWorkspacePage(workspace, createLink),
     getWorkspacePage(workspace, createLink, { keepsNotes: true }),
   ])
-  const fullLink = fullPage === page ? undefined : fullPage?.match(/#.*/)?.[0]
-  return { page, fullPage, fullLink }
+  const linkWithNotes = pageWithNotes === page ? undefined : pageWithNotes?.match(/#.*/)?.[0]
+  return { page, pageWithNotes, linkWithNotes }
 }
 
 /** Saves the open run's URL in the browser history. With `isOwn`, a reload does not treat it as a shared link. */
 async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStale = () => false): Promise<void> {
   const { onboardingStep, isPresenting } = useUiStore.getState()
-  if (onboardingStep === 'stage' || !isAtWorkspaceEntry()) return
+  const isInIntroduction = onboardingStep === 'stage'
+  if (isInIntroduction || !isAtWorkspaceEntry()) return
 
-  const { page, fullPage, fullLink } = await getWorkspaceEntry(workspace)
+  const { page, pageWithNotes, linkWithNotes } = await getWorkspaceEntry(workspace)
   // After Back, the URL already names the page that is about to open.
   if (page === undefined || isStale() || !isAtWorkspaceEntry()) return
-  replaceWorkspaceEntry(page, isOwn, fullLink)
+  replaceWorkspaceEntry(page, isOwn, linkWithNotes)
 
   const { isWelcome, shareLinkHasCustomText } = workspace
   if (!page.startsWith('/scenarios/') || isWelcome || shareLinkHasCustomText || isPresenting) return
-  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, fullPage ?? page)
+  saveLastVisitedScenario(getShownRunSource(workspace).origin.id, pageWithNotes ?? page)
 }
 
+/** Returns true if a reload should show the run as work in progress. A program and a generated run always count as that. */
 function isOwnRun({ origin, parentPage, isReceived, shareLinkHasCustomText }: Workspace): boolean {
   if (shareLinkHasCustomText || useLecturePosition.getState().lecture) return false
 
@@ -131,13 +133,14 @@ export function syncUrlWithWorkspace(workspace: Workspace): () => void {
   }
 }
 
-/** Saves the open run's URL in the current browser history entry, so that Back returns to the run. */
+/** Saves the open run's URL in the current browser history entry, so that Back returns to the run as the user left it. */
 export const saveWorkspaceEntry = (current: Workspace): Promise<void> =>
   updateWorkspaceEntry(current, !current.shareLinkHasCustomText)
 
+/** Adds a history entry for a run that is about to show. A checksum would have to simulate it first, so that comes later. */
 export async function pushWorkspaceEntry(workspace: Workspace): Promise<void> {
   if (workspace.isWelcome) return pushEntry('/?welcome')
 
-  const { page = '/simulator/', fullLink } = await getWorkspaceEntry(workspace, createLinkWithoutChecksum)
-  pushEntry(page, fullLink)
+  const { page = '/simulator/', linkWithNotes } = await getWorkspaceEntry(workspace, createLinkWithoutChecksum)
+  pushEntry(page, linkWithNotes)
 }

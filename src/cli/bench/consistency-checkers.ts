@@ -72,6 +72,7 @@ function generateTransactions(count: number, clients: number): OperationHistory 
   const listOf = <T>(length: number, make: () => T): readonly T[] => Array.from({ length }, make)
   const randomTxn = () => listOf(4, () => ({ isRead: random() < 0.5, key: `k${randomInt(100)}` }))
   const txnsByClient = listOf(clients, () => listOf(count / clients, randomTxn))
-  const schedule = listOf(count * 6, () => randomInt(clients))
+  const turnsPerTxn = 6 // begin, four steps and commit
+  const schedule = listOf(count * turnsPerTxn, () => randomInt(clients))
   return runOnReferenceStore({ model: 'list-append', clients: txnsByClient, schedule }, 'strong-snapshot-isolation')
 }

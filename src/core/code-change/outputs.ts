@@ -78,6 +78,7 @@ function toSend({ to, message, bytes, delayMs }: Params, { messages }: Vocabular
   const receiver = parseOutput('the receiver', to, name)
 
   // A module may have its own `request` or `response`, but the clients run outside QuickJS and expect theirs.
+  // So for the same name, the module's schema applies to a server, and the built-in one to a client.
   const isServer = boot?.members.includes(receiver) ?? !/^c\d+$/.test(receiver)
   const schemas = isServer ? { ...clientMessages, ...messages } : { ...messages, ...clientMessages }
 

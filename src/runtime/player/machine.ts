@@ -14,7 +14,9 @@ import {
 type SessionUpdate = (session: PlayerSession) => PlayerSession
 
 export type PlayerMachineEvent =
-  | { type: 'play' | 'pause' | 'leaveStop' }
+  | { type: 'play' | 'pause' }
+  /** Dismisses the current pause point (a `stop` in a scenario), with its question or its feedback, and plays on. */
+  | { type: 'leaveStop' }
   /** Advances the playhead by `us` simulated microseconds, which may be fractional. */
   | { type: 'tick'; us: number }
   /** Moves the playhead or switches the run. Pauses playback unless `isPlaying` is set. */

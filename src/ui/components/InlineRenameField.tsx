@@ -17,7 +17,7 @@ export function InlineRenameField({ label, name, onSubmit, onCancel }: NameField
   const form = useRef<HTMLFormElement>(null)
   const field = useRef<HTMLInputElement>(null)
   useReturnFocus()
-  useDismiss(form, true, onCancel, true)
+  useDismiss(form, true, onCancel, { ignoreOutside: true })
   useEffect(() => field.current?.select(), [])
   const submit = () => onSubmit(text.trim())
   return (

@@ -15,7 +15,7 @@ interface DrawerPanelProps {
 export function SideDrawer({ title, onClose, children }: DrawerPanelProps) {
   const panel = useRef<HTMLDialogElement>(null)
   useReturnFocus()
-  useDismiss(panel, true, onClose, true)
+  useDismiss(panel, true, onClose, { ignoreOutside: true })
   useEffect(() => panel.current?.focus(), [])
   return (
     <dialog

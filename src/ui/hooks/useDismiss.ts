@@ -10,7 +10,7 @@ export function useDismiss(
   ref: RefObject<HTMLElement | null>,
   isOpen: boolean,
   close: () => void,
-  ignoreOutside = false,
+  { ignoreOutside = false } = {},
 ): void {
   const onEscape = useStableCallback((event: KeyboardEvent) => {
     if (event.key !== 'Escape' || openStack.at(-1) !== ref) return

@@ -9,7 +9,10 @@ import { bindStageToPlayer } from './player-binding.ts'
 import { applyActiveFaultTool } from './tools/active-tool.ts'
 import './stage.css'
 
-/** A figure that has no nodes, such as a block tree. It is small while the graph is the main figure. */
+/**
+ * A figure that is drawn apart from the graph of the cluster, such as a block tree. Its marks may stand for nodes. It is
+ * small while the graph is the main figure.
+ */
 export function SeparateFigure() {
   const player = usePlayer()
   const svg = useRef<SVGSVGElement>(null)

@@ -89,6 +89,7 @@ interface VerdictProps {
 function Verdict({ checked, entry, title, historyId }: VerdictProps) {
   const { result, index, overrides } = checked
   const { holds } = result
+  // Only some kinds of result suggest an initial value or a data type with which the history holds.
   const { holdsIf, holdsAs } = { holdsIf: undefined, holdsAs: undefined, ...result }
   const assumed = describeGuesses(checked, entry)
   const colorClass =

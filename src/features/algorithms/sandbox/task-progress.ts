@@ -39,7 +39,7 @@ function hasPrescribedSettings(player: Player, { sizes, setup }: AlgorithmSandbo
 }
 
 /**
- * Returns the task's answer if the user has done the task by now. It is empty if it may not be true of this run.
+ * Returns `undefined` until the user has done the task. Then returns its answer, or `''` if that may be untrue of this run.
  * A task in the space-time diagram needs `isSelected`.
  */
 export function findTaskAnswer(
@@ -53,8 +53,11 @@ export function findTaskAnswer(
     if (!isSelected?.(player, selection)) return undefined
     return hasPrescribedSettings(player, sandbox, task) ? answer : ''
   }
-  // The faults in a link are someone else's, and a drag only passes through its steps.
-  if (player.session().isPreparedDemo || player.getState().isPreview) return undefined
+
+  const hasOthersFaults = player.session().isPreparedDemo
+  const isDraggingFault = player.getState().isPreview
+  if (hasOthersFaults || isDraggingFault) return undefined
+
   const { run, moment } = getJudgedRun(player, task)
   const context = getTaskContext(player, sandbox, task)
   const completion = findTaskCompletion(context, run, moment)
@@ -62,14 +65,17 @@ export function findTaskAnswer(
   if (!hasPrescribedSettings(player, sandbox, task)) return ''
 
   const { attempt, lastNote, measure } = completion
-  // A limit's answer names the cause of a failure.
+  // A limit is a task that breaks the algorithm. Its answer names the cause, which another fault could make untrue.
   if (isLimit(task) && hasInterference(context, attempt, run, moment)) return ''
 
   const text = answer.replace('{measure}', String(Math.round(Math.abs(measure ?? 0))))
   return lastNote ? humanizeIdsAndTimes(fillNoteTemplate(text, lastNote), run.plan) : text
 }
 
-/** A placed fault pauses the run where it has settled, so a task's `settleMs` passes without the user's pressing Play. */
+/**
+ * After the user places a fault at another time than the playhead, the run waits at the fault's result. A task's
+ * `settleMs` must then pass without Play, so the run is judged at that later time.
+ */
 function getJudgedRun(player: Player, { settleMs }: SandboxTask) {
   const { moment, at } = player.getState()
   if (settleMs === undefined || !getPlacedFault(player.session())) return { run: player.run(), moment }
@@ -85,6 +91,7 @@ function getJudgedRun(player: Player, { settleMs }: SandboxTask) {
  */
 export function getShownAnswer(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, stored: string): string {
   const isAboutFault = getTaskActions(task, player.run().plan).some((action) => action.do !== 'click')
-  if (!isAboutFault || !player.session().placed) return stored
+  const hasLastEditPlacedFault = player.session().placed !== null
+  if (!isAboutFault || !hasLastEditPlacedFault) return stored
   return findTaskAnswer(player, sandbox, task) ?? ''
 }

@@ -53,6 +53,7 @@ function ExplainedSteps({
   const player = usePlayer()
   const [chosen, setChosen] = useState<ExplainedStep>()
   const shown = usePlayerSelector(() => findStepAtPlayhead(player, counterexample, steps))
+  // Only the step in which changed code acts differently has excerpts of the code.
   const decisive = steps.find(({ excerpts }) => excerpts)
 
   const restsOnChosen = usePlayerSelector(() => shown === chosen && player.getState().at === chosen?.at)

@@ -33,9 +33,9 @@ export function ExplorePanel() {
     closeExplore()
   }
   // Escape first puts away a fault tool.
-  useDismiss(panel, useUiStore((ui) => ui.tool === null) && isShown, close, true)
+  useDismiss(panel, useUiStore((ui) => ui.tool === null) && isShown, close, { ignoreOutside: true })
   useEffect(() => {
-    // Explore opens automatically after a change of the code, while the rerun plays.
+    // Opening the panel pauses the run, except after a change of the code: it then opens by itself while the rerun plays.
     if (!hasOwnCode) player.pause()
   }, [player, hasOwnCode])
   useEffect(() => (isShown ? panel.current?.focus() : undefined), [isShown])

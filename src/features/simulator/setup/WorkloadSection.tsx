@@ -10,6 +10,7 @@ import { RequestEditor } from './RequestEditor.tsx'
 export function WorkloadSection() {
   const { plan, change } = useRunSetup()
   const { workload, scenario, protocol } = plan
+  // After a fault, traffic sends requests. An algorithm that runs only once starts again instead.
   const hasTraffic = useTrafficSetting(({ isOn }) => isOn)
   return (
     <>

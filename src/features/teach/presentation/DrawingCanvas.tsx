@@ -9,7 +9,7 @@ const stopDrawing = () => presentationStore.setState({ isDrawing: false })
 /** Lets the presenter draw over the stage. Strokes fade out, and the stage receives no pointer events. */
 export function DrawingCanvas() {
   const box = useRef<HTMLDivElement>(null)
-  useDismiss(box, true, stopDrawing, true)
+  useDismiss(box, true, stopDrawing, { ignoreOutside: true })
   const stage = document.querySelector('.page-stage')
   if (!stage) return null
   return createPortal(

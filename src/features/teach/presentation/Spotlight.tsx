@@ -40,7 +40,7 @@ export function Spotlight() {
   const [target, setTarget] = useState<SpotlightTarget>()
   const box = useRef<HTMLDivElement>(null)
   const mask = useId()
-  useDismiss(box, true, () => presentationStore.setState({ isSpotlightOn: false }), true)
+  useDismiss(box, true, () => presentationStore.setState({ isSpotlightOn: false }), { ignoreOutside: true })
   useEffect(skipMenuOfNewNode, [])
   useEffect(() => {
     const update = () =>

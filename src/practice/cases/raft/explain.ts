@@ -91,7 +91,7 @@ export function explainSafePrefix(parsed: RaftCase, safe: RaftLogTerms): string 
     : `${start} ${listServers(rivals)} ${pickForm(rivals, 'lacks', 'lack')} the entry, but too many other logs are more up to date, and no sequence of elections and partial replications changes that.`
 }
 
-/** The first entry after the safe prefix is not safe in any log, so these versions need no search. */
+/** Other logs may have another term at the overwritten index. It is past the safe prefix, so those entries are unsafe too. */
 function explainOtherVersions({ servers }: RaftCase, { prefix }: RaftEntryOverwrite): string[] {
   const others = servers.filter(({ log }) => log.length >= prefix.length && !hasLogPrefix(log, prefix))
   return Array.from(

@@ -59,12 +59,8 @@ function drawRefusedCycle(diagram: SpaceTimeCase, grid: SpaceTimeGrid, view: Wor
   return stops.flatMap((from, i): FigureShape[] => {
     const to = stops[(i + 1) % stops.length] ?? from
     const isBackwards = to.column <= from.column
-    const { points } = routeArrow(
-      from.outline,
-      to.outline,
-      [],
-      isBackwards && (stops.length === 2 || to.process === from.process),
-    )
+    const mustBend = isBackwards && (stops.length === 2 || to.process === from.process)
+    const { points } = routeArrow(from.outline, to.outline, [], mustBend)
     return [
       { type: 'line', points, hasArrow: true, isBold: true, isDashed: isBackwards, tone: 'wrong' },
       { type: 'circle', center: from.outline.center, radius, fill: 'none', isBold: true, tone: 'wrong' },
@@ -135,6 +131,7 @@ export function getSnapshotOrRecoveryLine(
 ): DiagramCutLine | undefined {
   const counts = (snapshot ?? recovery?.line)?.counts
   if (!counts) return undefined
+  // A snapshot's line runs just before each process's next event, and a recovery line just after its last one.
   const preferred = counts.map(() => (snapshot ? Infinity : -Infinity))
   const name = snapshot ? 'snapshot' : 'recovery line'
   return { columns: getDiagramCutColumns(diagram, grid, counts, preferred), tone: 'right', name }

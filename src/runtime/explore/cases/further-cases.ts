@@ -53,18 +53,18 @@ export function* checkFurtherCases(
   const reports = [first]
   let statesLeft = MAX_STATES
 
-  // A wait has ended the search of the first case before it could show whether the change is also unsafe.
+  // The first search stopped when changed code got stuck. That code may also be unsafe, so search the case again.
   const repeatsFirst = first.counterexample?.blame === 'blocked'
 
   for (const problem of listCases(families).slice(repeatsFirst ? 0 : 1)) {
     if (reports.some(({ counterexample }) => counterexample?.blame === 'unsafe')) return
 
     const skipped = getKnownChecks(reports)
-    if (isViolated(reports))
+    if (isAnswered(reports))
       statesLeft = Math.min(statesLeft, mayLoseWrite(first, skipped) ? MAX_STATES_AFTER_VIOLATION : 0)
     if (statesLeft <= 0) return
 
-    const extraStates = isDeepCase(problem, families) ? EXTRA_STATES_IN_MID_RUN : 0
+    const extraStates = isMidRunCaseOfChange(problem, families) ? EXTRA_STATES_IN_MID_RUN : 0
     const maxStates = Math.min(statesLeft, MAX_STATES_PER_CASE) + extraStates
     const report = review(checkGuarantees(problem, { maxStates, isDeep: true, skipped }))
     statesLeft += extraStates - (STATES_PER_START + report.states + STATES_PER_NODE_STEP * report.nodeSteps)
@@ -75,15 +75,18 @@ export function* checkFurtherCases(
   }
 }
 
-const isDeepCase = (problem: Problem, families: readonly CaseFamily[]): boolean =>
-  offers(problem.protocol, 'original') &&
-  problem.fromMs !== families[0]?.problem.fromMs &&
-  families.some((family) => family.problem === problem)
+function isMidRunCaseOfChange(problem: Problem, families: readonly CaseFamily[]): boolean {
+  const isChangedCode = offers(problem.protocol, 'original')
+  const beginsInMidRun = problem.fromMs !== families[0]?.problem.fromMs
+  const isUnraised = families.some((family) => family.problem === problem)
+  return isChangedCode && beginsInMidRun && isUnraised
+}
 
+/** A run outside the system model is no counterexample, nor is one that the unchanged code fails too. */
 const isExcused = ({ verdict, blame }: Counterexample): boolean => verdict.isOutsideModel ?? blame === 'original'
 
-/** The search of changed code goes on until it has a violation of safety. */
-const isViolated = (reports: readonly GuaranteeReport[]): boolean =>
+/** Any counterexample answers the question for unchanged code. One for changed code has a `blame`, and does not count. */
+const isAnswered = (reports: readonly GuaranteeReport[]): boolean =>
   reports.some(({ counterexample }) => counterexample && !counterexample.blame)
 
 /** Many violations follow from the first. After it, the only question left is whether a write can be lost. */
@@ -92,7 +95,7 @@ function getKnownChecks(reports: readonly GuaranteeReport[]): (check: Pick<Check
 
   return ({ id }) => {
     const isFound = found.some(({ verdict }) => verdict.check === id)
-    return isFound || (isViolated(reports) && id !== DURABILITY_CHECK)
+    return isFound || (isAnswered(reports) && id !== DURABILITY_CHECK)
   }
 }
 

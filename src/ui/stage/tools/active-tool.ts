@@ -22,6 +22,8 @@ export function toggleFaultTool(player: Player, tool: FaultTool): void {
   if (active === tool) return deactivateFaultTool(player)
   if (!getOfferedFaultTools(player.run().plan, player.world()).includes(tool)) return
   if (!active) wasPlaying = player.getState().status === 'playing'
+
+  // A space-time diagram shows every message as an arrow, but the graph shows only those in flight.
   if (tool === 'drop' && !hasArrows) pauseWithMessageInFlight(player)
   else player.pause()
   selectTool(tool)

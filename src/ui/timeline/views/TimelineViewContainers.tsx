@@ -50,7 +50,7 @@ export function ExpandedTimelineView({ view }: { view: PaneView }) {
     const { selection, select } = useUiStore.getState()
     return view === 'messages' && selection ? select(null) : close()
   }
-  useDismiss(containerRef, true, onEscape, true)
+  useDismiss(containerRef, true, onEscape, { ignoreOutside: true })
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const portal = isWide && document.querySelector('.page-stage')
   useLayoutEffect(() => {

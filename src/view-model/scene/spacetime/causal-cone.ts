@@ -21,13 +21,13 @@ export class CausalCone {
   readonly future = new Set<number>()
   private readonly diagram: SpaceTimeDiagramModel
   private readonly laneBounds = new Map<NodeId, LaneBounds>()
-  private size: number
+  private nextUnscannedId: number
 
   constructor(diagram: SpaceTimeDiagramModel, id: number) {
     this.diagram = diagram
     this.id = id
     this.past = getCausalPast(diagram.order, id)
-    this.size = id + 1
+    this.nextUnscannedId = id + 1
     for (const event of [...this.past, id])
       this.updateBounds(event, ({ until, from }, at) => ({ until: Math.max(until, at), from }))
     this.updateBounds(id, ({ until }, at) => ({ until, from: at }))
@@ -37,11 +37,11 @@ export class CausalCone {
   /** Extends `future` with the newly recorded events that causally follow the selected event. */
   grow(): void {
     const { order } = this.diagram
-    for (const event of getCausalFuture(order, this.id, this.size, this.future)) {
+    for (const event of getCausalFuture(order, this.id, this.nextUnscannedId, this.future)) {
       this.future.add(event)
       this.updateBounds(event, ({ until, from }, at) => ({ until, from: Math.min(from, at) }))
     }
-    this.size = order.size
+    this.nextUnscannedId = order.size
   }
 
   relationOf(event: number): CausalRelation {
