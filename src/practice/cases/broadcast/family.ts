@@ -5,35 +5,58 @@ import { getProcessName, type TimedCase, type TimedFamily, type TimedResult } fr
 const RELAY_RULE = 'A process relays each message to all others when it first receives it.'
 const TIE_RULE = 'The lower id breaks a tie.'
 
-function explain(parsed: TimedCase, { events, messages }: TimedResult): WorksheetAnswerSection {
-  const broadcasts = events.filter(({ event }) => event === 'broadcasts')
-  const getDeliveries = (name: string) =>
-    events.filter(({ event, process }) => event === 'delivers' && process === name)
-  const rows = parsed.processes.flatMap(({ name }) => {
-    const deliveries = getDeliveries(name)
-    const undelivered = broadcasts.filter(({ value }) => deliveries.every((delivery) => delivery.value !== value))
-    return [...deliveries, ...undelivered].map(({ event, value, time }) => {
-      const own = broadcasts.find((broadcast) => broadcast.value === value && broadcast.process === name)
-      const arrivals = messages.flatMap(({ to, type, subject, received }) =>
-        to === name && type === 'data' && subject === value ? (received ?? []) : [],
-      )
-      const arrival = arrivals.length > 0 ? `${Math.min(...arrivals)}` : 'never'
-      return [name, value ?? '', own ? `${own.time} (own)` : arrival, event === 'delivers' ? `${time}` : 'never']
-    })
-  })
-  const answers: WorksheetAnswer[] = parsed.processes.map(({ name }) => {
-    const order = getDeliveries(name).map(({ value }) => value)
+function explain(parsed: TimedCase, result: TimedResult): WorksheetAnswerSection {
+  const orders = parsed.processes.map(({ name }) => {
+    const order = getDeliveries(result, name).map(({ value }) => value)
     return { statement: `${name} delivers ${order.join(', then ') || 'nothing'}` }
   })
-  const unsent = parsed.actions.flatMap(({ message }) =>
-    message === undefined || broadcasts.some(({ value }) => value === message) ? [] : message,
+  const rows = parsed.processes.flatMap(({ name }) => listRows(result, name))
+  return {
+    title: 'Deliveries',
+    answers: [...orders, ...explainUnsent(parsed, result)],
+    table: [['Process', 'Message', 'Receives', 'Delivers'], ...rows],
+  }
+}
+
+const getBroadcasts = ({ events }: TimedResult) => events.filter(({ event }) => event === 'broadcasts')
+
+const getDeliveries = ({ events }: TimedResult, name: string) =>
+  events.filter(({ event, process }) => event === 'delivers' && process === name)
+
+/** Lists the messages that a process delivers, in that order, and then those that it never delivers. */
+function listRows(result: TimedResult, name: string): string[][] {
+  const deliveries = getDeliveries(result, name)
+  const undelivered = getBroadcasts(result).filter(({ value }) => deliveries.every((other) => other.value !== value))
+  const toRow = (message: string | null, delivery: string) => [
+    name,
+    message ?? '',
+    describeFirstArrival(result, name, message),
+    delivery,
+  ]
+  return [
+    ...deliveries.map(({ value, time }) => toRow(value, `${time}`)),
+    ...undelivered.map(({ value }) => toRow(value, 'never')),
+  ]
+}
+
+function describeFirstArrival(result: TimedResult, name: string, message: string | null): string {
+  const own = getBroadcasts(result).find(({ value, process }) => value === message && process === name)
+  if (own) return `${own.time} (own)`
+
+  const copies = result.messages.filter(
+    ({ to, type, subject }) => to === name && type === 'data' && subject === message,
   )
-  if (unsent.length > 0)
-    answers.push({
-      statement: `No process broadcasts ${joinWithAnd(unsent)}`,
-      reason: 'The sender never delivers the message that must come first.',
-    })
-  return { title: 'Deliveries', answers, table: [['Process', 'Message', 'Receives', 'Delivers'], ...rows] }
+  const times = copies.flatMap(({ received }) => received ?? [])
+  return times.length > 0 ? `${Math.min(...times)}` : 'never'
+}
+
+function explainUnsent({ actions }: TimedCase, result: TimedResult): WorksheetAnswer[] {
+  const sent = getBroadcasts(result).map(({ value }) => value)
+  const unsent = actions.flatMap(({ message }) => message ?? []).filter((message) => !sent.includes(message))
+  if (unsent.length === 0) return []
+
+  const reason = 'The sender never delivers the message that must come first.'
+  return [{ statement: `No process broadcasts ${joinWithAnd(unsent)}`, reason }]
 }
 
 function listAssumptions(parsed: TimedCase): WorksheetAnswer[] {

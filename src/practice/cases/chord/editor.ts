@@ -80,22 +80,27 @@ function applyGesture(
   const { getIdAt } = layOutChordRing(ring, layout)
   if (gesture.target === 'ring')
     return gesture.type === 'tap' ? addNode(text, ring, gesture.at && getIdAt(gesture.at)) : {}
+
   const { index, node, lookup } = findChordSelection(ring, gesture.target)
   const current = node ?? lookup?.key
   if (current === undefined) return {}
+
   const view = { selected: gesture.target }
   if (gesture.type === 'tap') return { view }
-  if (gesture.type === 'delete') {
-    if (!lookup && getLiveNodes(ring).every((other) => other === node))
-      return { message: 'The ring must have at least one node.' }
-    return { text: lookup ? replaceLookup(text, index) : replaceNode(text, ring, current), view: { selected: '' } }
-  }
+  if (gesture.type === 'delete')
+    return lookup ? { text: replaceLookup(text, index), view: { selected: '' } } : deleteNode(text, ring, current)
+
   const size = getChordRingSize(ring.bits)
   const id = gesture.type === 'drag' ? getIdAt(gesture.to) : (current + gesture.dx - gesture.dy + size) % size
   if (id === current) return { view }
   if (lookup) return { text: replaceLookup(text, index, { ...lookup, key: id }), view }
   if (ring.nodes.includes(id)) return { message: `There is already a node with ID ${id}.` }
   return { text: replaceNode(text, ring, current, id), view }
+}
+
+function deleteNode(text: string, ring: ParsedChordCase, node: number): WorksheetEdit {
+  if (getLiveNodes(ring).every((other) => other === node)) return { message: 'The ring must have at least one node.' }
+  return { text: replaceNode(text, ring, node), view: { selected: '' } }
 }
 
 const toChoice = (id: string, label: string, values: readonly number[], value: number): WorksheetControl => ({

@@ -52,6 +52,19 @@ function addClock(text: string, parsed: ClockSyncCase): WorksheetEdit {
   return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(added), `clock ${readings.length}`)
 }
 
+function addExchange(text: string, parsed: ClockSyncCase): WorksheetEdit {
+  const { length } = parsed.exchanges
+  const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090'].map((time) => toTypedTime(parsed, time))
+  return setLine(text, 'exchange', length, serializeExchange(times), `time ${length} 0`)
+}
+
+function deleteTarget(text: string, parsed: ClockSyncCase, target: string): WorksheetEdit {
+  const { index, times, reading } = findSelectedClockTime(parsed, target)
+  if (times) return setLine(text, 'exchange', index, '', '')
+  if (reading) return setLine(text, 'berkeley', 0, serializeBerkeleyReadings(parsed.readings.toSpliced(index, 1)), '')
+  return {}
+}
+
 export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
   examples: [
     { title: 'NTP: offset and delay', text: 'clock-sync\nexchange 1000 1540 1550 1090\n' },
@@ -102,24 +115,18 @@ export const caseEditor: WorksheetEditor<ClockSyncCase, ClockSyncSolution> = {
   },
   applyAction(text, parsed, action, { view }) {
     if (action.type === 'control') {
-      const { length } = parsed.exchanges
       if (action.id === 'tolerance-from') return setLine(text, action.id, 0, `${action.id} ${action.value}`, '')
       if (action.id === 'add-clock') return addClock(text, parsed)
-      if (action.id !== 'add-exchange')
-        return stepTime(text, parsed, view['selected'] ?? '', action.id === 'increase' ? 1 : -1)
-      const times = parsed.exchanges.at(-1) ?? ['1000', '1540', '1550', '1090'].map((time) => toTypedTime(parsed, time))
-      return setLine(text, 'exchange', length, serializeExchange(times), `time ${length} 0`)
+      if (action.id === 'add-exchange') return addExchange(text, parsed)
+      return stepTime(text, parsed, view['selected'] ?? '', action.id === 'increase' ? 1 : -1)
     }
+
     const { target } = action
     if (action.type === 'tap') return { view: { selected: target } }
     if (action.type === 'nudge') return stepTime(text, parsed, target, action.dx - action.dy)
     if (action.type === 'drag')
       return stepTime(text, parsed, target, Math.round((action.to[0] - action.from[0]) / DRAG_PT_PER_STEP))
-    const { index, times, reading } = findSelectedClockTime(parsed, target)
-    if (times) return setLine(text, 'exchange', index, '', '')
-    return reading
-      ? setLine(text, 'berkeley', 0, serializeBerkeleyReadings(parsed.readings.toSpliced(index, 1)), '')
-      : {}
+    return deleteTarget(text, parsed, target)
   },
   /** Runs the selected exchange or Berkeley round, or else the best exchange. */
   toScenario(parsed, { fields }, view) {

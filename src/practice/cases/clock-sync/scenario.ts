@@ -18,6 +18,7 @@ const MAX_TOLERANCE_MS = 86_400_000
 const MAX_CLOCKS = 32
 const MAX_NAME_LENGTH = 40
 
+const PRECISION_NOTE = 'A run reads the times as milliseconds, with at most three decimals.'
 const BACKWARD_JUMP_NOTE =
   ' A negative correction sets a clock back, which violates “Monotonic time”. Slewing avoids this by slowing the clock down instead.'
 
@@ -28,31 +29,41 @@ export function explainUnrunnableClockSync(
   parsed: ClockSyncCase,
   exchange: readonly string[] | undefined,
 ): string | undefined {
-  const scale = getScale(parsed)
-  const doFit = (times: readonly bigint[], maxMs: number) =>
-    times
-      .map((time) => absExactTime(time) * scale)
-      .every((time) => time % MICROSECOND === 0n && exactTimeToNumber(time) <= maxMs)
-  const precision = 'A run reads the times as milliseconds, with at most three decimals.'
-  if (exchange) {
-    if (!hasClientTimes(exchange)) return 'A run needs the client’s clock. Write the exchange with t1, ts and t4.'
-    if (exchange.length === 3 && toExactTime(parsed.processing) > 0n)
-      return 'In a run, Cristian’s algorithm does not subtract the processing time. Write the exchange with four times.'
-    const { t1, t2, t3, t4, delay } = computeOffsetAndDelay(exchange, parsed)
-    const durations = [delay, t3 - t2, toExactTime(parsed.minDelay)]
-    if (!doFit([t1, t2, t3, t4], MAX_READING_MS)) return `${precision} These times are too large or too precise.`
-    return doFit(durations, MAX_DURATION_MS)
-      ? undefined
-      : `${precision} A delay or a processing time can be at most one minute.`
-  }
+  return exchange ? explainUnrunnableExchange(parsed, exchange) : explainUnrunnableBerkeley(parsed)
+}
+
+function explainUnrunnableExchange(parsed: ClockSyncCase, exchange: readonly string[]): string | undefined {
+  if (!hasClientTimes(exchange)) return 'A run needs the client’s clock. Write the exchange with t1, ts and t4.'
+  if (exchange.length === 3 && toExactTime(parsed.processing) > 0n)
+    return 'In a run, Cristian’s algorithm does not subtract the processing time. Write the exchange with four times.'
+
+  const { t1, t2, t3, t4, delay } = computeOffsetAndDelay(exchange, parsed)
+  if (!fitInRun(parsed, [t1, t2, t3, t4], MAX_READING_MS))
+    return `${PRECISION_NOTE} These times are too large or too precise.`
+  if (!fitInRun(parsed, [delay, t3 - t2, toExactTime(parsed.minDelay)], MAX_DURATION_MS))
+    return `${PRECISION_NOTE} A delay or a processing time can be at most one minute.`
+  return undefined
+}
+
+function explainUnrunnableBerkeley(parsed: ClockSyncCase): string | undefined {
   const { clocks } = averageBerkeleyClocks(parsed)
   if (clocks.length < 2 || clocks.length > MAX_CLOCKS) return `A run needs 2 to ${MAX_CLOCKS} clocks.`
+
   const names = new Set(clocks.map(({ name }) => name.toLowerCase()))
   if (names.size < clocks.length || [...names].some((name) => name.length > MAX_NAME_LENGTH || /^n\d+$/.test(name)))
     return 'A run cannot use these names. Rename the clocks to A, B, C and so on.'
-  return doFit([...clocks.map(({ offset }) => offset), toExactTime(parsed.tolerance ?? '0')], MAX_TOLERANCE_MS)
-    ? undefined
-    : `${precision} The tolerance and the differences between the clocks can be at most one day.`
+
+  const differences = [...clocks.map(({ offset }) => offset), toExactTime(parsed.tolerance ?? '0')]
+  if (!fitInRun(parsed, differences, MAX_TOLERANCE_MS))
+    return `${PRECISION_NOTE} The tolerance and the differences between the clocks can be at most one day.`
+  return undefined
+}
+
+function fitInRun(parsed: ClockSyncCase, times: readonly bigint[], maxMs: number): boolean {
+  const scale = getScale(parsed)
+  return times
+    .map((time) => absExactTime(time) * scale)
+    .every((time) => time % MICROSECOND === 0n && exactTimeToNumber(time) <= maxMs)
 }
 
 /** Returns a run of the exchange. The four timestamps do not fix the one-way delays, so it makes them equal. */

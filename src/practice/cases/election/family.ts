@@ -18,43 +18,68 @@ const getCoordinatorTimeoutMs = (parsed: TimedCase): number =>
   parsed.settings['coordinator-timeout'] ?? toTimeoutMs(3 * getAnswerTimeoutMs(parsed))
 
 function explain(parsed: TimedCase, { events }: TimedResult): WorksheetAnswerSection {
-  const firstLeader = parsed.algorithm.isRing ? null : (parsed.processes.at(-1)?.name ?? null)
-  const ends = parsed.processes.map(({ name, id }) => {
-    const last = events.findLast(({ process }) => process === name)
-    return { name, id, last, isDown: last?.event === 'crashes', leader: last ? last.value : firstLeader }
-  })
-  const wins = events.filter(({ event }) => event === 'wins')
-  const answers: WorksheetAnswer[] = wins.map(({ process, time }) => ({
-    statement: `${process} is elected at ${formatTime(parsed, time)}`,
-  }))
-  const running = ends.filter(({ isDown }) => !isDown)
-  const leaders = [...new Set(running.flatMap(({ leader }) => leader ?? []))]
-  const uninformed = running.flatMap(({ name, leader }) => (leader === null ? name : []))
-  if (wins.length === 0) answers.push({ statement: 'No process is elected', verdict: 'no' })
-  else if (leaders.length > 1)
-    answers.push({ statement: `At the end, the processes disagree: they name ${joinWithAnd(leaders)}`, verdict: 'no' })
-  else if (uninformed.length > 0)
-    answers.push({ statement: `The final result does not reach ${joinWithAnd(uninformed)}` })
-  else if (running.length > 0) {
-    const time = Math.max(...running.map(({ last }) => last?.time ?? 0))
-    answers.push({
-      statement: `From ${formatTime(parsed, time)} on, all running processes name ${leaders[0]} as the leader`,
-    })
-  }
-  for (const { name } of ends.filter((end) => end.isDown && leaders.includes(end.name)))
-    answers.push({
-      statement: `The leader ${name} has crashed, and no election replaces it`,
-      verdict: 'no',
-      reason:
-        "The worksheet has no failure detector. To start another election, write a line with 'starts' and a time.",
-    })
-  const rows = ends.map(({ name, id, last, isDown, leader }) => [
+  const states = listFinalStates(parsed, events)
+  const wins = events
+    .filter(({ event }) => event === 'wins')
+    .map(({ process, time }) => ({ statement: `${process} is elected at ${formatTime(parsed, time)}` }))
+  const outcome: WorksheetAnswer[] =
+    wins.length > 0
+      ? [...wins, ...explainAgreement(parsed, states)]
+      : [{ statement: 'No process is elected', verdict: 'no' }]
+
+  const rows = states.map(({ name, id, since, isDown, leader }) => [
     name,
     `${id}`,
     isDown ? 'has crashed' : (leader ?? '–'),
-    isDown || leader !== null ? `${last?.time ?? 0}` : '–',
+    isDown || leader !== null ? `${since}` : '–',
   ])
-  return { title: 'Result', answers, table: [['Process', 'Id', 'Its leader', 'Since'], ...rows] }
+  return {
+    title: 'Result',
+    answers: [...outcome, ...explainCrashedLeaders(states)],
+    table: [['Process', 'Id', 'Its leader', 'Since'], ...rows],
+  }
+}
+
+type FinalStates = ReturnType<typeof listFinalStates>
+
+function listFinalStates({ algorithm, processes }: TimedCase, events: TimedResult['events']) {
+  const firstLeader = algorithm.isRing ? null : (processes.at(-1)?.name ?? null)
+  return processes.map(({ name, id }) => {
+    const last = events.findLast(({ process }) => process === name)
+    if (!last) return { name, id, since: 0, isDown: false, leader: firstLeader }
+    return { name, id, since: last.time, isDown: last.event === 'crashes', leader: last.value }
+  })
+}
+
+/** Returns the leaders that the running processes name. */
+function listLeaders(states: FinalStates): string[] {
+  const running = states.filter(({ isDown }) => !isDown)
+  return [...new Set(running.flatMap(({ leader }) => leader ?? []))]
+}
+
+function explainAgreement(parsed: TimedCase, states: FinalStates): WorksheetAnswer[] {
+  const running = states.filter(({ isDown }) => !isDown)
+  if (running.length === 0) return []
+
+  const leaders = listLeaders(states)
+  if (leaders.length > 1)
+    return [{ statement: `At the end, the processes disagree: they name ${joinWithAnd(leaders)}`, verdict: 'no' }]
+
+  const uninformed = running.filter(({ leader }) => leader === null).map(({ name }) => name)
+  if (uninformed.length > 0) return [{ statement: `The final result does not reach ${joinWithAnd(uninformed)}` }]
+
+  const time = formatTime(parsed, Math.max(...running.map(({ since }) => since)))
+  return [{ statement: `From ${time} on, all running processes name ${leaders[0]} as the leader` }]
+}
+
+function explainCrashedLeaders(states: FinalStates): WorksheetAnswer[] {
+  const leaders = listLeaders(states)
+  const crashed = states.filter(({ name, isDown }) => isDown && leaders.includes(name))
+  return crashed.map(({ name }) => ({
+    statement: `The leader ${name} has crashed, and no election replaces it`,
+    verdict: 'no',
+    reason: "The worksheet has no failure detector. To start another election, write a line with 'starts' and a time.",
+  }))
 }
 
 function listRingAssumptions(parsed: TimedCase): WorksheetAnswer[] {

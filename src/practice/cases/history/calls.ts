@@ -132,24 +132,30 @@ function isKeyUnclear({ action, inside }: WrittenCall, key: string): boolean {
 }
 
 function toCall(written: WrittenCall): HistoryCall | undefined {
-  const { action } = written
   const parts = splitItems(written)
-  if (!parts || (parts.key !== '' && !IS_KEY.test(parts.key))) return undefined
+  if (!parts) return undefined
+
   const { key, items, shown } = parts
+  if (key !== '' && !IS_KEY.test(key)) return undefined
   if (items.includes(UNKNOWN_RESULT)) return undefined
+
+  const { action } = written
   const [first = '', second = ''] = items
   if (action === 'write') return { action, key, value: first }
-  if (isMethodName(action)) {
-    if (shown === undefined) return { action, key, value: first }
-    const result = readResult(action, shown)
-    return result === undefined ? undefined : { action, key, value: first, result }
-  }
   if (action === 'read') return shown === undefined ? undefined : { action, key, value: readValue(shown) }
-  if (shown === UNKNOWN_RESULT) return { action, key, expected: first, value: second, result: shown }
-  const succeeded = readBoolean(shown ?? '')
-  return succeeded
-    ? { action: succeeded === 'true' ? 'cas' : 'failed-cas', key, expected: first, value: second }
-    : undefined
+  if (!isMethodName(action)) return toCasCall({ key, expected: first, value: second }, shown)
+  if (shown === undefined) return { action, key, value: first }
+
+  const result = readResult(action, shown)
+  return result === undefined ? undefined : { action, key, value: first, result }
+}
+
+function toCasCall(call: Omit<HistoryCall, 'action'>, shown = ''): HistoryCall | undefined {
+  if (shown === UNKNOWN_RESULT) return { action: 'cas', ...call, result: shown }
+
+  const outcome = readBoolean(shown)
+  if (!outcome) return undefined
+  return { action: outcome === 'true' ? 'cas' : 'failed-cas', ...call }
 }
 
 function readTime(line: NotationLine, text: string): number {
@@ -169,22 +175,26 @@ export function readOperation(line: NotationLine, text: string, at: number) {
   const { name, object, word = '', subscript, inside = '', after, from, to } = OPERATION.exec(text)?.groups ?? {}
   const next = OPERATION.lastIndex
   const [start = NaN, end = NaN] = from && to ? [readTime(line, from), readTime(line, to)] : []
+  const isPending = end === Infinity
+
   const action = ACTIONS.get(word.toLowerCase().replace('&', 'and').replaceAll(/[_-]/g, ''))
   const items = inside.split(/:=|<-|->|[ ,;=←]/).filter((item) => item !== '')
   const isReadable = action !== undefined && items.every((item) => item === UNKNOWN_RESULT || IS_VALUE.test(item))
-  const call = isReadable && toCall({ action, object, inside: items, after, isPending: end === Infinity })
-  if (call)
-    return { next, subscript, operation: { ...(name !== undefined && { customName: name }), ...call, start, end } }
+  const call = isReadable && toCall({ action, object, inside: items, after, isPending })
+  if (!call) {
+    const message = `'${text.slice(at, at + 30).split(' ')[0]}' is not an operation.`
+    throw new NotationError(line.number, 'syntax', message, suggestOperation(action, isPending))
+  }
+
+  return { next, subscript, operation: { ...(name !== undefined && { customName: name }), ...call, start, end } }
+}
+
+function suggestOperation(action: WrittenCall['action'] | undefined, isPending: boolean): string {
+  if (isPending && (action === 'read' || action === 'cas'))
+    return 'It needs a result and an end. Leave out a read that never returns, because it changes no answer.'
+
   const forms = action ? getSignature(action).example : 'W(x)8, R(x)8, CAS(x,0,8)ok, q.enq(1) or q.deq()=1'
-  const isUnfinished = end === Infinity && (action === 'read' || action === 'cas')
-  throw new NotationError(
-    line.number,
-    'syntax',
-    `'${text.slice(at, at + 30).split(' ')[0]}' is not an operation.`,
-    isUnfinished
-      ? 'It needs a result and an end. Leave out a read that never returns, because it changes no answer.'
-      : `Write ${forms}. Times such as [0,10] may follow. To solve for a result, write ? in its place. An argument cannot be ?.`,
-  )
+  return `Write ${forms}. Times such as [0,10] may follow. To solve for a result, write ? in its place. An argument cannot be ?.`
 }
 
 /** Formats an operation without its name and times: `W(x)8` or `q.deq()=1`. */

@@ -1,4 +1,4 @@
-import type { FigureGesture, FigurePoint } from '#practice/figure/figure.ts'
+import type { FigureGesture } from '#practice/figure/figure.ts'
 import type {
   WorksheetAction,
   WorksheetControl,
@@ -146,35 +146,58 @@ function move(history: HistoryCase, operation: HistoryOperation, shift: number, 
   return place(history, operation, { ...operation, client, ...(history.isTimed && { start, end }) }, position)
 }
 
-function applyMove(
+function applyNudge(
   history: HistoryCase,
   layout: HistoryLayout,
   operation: HistoryOperation,
-  gesture: Extract<FigureGesture, { type: 'drag' | 'nudge' }>,
+  { target, dx, dy }: Extract<FigureGesture, { type: 'nudge' }>,
 ): Change {
-  const step = history.isTimed ? getTimeStep(history) : 1
-  const toAxes = ([x, y]: FigurePoint) => layout.toPoint(x, y)
-  const handle = (['start', 'end'] as const).find((side) => gesture.target.startsWith(`${side}:`))
-  const getTime = (side: 'start' | 'end') =>
-    Number.isFinite(operation[side])
-      ? operation[side]
-      : Math.floor(layout.toTime(layout.toAlong(Infinity)) / step) * step
-  if (gesture.type === 'nudge') {
-    const [along, across] = toAxes([gesture.dx, gesture.dy])
-    if (handle) return along === 0 ? undefined : resize(history, operation, handle, getTime(handle) + along * step)
-    return move(history, operation, along * step, operation.client + across)
-  }
-  const [grip] = toAxes(gesture.from)
-  const [along, across] = toAxes(gesture.to)
+  const [along, across] = layout.toPoint(dx, dy)
+  const step = getMoveStep(history)
+  const side = findHandle(target)
+  if (!side) return move(history, operation, along * step, operation.client + across)
+  if (along === 0) return undefined
+  return resize(history, operation, side, getDrawnTime(operation[side], layout, step) + along * step)
+}
+
+function applyDrag(
+  history: HistoryCase,
+  layout: HistoryLayout,
+  operation: HistoryOperation,
+  gesture: Extract<FigureGesture, { type: 'drag' }>,
+): Change {
+  const [grip] = layout.toPoint(...gesture.from)
+  const [along, across] = layout.toPoint(...gesture.to)
+  const step = getMoveStep(history)
   const getShift = (from: number) =>
     Math.round((layout.toTime(from + along - grip) - layout.toTime(from)) / step) * step
+
   const { from = 0, to = 0 } = layout.bars[history.operations.indexOf(operation)] ?? {}
-  const gripped = grip < from + END_GRIP_PT ? 'start' : grip > to - END_GRIP_PT ? 'end' : undefined
-  const side = handle ?? (to - from > 4 * END_GRIP_PT ? gripped : undefined)
-  if (side) return resize(history, operation, side, getTime(side) + getShift(side === 'start' ? from : to))
-  const distances = layout.rows.map((row) => Math.abs(row.across - across))
-  const nearest = distances.reduce((best, distance, i) => (distance < (distances[best] ?? 0) ? i : best), 0)
-  return move(history, operation, getShift(from), nearest)
+  const side = findHandle(gesture.target) ?? findGrippedSide(grip, from, to)
+  if (!side) return move(history, operation, getShift(from), findNearestRow(layout, across))
+
+  const time = getDrawnTime(operation[side], layout, step) + getShift(side === 'start' ? from : to)
+  return resize(history, operation, side, time)
+}
+
+const getMoveStep = (history: HistoryCase): number => (history.isTimed ? getTimeStep(history) : 1)
+
+const findHandle = (target: string) => (['start', 'end'] as const).find((side) => target.startsWith(`${side}:`))
+
+/** An operation that never returns is drawn up to the end of the axis. */
+const getDrawnTime = (time: number, layout: HistoryLayout, step: number): number =>
+  Number.isFinite(time) ? time : Math.floor(layout.toTime(layout.toAlong(Infinity)) / step) * step
+
+function findGrippedSide(grip: number, from: number, to: number): 'start' | 'end' | undefined {
+  const hasGrips = to - from > 4 * END_GRIP_PT
+  if (!hasGrips) return undefined
+  if (grip < from + END_GRIP_PT) return 'start'
+  return grip > to - END_GRIP_PT ? 'end' : undefined
+}
+
+function findNearestRow({ rows }: HistoryLayout, across: number): number {
+  const distances = rows.map((row) => Math.abs(row.across - across))
+  return distances.reduce((best, distance, i) => (distance < (distances[best] ?? 0) ? i : best), 0)
 }
 
 function applyGesture(history: HistoryCase, gesture: FigureGesture, display: WorksheetDisplayOptions): Change {
@@ -185,7 +208,8 @@ function applyGesture(history: HistoryCase, gesture: FigureGesture, display: Wor
     const time = gesture.at && layout.toTime(layout.toPoint(...gesture.at)[0])
     return client < 0 ? undefined : addOperation(history, client, 'read', time)
   }
-  if (gesture.type !== 'delete') return operation && applyMove(history, layout, operation, gesture)
+  if (gesture.type === 'nudge') return operation && applyNudge(history, layout, operation, gesture)
+  if (gesture.type === 'drag') return operation && applyDrag(history, layout, operation, gesture)
   if (operation)
     return { history: { ...history, operations: history.operations.filter((other) => other !== operation) } }
   if (client < 0 || !gesture.target.startsWith('client:')) return undefined

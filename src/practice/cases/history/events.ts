@@ -30,37 +30,60 @@ const splitEvents = ({ text }: NotationLine): string[] =>
 export const isEventList = (lines: readonly NotationLine[]): boolean =>
   lines.some((line) => splitEvents(line).some((event) => RESPONSE.test(event)))
 
+interface Invocation {
+  readonly client: string
+  readonly number: number
+  readonly call: string
+  readonly object: string | undefined
+  readonly start: number
+  /** The result and the times, once there is a response. */
+  ending?: string
+}
+
 /**
  * Pairs each invocation with its response. Returns each operation as text, with the positions of its two events as
  * times, and on the line of its invocation. Throws `NotationError`.
  */
 export function pairEvents(lines: readonly NotationLine[]): { client: string; line: NotationLine }[] {
-  const calls: { client: string; number: number; call: string; object?: string; start: number; ending?: string }[] = []
-  const open = new Map<string, (typeof calls)[number]>()
-  const events = lines.flatMap((line) => splitEvents(line).map((text) => ({ number: line.number, text })))
-  for (const [i, { number, text }] of events.entries()) {
-    const [, responder = '', object, inParentheses, result = inParentheses || 'void'] = RESPONSE.exec(text) ?? []
-    const [, client = responder, call, target] = INVOCATION.exec(text) ?? []
-    const running = open.get(client)
-    if (object !== undefined) {
-      if (!running || (running.object ?? object) !== object) {
-        const message = `${client} has no open invocation on ${object}.`
-        throw new NotationError(number, 'missing', message, 'Put the invocation before its response.')
-      }
-      running.ending = `=${result} [${running.start},${i + 1}]`
-      open.delete(client)
-    } else if (call === undefined) {
+  const calls: Invocation[] = []
+  const open = new Map<string, Invocation>()
+
+  function invoke({ number, text }: NotationLine, start: number): void {
+    const [, client = '', call, object] = INVOCATION.exec(text) ?? []
+    if (call === undefined) {
       const remedy = 'Write A q.enq(1) for an invocation, and A q:void or A q:1 for a response.'
       throw new NotationError(number, 'syntax', `'${text}' is not an invocation or a response.`, remedy)
-    } else if (running) {
+    }
+
+    const running = open.get(client)
+    if (running) {
       const message = `${client} invokes ${call} before its ${running.call} has a response.`
       throw new NotationError(number, 'range', message, 'Add the response. A client runs one operation at a time.')
-    } else {
-      const invoked = { client, number, call, start: i + 1, ...(target && { object: target }) }
-      calls.push(invoked)
-      open.set(client, invoked)
     }
+
+    const invocation = { client, number, call, object, start }
+    calls.push(invocation)
+    open.set(client, invocation)
   }
+
+  function respond({ number, text }: NotationLine, end: number): void {
+    const [, client = '', object, inParentheses, result = inParentheses || 'void'] = RESPONSE.exec(text) ?? []
+    const running = open.get(client)
+    if (!running || (running.object ?? object) !== object) {
+      const message = `${client} has no open invocation on ${object}.`
+      throw new NotationError(number, 'missing', message, 'Put the invocation before its response.')
+    }
+
+    running.ending = `=${result} [${running.start},${end}]`
+    open.delete(client)
+  }
+
+  const events = lines.flatMap((line) => splitEvents(line).map((text) => ({ number: line.number, text })))
+  for (const [i, event] of events.entries()) {
+    if (RESPONSE.test(event.text)) respond(event, i + 1)
+    else invoke(event, i + 1)
+  }
+
   return calls.map(({ client, number, call, start, ending = ` [${start},inf]` }) => ({
     client,
     line: { number, text: call + ending },

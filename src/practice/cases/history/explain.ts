@@ -109,43 +109,58 @@ function explainCulprits(
 
 export function explainAssumptions(history: HistoryCase): WorksheetAnswerSection[] {
   const operations = replaceNilWithInitialValues(history)
-  const answers = [...explainSpecifications(operations), ...explainUnknownItems(operations)]
-  if (history.eventLines)
-    answers.push({
-      statement: 'The time of an invocation or a response is its position in the list',
-      reason: 'An invocation without a response may take effect or not.',
-    })
+  const answers = [
+    ...explainSpecifications(operations),
+    ...explainUnknownItems(operations),
+    ...explainEventTimes(history),
+    ...explainInitialValues(history, operations),
+    ...explainNil(history, operations),
+    ...explainTies(history, operations),
+  ]
+  return answers.length > 0 ? [{ title: 'Assumptions', answers }] : []
+}
+
+function explainEventTimes({ eventLines }: HistoryCase): WorksheetAnswer[] {
+  if (!eventLines) return []
+
+  const statement = 'The time of an invocation or a response is its position in the list'
+  return [{ statement, reason: 'An invocation without a response may take effect or not.' }]
+}
+
+function explainInitialValues(history: HistoryCase, operations: readonly NilFreeOperation[]): WorksheetAnswer[] {
   const unstated = operations.filter(
     ({ action, key, type }) =>
       type === 'register' && action !== 'write' && findStatedInitialValue(history, key) === undefined,
   )
-  if (unstated.length > 0)
-    answers.push({
-      statement: `At the start, ${joinWithAnd([...new Set(unstated.map(({ key, initial }) => `${key} = ${initial}`))])}`,
-      reason: `This is assumed. For another initial value, write a line such as 'initial ${unstated[0]?.key}=5'.`,
-    })
-  const resolved = operations.filter(({ index, value, expected, result }) => {
-    const written = history.operations[index]
-    return (
-      (written?.value === NIL_VALUE && value !== NIL_VALUE) ||
-      (written?.result === NIL_VALUE && result !== NIL_VALUE) ||
-      (written?.expected === NIL_VALUE && expected !== NIL_VALUE)
+  const [first] = unstated
+  if (!first) return []
+
+  const values = new Set(unstated.map(({ key, initial }) => `${key} = ${initial}`))
+  const reason = `This is assumed. For another initial value, write a line such as 'initial ${first.key}=5'.`
+  return [{ statement: `At the start, ${joinWithAnd([...values])}`, reason }]
+}
+
+function explainNil(history: HistoryCase, operations: readonly NilFreeOperation[]): WorksheetAnswer[] {
+  const hasReplacedNil = (operation: NilFreeOperation) =>
+    (['value', 'result', 'expected'] as const).some(
+      (part) => history.operations[operation.index]?.[part] === NIL_VALUE && operation[part] !== NIL_VALUE,
     )
-  })
-  if (resolved.length > 0)
-    answers.push({
-      statement: `In ${joinWithAnd(resolved.map(({ name }) => name))}, nil stands for the initial value`,
-      reason: "If nil is a value of its own, write 'initial nil'.",
-    })
+  const names = operations.filter(hasReplacedNil).map(({ name }) => name)
+  if (names.length === 0) return []
+
+  const statement = `In ${joinWithAnd(names)}, nil stands for the initial value`
+  return [{ statement, reason: "If nil is a value of its own, write 'initial nil'." }]
+}
+
+function explainTies(history: HistoryCase, operations: readonly NilFreeOperation[]): WorksheetAnswer[] {
   const tie = findTiedOperations(history)
-  if (tie) {
-    const isOrdered = history.ties === 'ordered'
-    answers.push({
-      statement: `An operation that ends exactly when another starts ${isOrdered ? 'comes before it' : 'is concurrent with it'}`,
-      reason: `For example, ${operations[tie[0]]?.name} ends when ${operations[tie[1]]?.name} starts. For the other convention, write the line 'ties ${isOrdered ? 'concurrent' : 'ordered'}'.`,
-    })
-  }
-  return answers.length > 0 ? [{ title: 'Assumptions', answers }] : []
+  if (!tie) return []
+
+  const [ending, starting] = tie.map((index) => operations[index]?.name)
+  const isOrdered = history.ties === 'ordered'
+  const statement = `An operation that ends exactly when another starts ${isOrdered ? 'comes before it' : 'is concurrent with it'}`
+  const reason = `For example, ${ending} ends when ${starting} starts. For the other convention, write the line 'ties ${isOrdered ? 'concurrent' : 'ordered'}'.`
+  return [{ statement, reason }]
 }
 
 function explainViews(history: HistoryCase, { fields, evidence }: HistorySolution): WorksheetAnswer[] {

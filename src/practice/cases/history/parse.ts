@@ -124,27 +124,30 @@ function checkObject(history: HistoryCase, key: string, written: readonly Writte
   const isNumeric = calls.some((call) => findMethod(call)?.needsIntegers)
   const byAction = new Map<string, HistoryOperation>()
   for (const [call, line] of written) {
-    const reject = (problem: string, remedy: string) => {
-      throw new NotationError(line, 'range', `${formatHistoryCall(call)} ${problem}.`, remedy)
+    const reject = (problem: string, remedy: string) =>
+      new NotationError(line, 'range', `${formatHistoryCall(call)} ${problem}.`, remedy)
+
+    const other = [...byAction.values()].find((earlier) => !findObjectType([earlier, call]))
+    if (other) {
+      const remedy = 'Use two objects, or methods of one type. To add to a counter, write inc or faa.'
+      throw reject(`and ${formatHistoryCall(other)} need different types of object`, remedy)
     }
-    const earlier = [...byAction.values()]
-    const other = earlier.find((candidate) => !findObjectType([candidate, call]))
-    if (other)
-      reject(
-        `and ${formatHistoryCall(other)} need different types of object`,
-        'Use two objects, or methods of one type. To add to a counter, write inc or faa.',
-      )
     byAction.set(call.action, call)
-    const type = findObjectType([call])
-    if (type !== 'register' && meansEmpty(call.value)) reject('has an item that means “no item”', 'Use another item.')
-    if (type !== 'register' && history.initial.some(([name]) => name === key))
-      reject('is on an object that cannot have an initial value', 'Add operations that fill it at the start.')
-    const values = [call.value, call.expected, call.result, findStatedInitialValue(history, key)].filter(
-      (value) => value !== UNKNOWN_RESULT,
-    )
-    if (isNumeric && (call.action === 'append' || values.some((value) => value && !/^(?:0|-?[1-9]\d*)$/.test(value))))
-      reject(`is on ${key}, which holds a number`, 'Use only whole numbers for it, also as its initial value.')
+
+    const isRegister = findObjectType([call]) === 'register'
+    if (!isRegister && meansEmpty(call.value)) throw reject('has an item that means “no item”', 'Use another item.')
+    if (!isRegister && history.initial.some(([name]) => name === key))
+      throw reject('is on an object that cannot have an initial value', 'Add operations that fill it at the start.')
+    if (isNumeric && !usesOnlyIntegers(call, findStatedInitialValue(history, key)))
+      throw reject(`is on ${key}, which holds a number`, 'Use only whole numbers for it, also as its initial value.')
   }
+}
+
+function usesOnlyIntegers({ action, value, expected, result }: HistoryOperation, initial: string | undefined): boolean {
+  if (action === 'append') return false
+
+  const known = [value, expected, result, initial].filter((text) => text !== UNKNOWN_RESULT)
+  return known.every((text) => !text || /^(?:0|-?[1-9]\d*)$/.test(text))
 }
 
 export function parseHistory({ kindLine, lines }: NotationSource): HistoryCase {

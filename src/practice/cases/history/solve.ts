@@ -71,19 +71,16 @@ type Operations = readonly NilFreeOperation[]
 export function replaceNilWithInitialValues(history: HistoryCase): Operations {
   const names = getOperationNames(history)
   const byKey = groupBy(history.operations, ({ key }) => key)
+
   return history.operations.map((operation, index) => {
     const { action, key, result } = operation
     const calls = byKey.get(key) ?? []
     const initial = getInitialValue(history, key)
-    const isNilStored = calls.some(
-      (other) => other.value === NIL_VALUE && ['write', 'cas', 'swap'].includes(other.action),
-    )
+    const isNilStored = calls.some(storesNil)
     const resolve = (text = NIL_VALUE) => (text === NIL_VALUE && !isNilStored ? initial : text)
+
     const value = action === 'append' ? operation.value : resolve(operation.value)
     const expected = resolve(operation.expected)
-    const isPlain = !hasMethods(calls)
-    const needs = action === 'read' ? value : action === 'cas' ? expected : undefined
-    const stores = action === 'write' || action === 'cas' ? value : undefined
     return {
       ...operation,
       value,
@@ -94,10 +91,21 @@ export function replaceNilWithInitialValues(history: HistoryCase): Operations {
       name: names[index] ?? '',
       initial,
       ordersTies: history.ties === 'ordered',
-      needs: isPlain ? needs : undefined,
-      stores: isPlain ? stores : undefined,
+      ...(hasMethods(calls) ? NO_ACCESS : getRegisterAccess(action, value, expected)),
     }
   })
+}
+
+const storesNil = ({ action, value }: HistoryOperation): boolean =>
+  value === NIL_VALUE && ['write', 'cas', 'swap'].includes(action)
+
+const NO_ACCESS = { needs: undefined, stores: undefined }
+
+function getRegisterAccess(action: HistoryOperation['action'], value: string, expected: string) {
+  if (action === 'read') return { needs: value, stores: undefined }
+  if (action === 'write') return { needs: undefined, stores: value }
+  if (action === 'cas') return { needs: expected, stores: value }
+  return NO_ACCESS
 }
 
 const toIndexes = (operations: Operations): number[] => operations.map(({ index }) => index)

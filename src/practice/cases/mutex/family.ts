@@ -120,41 +120,68 @@ function explainDeferrals(parsed: TimedCase, messages: TimedResult['messages']):
   }))
 }
 
+/** A request, with its entry into the critical section and the exit or crash that ends it. */
+interface Visit {
+  readonly request: TimedEvent
+  readonly entry: TimedEvent | undefined
+  readonly end: TimedEvent | undefined
+}
+
 function explain(parsed: TimedCase, { events, messages }: TimedResult): WorksheetAnswerSection {
-  // A process has one request at a time, so its next two events belong to that request.
-  const visits = events.flatMap((request, i) => {
+  const visits = listVisits(events)
+  const served = visits
+    .filter(({ entry }) => entry)
+    .toSorted((a, b) => getPlace(events, a.entry) - getPlace(events, b.entry))
+  const waiting = visits.filter(({ entry }) => !entry)
+
+  const entries = served.map(({ request, entry }) => `${request.process} at ${formatTime(parsed, entry?.time ?? 0)}`)
+  const answers = [
+    { statement: entries.length > 0 ? `Order of entry: ${entries.join(', then ')}` : 'No process enters' },
+    ...explainOverlap(served, events),
+    ...explainEndlessWaits(waiting),
+    ...(parsed.algorithm.value === 'ricart-agrawala' ? explainDeferrals(parsed, messages) : []),
+  ]
+  const rows = [...served, ...waiting].map(toRow)
+  return { title: 'Entries', answers, table: [['Process', 'Requests', 'Enters', 'Leaves'], ...rows] }
+}
+
+/** A process has one request at a time, so its next two events belong to that request. */
+function listVisits(events: TimedResult['events']): Visit[] {
+  return events.flatMap((request, i) => {
     if (request.event !== 'requests') return []
+
     const [next, end] = events.slice(i + 1).filter(({ process }) => process === request.process)
     return next?.event === 'enters' ? { request, entry: next, end } : { request, entry: undefined, end: next }
   })
-  const getPlace = (event: TimedEvent | undefined) => (event ? events.indexOf(event) : events.length)
-  const served = visits.filter(({ entry }) => entry).toSorted((a, b) => getPlace(a.entry) - getPlace(b.entry))
-  const waiting = visits.filter(({ entry }) => !entry)
-  const entries = served.map(({ request, entry }) => `${request.process} at ${formatTime(parsed, entry?.time ?? 0)}`)
-  const answers: WorksheetAnswer[] = [
-    { statement: entries.length > 0 ? `Order of entry: ${entries.join(', then ')}` : 'No process enters' },
-  ]
-  const overlap = served.findIndex(({ entry }, i) => i > 0 && getPlace(entry) < getPlace(served[i - 1]?.end))
-  if (overlap > 0) {
-    const reason = `${served[overlap]?.request.process} enters while ${served[overlap - 1]?.request.process} is in the critical section.`
-    answers.push({ statement: 'Mutual exclusion is violated', verdict: 'no', reason })
-  }
-  const stuck = waiting.flatMap(({ request, end }) => (end ? [] : request.process))
-  if (stuck.length > 0)
-    answers.push({
-      statement: `${joinWithAnd(stuck)} ${stuck.length > 1 ? 'wait' : 'waits'} forever`,
-      verdict: 'no',
-      reason: 'No message is in flight at the end, and no process is in the critical section.',
-    })
-  if (parsed.algorithm.value === 'ricart-agrawala') answers.push(...explainDeferrals(parsed, messages))
-  const rows = [...served, ...waiting].map(({ request, entry, end }) => [
-    request.process,
-    request.value === null ? `${request.time}` : `${request.time} (timestamp ${request.value})`,
-    `${entry?.time ?? 'never'}`,
-    end?.event === 'crashes' ? `crashes at ${end.time}` : `${end?.time ?? '–'}`,
-  ])
-  return { title: 'Entries', answers, table: [['Process', 'Requests', 'Enters', 'Leaves'], ...rows] }
 }
+
+/** An event that never occurs comes after all others. */
+const getPlace = (events: TimedResult['events'], event: TimedEvent | undefined): number =>
+  event ? events.indexOf(event) : events.length
+
+function explainOverlap(served: readonly Visit[], events: TimedResult['events']): WorksheetAnswer[] {
+  const at = served.findIndex(({ entry }, i) => i > 0 && getPlace(events, entry) < getPlace(events, served[i - 1]?.end))
+  if (at < 0) return []
+
+  const reason = `${served[at]?.request.process} enters while ${served[at - 1]?.request.process} is in the critical section.`
+  return [{ statement: 'Mutual exclusion is violated', verdict: 'no', reason }]
+}
+
+function explainEndlessWaits(waiting: readonly Visit[]): WorksheetAnswer[] {
+  const stuck = waiting.filter(({ end }) => !end).map(({ request }) => request.process)
+  if (stuck.length === 0) return []
+
+  const statement = `${joinWithAnd(stuck)} ${stuck.length > 1 ? 'wait' : 'waits'} forever`
+  const reason = 'No message is in flight at the end, and no process is in the critical section.'
+  return [{ statement, verdict: 'no', reason }]
+}
+
+const toRow = ({ request, entry, end }: Visit): string[] => [
+  request.process,
+  request.value === null ? `${request.time}` : `${request.time} (timestamp ${request.value})`,
+  `${entry?.time ?? 'never'}`,
+  end?.event === 'crashes' ? `crashes at ${end.time}` : `${end?.time ?? '–'}`,
+]
 
 function explainHolder(parsed: TimedCase, holder: TimedAction): WorksheetAnswer {
   const sentences = [

@@ -5,7 +5,7 @@ import type { Figure, FigureLayoutMode, FigurePoint, FigureShape, RectShape } fr
 import { drawParagraphs, type PracticeFigureNote } from '#practice/figure/paragraphs.ts'
 import { createTargetStyler } from '#practice/figure/elements.ts'
 import type { WorksheetDisplayOptions } from '../case-kind.ts'
-import { toAcceptorTableRow, type PaxosCase, type PaxosRequest } from './acceptors.ts'
+import { toAcceptorTableRow, type PaxosCase, type PaxosRequest, type PaxosStepResult } from './acceptors.ts'
 import { describeStepResult } from './descriptions.ts'
 import { explainState } from './explain-possibilities.ts'
 import { serializePaxosAcceptor } from './notation.ts'
@@ -85,45 +85,53 @@ function describeRequest({ phase, n, value }: PaxosRequest, position: number): s
 }
 
 function getAnswerParagraphs(parsed: PaxosCase, solution: PaxosSolution): PracticeFigureNote[] {
-  const { proposals, chosen, assumesState, possible, future, doubleChoice } = solution.fields
-  const steps = solution.evidence.results.map((result, position) => {
-    const { request, value, required, brokenRule } = result
-    const remark = brokenRule
-      ? ` This breaks a rule: ${required === undefined ? 'no majority has promised' : `the value must be ${required}`}.`
-      : (request.value ?? value) === value
-        ? ''
-        : ` Sending ${request.value} would break a rule.`
-    return { text: `${position + 1}. ${describeStepResult(result)}.${remark}` }
-  })
-  const questions = proposals.flatMap(({ n, byQuorum }) => {
-    if (!byQuorum) return { text: `Proposal ${n} has too many quorums to list.` }
-    return Array.from(
-      groupBy(Object.entries(byQuorum), ([, value]) => value),
-      ([value, group]) => {
-        const listed = group
-          .slice(0, MAX_LISTED_QUORUMS)
-          .map(([quorum]) => `{${quorum.replaceAll(' ', ',')}}`)
-          .join(', ')
-        const rest = group.length > MAX_LISTED_QUORUMS ? ` and ${group.length - MAX_LISTED_QUORUMS} more` : ''
-        return {
-          text: `If it starts now, proposal ${n} ${value === null ? 'is refused' : `has the value ${value}`} with: ${listed}${rest}.`,
-        }
-      },
-    )
-  })
-  const choosable = future?.flatMap(({ value, canBeChosen }) => (canBeChosen ? (value ?? 'any other value') : []))
-  const verdicts = [
-    assumesState && `${explainState(parsed, solution).statement}.`,
-    chosen.length > 0 && (possible || !assumesState) && `Chosen: ${chosen.join(', ')}.`,
-    chosen.length === 0 && choosable && `Can still be chosen: ${choosable.join(', ')}.`,
-    chosen.length < 2 && doubleChoice && `Two values can be chosen: ${doubleChoice.chosen.join(', ')}.`,
-  ]
+  const { proposals } = solution.fields
+  const steps = solution.evidence.results.map((result, position) => ({
+    text: `${position + 1}. ${describeStepResult(result)}.${describeBrokenRule(result)}`,
+  }))
+  const verdicts = listVerdicts(parsed, solution).map((text) => ({ text, isBold: true }))
+  const questions = proposals.flatMap(describeQuorums).map((text) => ({ text }))
   const lateAccepts = proposals.flatMap(({ n, canAccept }, position) =>
     canAccept?.length
       ? { text: `${joinWithAnd(canAccept)} can still accept (${n}, ${parsed.questions[position]?.value}).` }
       : [],
   )
-  return [...steps, ...verdicts.flatMap((text) => (text ? { text, isBold: true } : [])), ...questions, ...lateAccepts]
+  return [...steps, ...verdicts, ...questions, ...lateAccepts]
+}
+
+function describeBrokenRule({ request, value, required, brokenRule }: PaxosStepResult): string {
+  if (brokenRule) {
+    const rule = required === undefined ? 'no majority has promised' : `the value must be ${required}`
+    return ` This breaks a rule: ${rule}.`
+  }
+
+  const isSentAsWritten = request.value === null || request.value === value
+  return isSentAsWritten ? '' : ` Sending ${request.value} would break a rule.`
+}
+
+function listVerdicts(parsed: PaxosCase, solution: PaxosSolution): string[] {
+  const { chosen, assumesState, possible, future, doubleChoice } = solution.fields
+  const choosable = future?.filter(({ canBeChosen }) => canBeChosen).map(({ value }) => value ?? 'any other value')
+
+  const verdicts: string[] = []
+  if (assumesState) verdicts.push(`${explainState(parsed, solution).statement}.`)
+  if (chosen.length > 0 && (possible || !assumesState)) verdicts.push(`Chosen: ${chosen.join(', ')}.`)
+  if (chosen.length === 0 && choosable) verdicts.push(`Can still be chosen: ${choosable.join(', ')}.`)
+  if (chosen.length < 2 && doubleChoice) verdicts.push(`Two values can be chosen: ${doubleChoice.chosen.join(', ')}.`)
+  return verdicts
+}
+
+/** Returns a sentence for each value that the proposal can have, with the quorums that lead to it. */
+function describeQuorums({ n, byQuorum }: PaxosSolution['fields']['proposals'][number]): string[] {
+  if (!byQuorum) return [`Proposal ${n} has too many quorums to list.`]
+
+  const byValue = groupBy(Object.entries(byQuorum), ([, value]) => value)
+  return [...byValue].map(([value, group]) => {
+    const outcome = value === null ? 'is refused' : `has the value ${value}`
+    const listed = group.slice(0, MAX_LISTED_QUORUMS).map(([quorum]) => `{${quorum.replaceAll(' ', ',')}}`)
+    const rest = group.length > MAX_LISTED_QUORUMS ? ` and ${group.length - MAX_LISTED_QUORUMS} more` : ''
+    return `If it starts now, proposal ${n} ${outcome} with: ${listed.join(', ')}${rest}.`
+  })
 }
 
 type StyleTarget = (id: string, label: string, isDraggable: boolean) => LabelledBoxStyle

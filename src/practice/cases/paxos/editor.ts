@@ -10,7 +10,14 @@ import { explainUnsupportedServers } from '../servers.ts'
 import { NotationError, editNotationLines, splitNotationLines } from '../notation.ts'
 import { writeSetting } from '../settings.ts'
 import { applyPaxosSteps, compareProposalNumbers, normalizeProposalNumber } from './acceptors.ts'
-import type { NumberedProposal, PaxosAcceptor, PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'
+import type {
+  NumberedProposal,
+  PaxosAcceptor,
+  PaxosCase,
+  PaxosOutcome,
+  PaxosRequest,
+  ProposalNumber,
+} from './acceptors.ts'
 import {
   parsePaxosCase,
   serializePaxosAcceptor,
@@ -249,54 +256,96 @@ function getRunChoice(parsed: PaxosCase, final: readonly PaxosAcceptor[], view: 
 }
 
 function getPaxosControls(parsed: PaxosCase, view: WorksheetViewState): WorksheetControl[] {
-  if (parsed.timelines) {
-    const control = {
-      id: 'reboots',
-      label: 'Reboots',
-      options: paxosRebootConventions,
-      value: parsed.reboots ?? 'keep',
-    }
-    return parsed.steps.some(({ phase }) => phase === 'reboot') ? [control] : []
-  }
-  const controls: WorksheetControl[] = [
+  if (parsed.timelines) return getRebootControls(parsed)
+
+  const selection = findPart(parsed, view['selected'])
+  const outcome = applyPaxosSteps(parsed)
+  return [
     { id: 'add-acceptor', label: 'Add acceptor' },
     { id: 'add-prepare', label: 'Add Prepare' },
     { id: 'add-accept', label: 'Add Accept' },
     { id: 'add-propose', label: 'Add question' },
+    ...getNumberControls(selection),
+    ...getConventionControls(parsed, outcome),
+    ...getValueControls(selection, outcome),
+    ...getQuorumControls(parsed, outcome, view),
   ]
-  const { part, acceptor, request } = findPart(parsed, view['selected'])
-  if (request ?? (acceptor && part !== 'acceptor'))
-    controls.push({ id: 'lower-number', label: 'Lower number' }, { id: 'raise-number', label: 'Raise number' })
-  const { final, proposals, results } = applyPaxosSteps(parsed)
-  if (parsed.values ?? results.some((step) => (step.request.value ?? step.value) !== step.value))
-    controls.push({
-      id: 'values',
-      label: 'Value of an Accept',
-      options: paxosValueConventions,
-      value: parsed.values ?? 'own',
-    })
-  if (request ? request.phase !== 'prepare' : part === 'accepted' && acceptor?.accepted) {
-    const value = (request ? request.value : acceptor?.accepted?.[1]) ?? ''
-    const values = new Set([DEFAULT_VALUE, 'green', 'blue', ...proposals.map(({ proposal }) => proposal[1]), value])
-    controls.push({
-      id: 'value',
-      label: 'Value',
-      value,
-      options: Array.from(values, (option) => ({ value: option, label: option || 'none' })),
-    })
-  }
-  if (final.length > MAX_ACCEPTORS_WITH_QUORUM_CHOICE) return controls
+}
+
+function getRebootControls({ steps, reboots = 'keep' }: PaxosCase): WorksheetControl[] {
+  if (!steps.some(({ phase }) => phase === 'reboot')) return []
+  return [{ id: 'reboots', label: 'Reboots', options: paxosRebootConventions, value: reboots }]
+}
+
+type Selection = ReturnType<typeof findPart>
+
+function getNumberControls({ part, acceptor, request }: Selection): WorksheetControl[] {
+  const isCell = acceptor && part !== 'acceptor'
+  if (!request && !isCell) return []
+
+  return [
+    { id: 'lower-number', label: 'Lower number' },
+    { id: 'raise-number', label: 'Raise number' },
+  ]
+}
+
+function getConventionControls({ values }: PaxosCase, { results }: PaxosOutcome): WorksheetControl[] {
+  const replacesValue = results.some(({ request, value }) => request.value !== null && request.value !== value)
+  if (!values && !replacesValue) return []
+  return [{ id: 'values', label: 'Value of an Accept', options: paxosValueConventions, value: values ?? 'own' }]
+}
+
+function getValueControls({ part, acceptor, request }: Selection, { proposals }: PaxosOutcome): WorksheetControl[] {
+  const hasValue = request ? request.phase !== 'prepare' : part === 'accepted' && acceptor?.accepted
+  if (!hasValue) return []
+
+  const value = (request ? request.value : acceptor?.accepted?.[1]) ?? ''
+  const values = new Set([DEFAULT_VALUE, 'green', 'blue', ...proposals.map(({ proposal }) => proposal[1]), value])
+  const options = Array.from(values, (option) => ({ value: option, label: option || 'none' }))
+  return [{ id: 'value', label: 'Value', value, options }]
+}
+
+function getQuorumControls(parsed: PaxosCase, { final }: PaxosOutcome, view: WorksheetViewState): WorksheetControl[] {
+  if (final.length > MAX_ACCEPTORS_WITH_QUORUM_CHOICE) return []
+
   const { quorums, chosen } = getRunChoice(parsed, final, view)
+  if (!chosen || quorums.length < 2) return []
+
   const options = quorums.map(([quorum]) => ({ value: quorum, label: quorum }))
-  return chosen && options.length > 1
-    ? [...controls, { id: 'quorum', label: 'Quorum for the run', value: chosen[0], options }]
-    : controls
+  return [{ id: 'quorum', label: 'Quorum for the run', value: chosen[0], options }]
 }
 
 /** Returns a run that performs the rows and the steps. */
 function findRunOfCase({ evidence: { future } }: PaxosSolution): Scenario | undefined {
   if (future.type === 'broken rule') return future.doubleChoice?.run
   return future.type === 'decided' ? future.past.run : undefined
+}
+
+/** Says why no run can start from the state after the steps, if so. */
+function explainUnrunnableState({ fields, evidence }: PaxosSolution): string | undefined {
+  const { final, proposals, firstProposals, state } = evidence
+  if (state.defect?.rule === 'promise-below-accepted') return 'In a run, a promise is at least the accepted number.'
+  if (proposals.length > firstProposals.length)
+    return 'In a run, a number has one value. Give each value its own number.'
+
+  const unsupported = explainUnsupportedServers(final.map(({ name }) => name))
+  if (unsupported !== undefined) return unsupported
+  return fields.proposals.some(({ byQuorum }) => !byQuorum) ? 'There are too many quorums for a run.' : undefined
+}
+
+function toQuestionScenario(parsed: PaxosCase, final: readonly PaxosAcceptor[], view: WorksheetViewState) {
+  const { question, chosen } = getRunChoice(parsed, final, view)
+  if (!question)
+    return "The worksheet found no run that the simulator can play. To play a proposal from it, add a question such as 'propose 7 green'."
+  if (!chosen) return `No quorum would promise proposal ${question.n} now. Raise its number.`
+  if (!canRunNumbers([question.n, ...getNumbers({ acceptors: final, steps: [], questions: [] })]))
+    return 'A run needs positive proposal numbers that keep their order as decimals, such as 7 or 3.1.'
+
+  const [quorum, proposed] = chosen
+  const value = question.value ?? proposed ?? ''
+  if ([value, proposed ?? ''].some(({ length }) => length > MAX_RUN_VALUE_LENGTH))
+    return `In a run, a value has at most ${MAX_RUN_VALUE_LENGTH} characters.`
+  return toProposalScenario(final, quorum.split(' '), question.n, value)
 }
 
 export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
@@ -356,24 +405,8 @@ export const caseEditor: WorksheetEditor<PaxosCase, PaxosSolution> = {
   getControls: getPaxosControls,
   applyAction: (text, parsed, action, { view }) => applyPaxosAction(text, parsed, action, view),
   toScenario(parsed, solution, view) {
-    const { final, proposals, firstProposals, state } = solution.evidence
     const run = parsed.questions.length === 0 && findRunOfCase(solution)
     if (run) return run
-    if (state.defect?.rule === 'promise-below-accepted') return 'In a run, a promise is at least the accepted number.'
-    if (proposals.length > firstProposals.length)
-      return 'In a run, a number has one value. Give each value its own number.'
-    const unfit = explainUnsupportedServers(final.map(({ name }) => name))
-    if (unfit !== undefined || solution.fields.proposals.some(({ byQuorum }) => !byQuorum))
-      return unfit ?? 'There are too many quorums for a run.'
-    const { question, chosen } = getRunChoice(parsed, final, view)
-    if (!question)
-      return "The worksheet found no run that the simulator can play. To play a proposal from it, add a question such as 'propose 7 green'."
-    if (!chosen) return `No quorum would promise proposal ${question.n} now. Raise its number.`
-    if (!canRunNumbers([question.n, ...getNumbers({ acceptors: final, steps: [], questions: [] })]))
-      return 'A run needs positive proposal numbers that keep their order as decimals, such as 7 or 3.1.'
-    const value = question.value ?? chosen[1] ?? ''
-    if ([value, chosen[1] ?? ''].some(({ length }) => length > MAX_RUN_VALUE_LENGTH))
-      return `In a run, a value has at most ${MAX_RUN_VALUE_LENGTH} characters.`
-    return toProposalScenario(final, chosen[0].split(' '), question.n, value)
+    return explainUnrunnableState(solution) ?? toQuestionScenario(parsed, solution.evidence.final, view)
   },
 }

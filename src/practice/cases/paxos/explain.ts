@@ -46,32 +46,46 @@ function explainRequiredValue({ request, value, required, promises, brokenRule }
 }
 
 function explainStep(result: PaxosStepResult, position: number): WorksheetAnswer {
-  const { request, value, required, isChoice, ok, refused } = result
-  const { n } = request
-  const describePromise = ({ name, promised }: PaxosAcceptor, isOk: boolean) => {
-    if (promised === null) return `${name} has promised nothing`
-    const relation =
-      value === null ? (isOk ? 'lower than' : 'not lower than') : isOk ? 'not higher than' : 'higher than'
-    return `${name} has promised ${promised}, which is ${relation} ${n}`
-  }
-  const describeReport = ({ promised, accepted }: PaxosAcceptor) => {
-    if (value === null)
-      return `promises ${n} and reports ${accepted ? formatNumberedProposal(accepted) : 'no accepted proposal'}`
-    const isReplaced = accepted && (accepted[1] !== value || compareProposalNumbers(accepted[0], n) !== 0)
-    const isRaised = promised === null || compareProposalNumbers(promised, n) < 0
-    return `accepts${isReplaced ? ` the proposal in place of ${formatNumberedProposal(accepted)}` : ''}${isRaised ? `. Accepting also raises its promise to ${n}` : ''}`
-  }
-  const sentences = [
-    ...(value === null ? [] : [explainRequiredValue(result)]),
-    ...(required === undefined ? [] : [`The proposer breaks that rule and sends ${value}.`]),
-    ...ok.map((acceptor) => `${describePromise(acceptor, true)}, so it ${describeReport(acceptor)}.`),
-    ...refused.map((acceptor) => `${describePromise(acceptor, false)}, so it refuses.`),
-    ...(isChoice ? [`A majority has now accepted (${n}, ${value}), so ${value} is chosen.`] : []),
-  ]
   const statement = `Step ${position + 1}, ${describeStepResult(result)}`
-  if (request.phase === 'reboot') return { statement }
+  if (result.request.phase === 'reboot') return { statement }
+
+  const sentences = result.value === null ? explainPrepare(result) : explainAccept(result)
   return { statement, reason: sentences.join(' ') || 'Nothing changes.' }
 }
+
+function explainPrepare({ request: { n }, ok, refused }: PaxosStepResult): string[] {
+  const promises = ok.map((acceptor) => {
+    const report = acceptor.accepted ? formatNumberedProposal(acceptor.accepted) : 'no accepted proposal'
+    return `${describePromise(acceptor, `lower than ${n}`)}, so it promises ${n} and reports ${report}.`
+  })
+  const refusals = refused.map((acceptor) => `${describePromise(acceptor, `not lower than ${n}`)}, so it refuses.`)
+  return [...promises, ...refusals]
+}
+
+function explainAccept(result: PaxosStepResult): string[] {
+  const { request, value, required, isChoice, ok, refused } = result
+  const { n } = request
+
+  function explainAcceptance(acceptor: PaxosAcceptor): string {
+    const { promised, accepted } = acceptor
+    const isReplaced = accepted && (accepted[1] !== value || compareProposalNumbers(accepted[0], n) !== 0)
+    const isRaised = promised === null || compareProposalNumbers(promised, n) < 0
+    const replacement = isReplaced ? ` the proposal in place of ${formatNumberedProposal(accepted)}` : ''
+    const raise = isRaised ? ` Accepting also raises its promise to ${n}.` : ''
+    return `${describePromise(acceptor, `not higher than ${n}`)}, so it accepts${replacement}.${raise}`
+  }
+
+  return [
+    explainRequiredValue(result),
+    ...(required === undefined ? [] : [`The proposer breaks that rule and sends ${value}.`]),
+    ...ok.map(explainAcceptance),
+    ...refused.map((acceptor) => `${describePromise(acceptor, `higher than ${n}`)}, so it refuses.`),
+    ...(isChoice ? [`A majority has now accepted (${n}, ${value}), so ${value} is chosen.`] : []),
+  ]
+}
+
+const describePromise = ({ name, promised }: PaxosAcceptor, comparison: string): string =>
+  promised === null ? `${name} has promised nothing` : `${name} has promised ${promised}, which is ${comparison}`
 
 /** Reports each step whose written value the rules do not allow. */
 const explainWrittenValues = (solution: PaxosSolution): WorksheetAnswer[] =>
@@ -113,34 +127,43 @@ function explainTimelines({ evidence: { results, future } }: PaxosSolution): Wor
 }
 
 function explainChoice(solution: PaxosSolution): WorksheetAnswer[] {
-  const { majority, possible, assumesState } = solution.fields
-  const { choices, chosen, final, future } = solution.evidence
-  const share = `${majority} of ${final.length}`
-  if (choices.length === 0) {
-    const hidden = explainHiddenChoice(solution)
-    const isCertain = !assumesState || (future.type === 'decided' && hidden.length === 0)
-    const past = isCertain
-      ? 'No execution that leads here has such a majority.'
-      : 'But a row shows only an acceptor’s latest accepted proposal, not earlier ones.'
-    const reason = `A value is chosen when a majority (${share}) has accepted it under the same number, and no number here has that many.${assumesState ? ` ${past}` : ''}`
-    return [{ statement: isCertain ? 'No value is chosen yet' : 'No value is known to be chosen', reason }, ...hidden]
-  }
-  const answers = chosen.map((value): WorksheetAnswer => {
-    const facts = choices
-      .filter(({ proposal }) => proposal[1] === value)
-      .map(({ proposal, acceptedBy }) => `${joinWithAnd(acceptedBy)} accepted ${formatNumberedProposal(proposal)}.`)
-    return {
-      statement:
-        assumesState && !possible
-          ? `If the state could occur, ${value} would be chosen`
-          : `The value ${value} is chosen`,
-      ...(future.type === 'decided' && { verdict: 'yes' }),
-      reason: `${facts.join(' ')} A majority is ${share}.`,
-    }
-  })
+  const { choices, chosen } = solution.evidence
+  if (choices.length === 0) return explainNoChoice(solution)
+
+  const answers = chosen.map((value) => explainChosenValue(solution, value))
+  if (chosen.length === 1) return answers
+
   const reason = 'More than one value is chosen, which cannot happen if all rules of Paxos are followed.'
-  return chosen.length === 1 ? answers : [...answers, { statement: 'Agreement is violated', verdict: 'no', reason }]
+  return [...answers, { statement: 'Agreement is violated', verdict: 'no', reason }]
 }
+
+function explainNoChoice(solution: PaxosSolution): WorksheetAnswer[] {
+  const { assumesState } = solution.fields
+  const hidden = explainHiddenChoice(solution)
+  const isCertain = !assumesState || (solution.evidence.future.type === 'decided' && hidden.length === 0)
+
+  const past = isCertain
+    ? 'No execution that leads here has such a majority.'
+    : 'But a row shows only an acceptor’s latest accepted proposal, not earlier ones.'
+  const reason = `A value is chosen when a majority (${formatMajority(solution)}) has accepted it under the same number, and no number here has that many.${assumesState ? ` ${past}` : ''}`
+  return [{ statement: isCertain ? 'No value is chosen yet' : 'No value is known to be chosen', reason }, ...hidden]
+}
+
+function explainChosenValue(solution: PaxosSolution, value: string): WorksheetAnswer {
+  const { choices, future } = solution.evidence
+  const isHypothetical = solution.fields.assumesState && !solution.fields.possible
+  const facts = choices
+    .filter(({ proposal }) => proposal[1] === value)
+    .map(({ proposal, acceptedBy }) => `${joinWithAnd(acceptedBy)} accepted ${formatNumberedProposal(proposal)}.`)
+
+  return {
+    statement: isHypothetical ? `If the state could occur, ${value} would be chosen` : `The value ${value} is chosen`,
+    ...(future.type === 'decided' && { verdict: 'yes' }),
+    reason: `${facts.join(' ')} A majority is ${formatMajority(solution)}.`,
+  }
+}
+
+const formatMajority = ({ fields, evidence }: PaxosSolution): string => `${fields.majority} of ${evidence.final.length}`
 
 function explainQuestion(question: PaxosRequest, position: number, solution: PaxosSolution): WorksheetAnswerSection {
   const { n, value: own } = question

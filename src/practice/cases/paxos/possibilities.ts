@@ -97,47 +97,71 @@ function decideState(parsed: PaxosCase, replay: Replay): StateVerdict {
   return open.execution ? { ...open, defect: asWritten.defect } : open
 }
 
+interface FutureSearch {
+  readonly parsed: PaxosCase
+  readonly outcome: PaxosOutcome
+  readonly solver: ReturnType<typeof createSolver>
+  readonly replay: Replay
+}
+
 function decideFuture(parsed: PaxosCase, outcome: PaxosOutcome, replay: Replay): PaxosFuture {
-  const { acceptors, steps, questions } = parsed
   const solver = createSolver(parsed)
   const past = solver.find()
   if (!past) return { type: solver.hasGivenUp() ? 'undecided' : 'impossible steps' }
-  const names = acceptors.map(({ name }) => name)
-  function findLateAccepts(proposal: Pick<ExecutionGoal, 'value' | 'n'>, isShown: boolean): LateAccepts {
-    const executions: PaxosExecution[] = []
-    let unable = (1 << acceptors.length) - 1
-    const findNext = () => solver.find({ ...proposal, type: 'accepted late', by: unable })
-    for (let found = findNext(); found; found = findNext()) {
-      executions.push(found)
-      const accepts = found.late.filter(
-        ({ n, value }) => value === proposal.value && compareProposalNumbers(proposal.n ?? n, n) === 0,
-      )
-      for (const name of accepts.flatMap(({ to }) => to)) unable &= ~(1 << names.indexOf(name))
-    }
-    return { acceptors: toAcceptorNames(acceptors, ~unable), execution: isShown ? replay(executions[0]) : undefined }
-  }
-  const named = [
-    ...outcome.proposals.map(({ proposal }) => proposal[1]),
-    ...[...steps, ...questions].flatMap(({ value }) => value ?? []),
-  ]
+
+  const search = { parsed, outcome, solver, replay }
+  const questions = parsed.questions.map(({ n, value }) =>
+    value === null ? undefined : findLateAccepts(search, { n, value }, true),
+  )
+
+  const named = listNamedValues(parsed, outcome)
   const unused = findUnusedValue(named, outcome)
+  const values = [...new Set(named), unused].map((value) => ({
+    value,
+    isNew: value === unused,
+    ...findOutlook(search, value, questions),
+  }))
+
+  if (solver.hasGivenUp()) return { type: 'undecided' }
+  return { type: 'decided', past: replay(past) ?? past, values, questions }
+}
+
+const listNamedValues = ({ steps, questions }: PaxosCase, { proposals }: PaxosOutcome): string[] => [
+  ...proposals.map(({ proposal }) => proposal[1]),
+  ...[...steps, ...questions].map(({ value }) => value).filter((value) => value !== null),
+]
+
+/** If a question asks about the value, the outlook shows the execution of that question's answer. */
+function findOutlook(search: FutureSearch, value: string, answers: readonly (LateAccepts | undefined)[]) {
+  const { parsed, outcome, solver, replay } = search
   const isOpen = outcome.chosen.length === 0
-  const asked = questions.map(({ n, value }) => (value === null ? undefined : findLateAccepts({ n, value }, true)))
-  const values = [...new Set(named), unused].map((value): ValueOutlook => {
-    const chosenLater = isOpen ? replay(solver.find({ type: 'chosen', value })) : undefined
-    const accepts = findLateAccepts({ value }, !chosenLater && !outcome.chosen.includes(value))
-    const example = asked.find((found, at) => questions[at]?.value === value && found?.execution)?.execution
-    return {
-      value,
-      isNew: value === unused,
-      chosenEarly: isOpen ? replay(solver.find({ type: 'chosen early', value })) : undefined,
-      chosenLater,
-      accepts: { ...accepts, execution: accepts.execution && (example ?? accepts.execution) },
-    }
-  })
-  return solver.hasGivenUp()
-    ? { type: 'undecided' }
-    : { type: 'decided', past: replay(past) ?? past, values, questions: asked }
+  const chosenLater = isOpen ? replay(solver.find({ type: 'chosen', value })) : undefined
+  const accepts = findLateAccepts(search, { value }, !chosenLater && !outcome.chosen.includes(value))
+  const chosenEarly = isOpen ? replay(solver.find({ type: 'chosen early', value })) : undefined
+
+  const answer = answers.find((found, at) => parsed.questions[at]?.value === value && found?.execution)
+  const execution = accepts.execution && (answer?.execution ?? accepts.execution)
+  return { chosenEarly, chosenLater, accepts: { ...accepts, execution } }
+}
+
+/** Searches until no further acceptor can accept the proposal. */
+function findLateAccepts(
+  { parsed: { acceptors }, solver, replay }: FutureSearch,
+  proposal: Pick<ExecutionGoal, 'value' | 'n'>,
+  isShown: boolean,
+): LateAccepts {
+  const names = acceptors.map(({ name }) => name)
+  let unable = (1 << acceptors.length) - 1
+  const findNext = () => solver.find({ ...proposal, type: 'accepted late', by: unable })
+
+  const first = findNext()
+  for (let found = first; found; found = findNext()) {
+    const accepts = found.late.filter(
+      ({ n, value }) => value === proposal.value && compareProposalNumbers(proposal.n ?? n, n) === 0,
+    )
+    for (const name of accepts.flatMap(({ to }) => to)) unable &= ~(1 << names.indexOf(name))
+  }
+  return { acceptors: toAcceptorNames(acceptors, ~unable), execution: isShown ? replay(first) : undefined }
 }
 
 /** Without the `simulator`, the executions have no runs. */
@@ -146,19 +170,25 @@ export function findPossibilities(
   outcome: PaxosOutcome,
   simulator: Simulator | undefined,
 ): { readonly state: StateVerdict; readonly future: PaxosFuture } {
-  const { acceptors, steps, questions, reboots = 'keep' } = parsed
   const defect = findRowDefect(parsed)
   if (defect) return { state: { defect }, future: { type: 'impossible state' } }
-  if (acceptors.length > POSSIBILITY_LIMITS.acceptors || steps.length + questions.length > POSSIBILITY_LIMITS.requests)
-    return { state: {}, future: { type: 'undecided' } }
+  if (exceedsLimits(parsed)) return { state: {}, future: { type: 'undecided' } }
+
   const replay: Replay = (execution) =>
     execution && { ...execution, run: simulator && findRunOfExecution(execution, simulator) }
   const state = decideState(parsed, replay)
   if (!state.execution) return { state, future: { type: state.defect ? 'impossible state' : 'undecided' } }
-  const forgets = reboots !== 'keep' && steps.some(({ phase }) => phase === 'reboot')
-  if (!forgets && outcome.results.every(({ brokenRule }) => !brokenRule))
-    return { state, future: decideFuture(parsed, outcome, replay) }
+  if (followsRules(parsed, outcome)) return { state, future: decideFuture(parsed, outcome, replay) }
+
   const next = listNumbers(parsed).at(-1) ?? '1'
-  const doubleChoice = findDoubleChoice(parsed, outcome, next, getMajoritySize(acceptors.length))
+  const doubleChoice = findDoubleChoice(parsed, outcome, next, getMajoritySize(parsed.acceptors.length))
   return { state, future: { type: 'broken rule', doubleChoice: replay(doubleChoice) } }
+}
+
+const exceedsLimits = ({ acceptors, steps, questions }: PaxosCase): boolean =>
+  acceptors.length > POSSIBILITY_LIMITS.acceptors || steps.length + questions.length > POSSIBILITY_LIMITS.requests
+
+function followsRules({ steps, reboots = 'keep' }: PaxosCase, { results }: PaxosOutcome): boolean {
+  const losesState = reboots !== 'keep' && steps.some(({ phase }) => phase === 'reboot')
+  return !losesState && results.every(({ brokenRule }) => !brokenRule)
 }

@@ -87,32 +87,41 @@ function directMessages(attempt: Attempt, proposer: string, names: readonly stri
   const { prepares, accepts } = attempt
   const toId = (name: string) => serverIndexToNodeId(names.indexOf(name))
   const findArrival = (own: readonly TimedStep[], name: string) => own.find(({ request }) => request.to.includes(name))
-  function direct(type: string, from: string, to: string, delayMs: number | undefined): Intervention[] {
-    const message = { atMs: 0, from: toId(from), to: toId(to), type }
-    if (delayMs === undefined) return [{ ...message, do: 'drop' }]
-    return delayMs > 0 ? [{ ...message, do: 'hold', forMs: delayMs }] : []
-  }
+  const select = (type: string, from: string, to: string) => ({ atMs: 0, from: toId(from), to: toId(to), type })
+  const drop = (type: string, from: string, to: string): Intervention[] => [{ ...select(type, from, to), do: 'drop' }]
+  const delay = (type: string, from: string, to: string, forMs: number): Intervention[] =>
+    forMs > 0 ? [{ ...select(type, from, to), do: 'hold', forMs }] : []
+
   const others = names.filter((name) => name !== proposer)
   const quorum = listPromises(attempt)
     .filter(({ name }) => name !== proposer)
     .slice(0, getMajoritySize(names.length) - 1)
   const prepareMs = prepares[0]?.atMs ?? 0
   const acceptMs = accepts[0]?.atMs
-  return others.flatMap((name) => {
+  const isChosenBeforeEnd = accepts.some(({ isChoice, atMs }) => isChoice && atMs + STEP_MS < endMs)
+
+  function directPhase1(name: string): Intervention[] {
     const prepare = findArrival(prepares, name)
+    if (!prepare) return drop('prepare', proposer, name)
+
+    const request = delay('prepare', proposer, name, prepare.atMs - prepareMs)
+    if (acceptMs === undefined || !hasName(quorum, name)) return [...request, ...drop('promise', name, proposer)]
+    return [...request, ...delay('promise', name, proposer, acceptMs - prepare.atMs - STEP_MS)]
+  }
+
+  function directPhase2(name: string): Intervention[] {
+    if (acceptMs === undefined) return []
+
     const accept = findArrival(accepts, name)
-    const promiseDelayMs =
-      prepare && acceptMs !== undefined && hasName(quorum, name) ? acceptMs - prepare.atMs - STEP_MS : undefined
-    return [
-      ...direct('prepare', proposer, name, prepare && prepare.atMs - prepareMs),
-      ...(prepare ? direct('promise', name, proposer, promiseDelayMs) : []),
-      ...(acceptMs === undefined ? [] : direct('accept', proposer, name, accept && accept.atMs - acceptMs)),
-      // A server that has learned the chosen value would not propose.
-      ...(accepts.some(({ isChoice, atMs }) => isChoice && atMs + STEP_MS < endMs)
-        ? direct('chosen', proposer, name, undefined)
-        : []),
-    ]
-  })
+    return accept ? delay('accept', proposer, name, accept.atMs - acceptMs) : drop('accept', proposer, name)
+  }
+
+  return others.flatMap((name) => [
+    ...directPhase1(name),
+    ...directPhase2(name),
+    // A server that has learned the chosen value would not propose.
+    ...(isChosenBeforeEnd ? drop('chosen', proposer, name) : []),
+  ])
 }
 
 function toScenario(

@@ -36,25 +36,30 @@ export const toAcceptorNames = (acceptors: readonly PaxosAcceptor[], set: Accept
   acceptors.filter((_, row) => set & (1 << row)).map(({ name }) => name)
 
 /** Returns the numbers of the case in ascending order, with some below and between them, and one above. */
-export function listNumbers({ acceptors, steps, questions }: PaxosCase): ProposalNumber[] {
-  const written = [
-    ...acceptors.flatMap(({ promised, accepted }) => [promised ?? [], accepted?.[0] ?? []].flat()),
-    ...[...steps, ...questions].flatMap(({ phase, n }) => (phase === 'reboot' ? [] : n)),
-  ]
+export function listNumbers(parsed: PaxosCase): ProposalNumber[] {
+  const written = listWrittenNumbers(parsed)
   const hasIds = written.some((n) => n.includes('.'))
-  const getNext = (n: ProposalNumber) => {
-    const [round = '0', id = '0'] = n.split('.')
-    return hasIds && !round.startsWith('-') ? `${round}.${BigInt(id) + 1n}` : String(BigInt(round) + 1n)
-  }
   const distinct = [...new Map(written.toReversed().map((n) => [normalizeProposalNumber(n), n])).values()]
+
   const numbers: ProposalNumber[] = []
-  const findNext = () => getNext(numbers.at(-1) ?? (hasIds ? '1.0' : '0'))
+  const findNext = () => incrementNumber(numbers.at(-1) ?? (hasIds ? '1.0' : '0'), hasIds)
   for (const n of distinct.toSorted(compareProposalNumbers)) {
     for (let count = 0; count < MAX_HIDDEN_PROPOSALS && compareProposalNumbers(findNext(), n) < 0; count++)
       numbers.push(findNext())
     numbers.push(n)
   }
   return [...numbers, findNext()]
+}
+
+function listWrittenNumbers({ acceptors, steps, questions }: PaxosCase): ProposalNumber[] {
+  const inRows = acceptors.flatMap(({ promised, accepted }) => [promised ?? [], accepted?.[0] ?? []].flat())
+  const requests = [...steps, ...questions].filter(({ phase }) => phase !== 'reboot')
+  return [...inRows, ...requests.map(({ n }) => n)]
+}
+
+function incrementNumber(n: ProposalNumber, hasIds: boolean): ProposalNumber {
+  const [round = '0', id = '0'] = n.split('.')
+  return hasIds && !round.startsWith('-') ? `${round}.${BigInt(id) + 1n}` : String(BigInt(round) + 1n)
 }
 
 /** Returns the slots in ascending order. `outcome` is the result of the case's steps, which must break no rule. */

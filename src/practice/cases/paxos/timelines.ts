@@ -53,7 +53,6 @@ export const serializeTimeline = ({ name, events }: PaxosTimeline): string =>
  * of Prepares if it can, so it follows all the promises on which it can be based.
  */
 export function mergeTimelines(timelines: readonly PaxosTimeline[], acceptorCount: number): PaxosRequest[] {
-  const positions = timelines.map(() => 0)
   const prepared = new Map<string, number>()
   const countPrepares = (n: ProposalNumber) => prepared.get(normalizeProposalNumber(n)) ?? 0
   const isWaiting = ({ phase, n }: PaxosRequest) =>
@@ -63,18 +62,17 @@ export function mergeTimelines(timelines: readonly PaxosTimeline[], acceptorCoun
     compareProposalNumbers(a.n, b.n) ||
     Number(a.phase === 'accept') - Number(b.phase === 'accept') ||
     Number(a.value === null) - Number(b.value === null)
+
+  const queues = timelines.map(({ events }) => [...events])
   const steps: PaxosRequest[] = []
   for (;;) {
-    const heads = timelines.flatMap(({ events }, row) => {
-      const event = events[positions[row] ?? 0]
-      return event ? { row, event } : []
-    })
-    const [first] = heads.map(({ event }) => event).toSorted(compare)
+    const [first] = queues.flatMap((queue) => queue.slice(0, 1)).toSorted(compare)
     if (!first) return steps
+
     const { phase, n, value } = first
-    const same = heads.filter(({ event }) => event.phase === phase && event.n === n && event.value === value)
-    for (const { row } of same) positions[row] = (positions[row] ?? 0) + 1
-    if (phase === 'prepare') prepared.set(normalizeProposalNumber(n), countPrepares(n) + same.length)
-    steps.push({ ...first, to: same.flatMap(({ event }) => event.to) })
+    const ready = queues.filter(([head]) => head?.phase === phase && head.n === n && head.value === value)
+    const received = ready.flatMap((queue) => queue.splice(0, 1))
+    if (phase === 'prepare') prepared.set(normalizeProposalNumber(n), countPrepares(n) + received.length)
+    steps.push({ ...first, to: received.flatMap(({ to }) => to) })
   }
 }

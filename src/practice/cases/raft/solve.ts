@@ -62,44 +62,61 @@ export function findFirstOverwrite(logs: readonly RaftLogTerms[], safe: RaftLogT
 }
 
 export function solveRaftCase(parsed: RaftCase): RaftSolution {
-  const { servers } = parsed
-  const logs = servers.map(({ log }) => log)
-  const size = getClusterSize(parsed)
-  const termLimit = getRaftTermLimit(parsed)
-  const majority = getMajoritySize(size)
-  const validLog = Object.fromEntries(servers.map(({ name, log }) => [name, isValidRaftLog(log)]))
+  const logs = parsed.servers.map(({ log }) => log)
   const defects = findRaftLogDefects(logs)
-  const violations = defects.map(({ rule, entries }) => ({
-    rule,
-    servers: [...new Set(entries.map(([server]) => servers[server]?.name ?? ''))],
-  }))
-  const common = { servers: size, majority, validLog, violations }
+  const common = getCommonFields(parsed, defects)
+
   const [defect] = defects
   if (defect && defect.rule !== 'two-starts') {
     const absent = { possibleFrom: null, voters: null, electable: null, onMajority: null, safe: null }
     const fields = { ...common, possible: false, violation: defect.rule, ...absent }
     return { fields, evidence: { defects }, hasGivenUp: false }
   }
+
+  const size = getClusterSize(parsed)
+  const termLimit = getRaftTermLimit(parsed)
   const history = defect ? undefined : findExecution(logs, termLimit, size)
   const possible = defect ? false : (history?.isPossible ?? null)
   const larger = history?.isPossible === false ? findLargerCluster(logs, termLimit, size) : undefined
-  const hasAllLogs = size === servers.length
+
+  const hasAllLogs = size === logs.length
   const safe = hasAllLogs ? findSafePrefix(logs) : null
-  const toNames = (some: readonly RaftCaseServer[]) => some.map(({ name }) => name)
-  const running = servers.filter(({ isDown }) => !isDown)
-  const isElectionKnown = servers.every((server) => canWinElection(parsed, server) !== null)
   return {
     fields: {
       ...common,
       possible,
       possibleFrom: larger?.size ?? null,
       violation: possible === false ? 'no-history' : null,
-      voters: Object.fromEntries(running.map((server) => [server.name, toNames(getVoters(parsed, server))])),
-      electable: isElectionKnown ? toNames(getElectableServers(parsed)) : null,
-      onMajority: hasAllLogs ? findSharedLogPrefix(logs, majority) : null,
+      ...getElectionFields(parsed),
+      onMajority: hasAllLogs ? findSharedLogPrefix(logs, common.majority) : null,
       safe: safe ?? null,
     },
     evidence: { defects, history, larger, overwrite: safe ? findFirstOverwrite(logs, safe) : undefined },
     hasGivenUp: possible === null || safe === undefined,
+  }
+}
+
+/** Returns the fields that even a case with invalid logs has. */
+function getCommonFields(parsed: RaftCase, defects: readonly RaftLogDefect[]) {
+  const { servers } = parsed
+  const size = getClusterSize(parsed)
+  return {
+    servers: size,
+    majority: getMajoritySize(size),
+    validLog: Object.fromEntries(servers.map(({ name, log }) => [name, isValidRaftLog(log)])),
+    violations: defects.map(({ rule, entries }) => ({
+      rule,
+      servers: [...new Set(entries.map(([server]) => servers[server]?.name ?? ''))],
+    })),
+  }
+}
+
+function getElectionFields(parsed: RaftCase): Pick<RaftFields, 'voters' | 'electable'> {
+  const toNames = (servers: readonly RaftCaseServer[]) => servers.map(({ name }) => name)
+  const running = parsed.servers.filter(({ isDown }) => !isDown)
+  const isElectionKnown = parsed.servers.every((server) => canWinElection(parsed, server) !== null)
+  return {
+    voters: Object.fromEntries(running.map((server) => [server.name, toNames(getVoters(parsed, server))])),
+    electable: isElectionKnown ? toNames(getElectableServers(parsed)) : null,
   }
 }

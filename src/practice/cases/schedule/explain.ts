@@ -59,39 +59,54 @@ function explainSerializability(
   { fields }: TxnScheduleSolution,
   evidence: TxnScheduleAnalysis,
 ): WorksheetAnswerSection {
-  const { steps, edges, cycle, order } = evidence
-  const aborted = steps.filter(({ action }) => action === 'a').map(({ txn }) => txn)
-  const omission = aborted.length > 0 ? ` Aborted transactions are left out: ${formatTxnOrder(aborted)}.` : ''
-  const others = findOtherCycles(edges, cycle)
-  const listed = others.slice(0, MAX_LISTED_SOLUTIONS).map(formatTxnPath).join('; ')
-  const more =
-    others.length > 0 ? ` Further cycles${others.length > MAX_LISTED_SOLUTIONS ? ' include' : ''}: ${listed}.` : ''
-  const conflict = toVerdictAnswer('conflict-serializable', fields.conflictSerializable, () =>
-    cycle.length > 0
-      ? `${cycle.map(describeScheduleConflict).join(' ')} The precedence graph has the cycle ${formatTxnPath(cycle)}.${more}${omission}`
-      : `The precedence graph has no ${edges.length > 0 ? 'cycle' : 'edges'}${order.length > 0 ? `, so the schedule is conflict-equivalent to the serial order ${formatTxnOrder(order)}` : ''}.${omission}`,
-  )
-  const { count = 0, list = [] } = fields.serialOrders ?? {}
-  const orders: WorksheetAnswer = fields.serialOrders
-    ? {
-        statement: `${count} conflict-equivalent serial order${count === 1 ? '' : 's'}`,
-        reason: `${count > list.length ? `The first ${list.length} are: ` : ''}${list.map((names) => names.join(', ')).join('; ')}.`,
-      }
-    : { statement: 'The serial orders were not counted', verdict: 'undecided', reason: 'The search gave up.' }
+  const { steps, edges, order } = evidence
   const rows = edges.map((edge) => [
     formatTxnPath([edge]),
     describeScheduleStep(edge.first),
     describeScheduleStep(edge.second),
   ])
+
   return {
     title: 'Serializability',
     answers: [
-      conflict,
-      ...(order.length > 0 ? [orders] : []),
+      toVerdictAnswer('conflict-serializable', fields.conflictSerializable, () => explainPrecedenceGraph(evidence)),
+      ...(order.length > 0 ? [explainSerialOrders(fields)] : []),
       toVerdictAnswer('view-serializable', fields.viewSerializable, () => explainViewEquivalence(evidence)),
       ...(edges.length > 0 ? [explainConflictingPairs(withoutAbortedTxns(steps))] : []),
     ],
     ...(rows.length > 0 && { table: [['Edge', 'Earlier operation', 'Conflicting operation'], ...rows] }),
+  }
+}
+
+function explainPrecedenceGraph(evidence: TxnScheduleAnalysis): string {
+  const { steps, edges, cycle, order } = evidence
+  const aborted = steps.filter(({ action }) => action === 'a').map(({ txn }) => txn)
+  const omission = aborted.length > 0 ? ` Aborted transactions are left out: ${formatTxnOrder(aborted)}.` : ''
+  if (cycle.length > 0) return explainCycles(evidence) + omission
+
+  const conclusion =
+    order.length > 0 ? `, so the schedule is conflict-equivalent to the serial order ${formatTxnOrder(order)}` : ''
+  return `The precedence graph has no ${edges.length > 0 ? 'cycle' : 'edges'}${conclusion}.${omission}`
+}
+
+function explainCycles({ edges, cycle }: TxnScheduleAnalysis): string {
+  const proof = `${cycle.map(describeScheduleConflict).join(' ')} The precedence graph has the cycle ${formatTxnPath(cycle)}.`
+  const others = findOtherCycles(edges, cycle)
+  if (others.length === 0) return proof
+
+  const listed = others.slice(0, MAX_LISTED_SOLUTIONS).map(formatTxnPath).join('; ')
+  return `${proof} Further cycles${others.length > MAX_LISTED_SOLUTIONS ? ' include' : ''}: ${listed}.`
+}
+
+function explainSerialOrders({ serialOrders }: TxnScheduleSolution['fields']): WorksheetAnswer {
+  if (!serialOrders)
+    return { statement: 'The serial orders were not counted', verdict: 'undecided', reason: 'The search gave up.' }
+
+  const { count, list } = serialOrders
+  const intro = count > list.length ? `The first ${list.length} are: ` : ''
+  return {
+    statement: `${count} conflict-equivalent serial order${count === 1 ? '' : 's'}`,
+    reason: `${intro}${list.map((names) => names.join(', ')).join('; ')}.`,
   }
 }
 

@@ -82,26 +82,37 @@ function addDefinedValues(
 }
 
 function groupSchedules(lines: readonly OperationLine[], definitions: readonly OperationLine[]) {
-  const schedules: { name: string; written: WrittenOperation[]; lines: OperationLine[] }[] = []
+  return splitAtNames(lines).map((schedule) => {
+    const bare = schedule.lines.flatMap(({ operations }) => operations)
+    const written = addDefinedValues(bare, definitions)
+    return {
+      ...schedule,
+      operations: written.flatMap((operation) => (isLockOperation(operation) ? [] : operation)),
+      ...(written.some(isLockOperation) && { withLocks: written }),
+    }
+  })
+}
+
+/** A line with a name starts a schedule. A line without one continues the last schedule. */
+function splitAtNames(lines: readonly OperationLine[]) {
+  const schedules: { name: string; lines: OperationLine[] }[] = []
   for (const line of lines) {
     const { number, name } = line
-    if (name !== undefined && schedules.some((other) => other.name === name || other.name === '')) {
+    const last = schedules.at(-1)
+    if (last && name === undefined) {
+      last.lines.push(line)
+      continue
+    }
+
+    if (schedules.some((other) => other.name === name || other.name === '')) {
       const remedy = 'Give each schedule a name of its own, and write the name only on its first line.'
       throw new NotationError(number, 'duplicate', `It is unclear where the schedule ${name} starts.`, remedy)
     }
-    if (name !== undefined || schedules.length === 0) schedules.push({ name: name ?? '', written: [], lines: [] })
-    if (schedules.length > MAX_SCHEDULES)
+    if (schedules.length === MAX_SCHEDULES)
       throw new NotationError(number, 'range', 'There are too many schedules.', `Use at most ${MAX_SCHEDULES}.`)
-    const schedule = schedules.at(-1)
-    schedule?.lines.push(line)
-    for (const operation of line.operations) schedule?.written.push(operation)
+    schedules.push({ name: name ?? '', lines: [line] })
   }
-  for (const schedule of schedules) schedule.written = addDefinedValues(schedule.written, definitions)
-  return schedules.map(({ written, ...schedule }) => ({
-    ...schedule,
-    operations: written.flatMap((operation) => (isLockOperation(operation) ? [] : operation)),
-    ...(written.some(isLockOperation) && { withLocks: written }),
-  }))
+  return schedules
 }
 
 function checkEnds({ operations, withLocks = operations }: NamedSchedule): void {
@@ -137,15 +148,7 @@ function readTimestamps(settings: readonly TimestampSetting[], txns: readonly nu
   const values = new Set<number>()
   for (const [line, rest] of settings)
     for (const item of splitListItems(rest)) {
-      const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(item) ?? []
-      if (name === undefined)
-        throw new NotationError(line.number, 'syntax', `'${item}' is not a timestamp.`, 'Write timestamps T1=20 T2=10.')
-      const txn = byName.get(name)
-      const value = parseIntegerInRange(line, text, 'A timestamp')
-      if (txn === undefined) {
-        const remedy = 'Use the name of a transaction in the schedule, such as T1 for r1(x).'
-        throw new NotationError(line.number, 'unknown-name', `There is no transaction ${name}.`, remedy)
-      }
+      const { name, txn, value } = readTimestamp(line, item, byName)
       if (timestamps.has(txn) || values.has(value)) {
         const message = timestamps.has(txn) ? `${name} has two timestamps.` : `The timestamp ${value} is used twice.`
         throw new NotationError(line.number, 'duplicate', message, 'Give each transaction one timestamp of its own.')
@@ -153,13 +156,29 @@ function readTimestamps(settings: readonly TimestampSetting[], txns: readonly nu
       timestamps.set(txn, { txn, value, line: line.number })
       values.add(value)
     }
-  const [first] = settings[0] ?? []
+
+  const [firstLine] = settings[0] ?? []
   const lacking = txns.find((txn) => !timestamps.has(txn))
-  if (first && lacking !== undefined) {
+  if (firstLine && lacking !== undefined) {
     const remedy = 'Give every transaction a timestamp, or remove the line.'
-    throw new NotationError(first.number, 'missing', `${formatTxnName(lacking)} has no timestamp.`, remedy)
+    throw new NotationError(firstLine.number, 'missing', `${formatTxnName(lacking)} has no timestamp.`, remedy)
   }
   return [...timestamps.values()]
+}
+
+/** Reads `T1=20`. */
+function readTimestamp(line: NotationLine, item: string, txnsByName: ReadonlyMap<string, number>) {
+  const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(item) ?? []
+  if (name === undefined)
+    throw new NotationError(line.number, 'syntax', `'${item}' is not a timestamp.`, 'Write timestamps T1=20 T2=10.')
+
+  const value = parseIntegerInRange(line, text, 'A timestamp')
+  const txn = txnsByName.get(name)
+  if (txn === undefined) {
+    const remedy = 'Use the name of a transaction in the schedule, such as T1 for r1(x).'
+    throw new NotationError(line.number, 'unknown-name', `There is no transaction ${name}.`, remedy)
+  }
+  return { name, txn, value }
 }
 
 function findShownSchedule<Schedule extends NamedSchedule>(

@@ -35,38 +35,55 @@ function listHeldLocks(operations: Operations): HeldLock[] {
 /** Returns a sentence for each violation of each rule. */
 function findViolations(operations: Operations) {
   const locks = listHeldLocks(operations)
-  const getHeldAt = (at: number) => locks.flatMap(({ lock, from, to }) => (from < at && at <= to ? lock : []))
-  const findEarlyUnlocks = (...actions: string[]) =>
-    locks.flatMap(({ lock, to }) => {
-      const release = operations[to]
-      const end = findEnd(operations, lock.txn)
-      if (!release || !actions.includes(lock.action) || (end >= 0 && end <= to)) return []
-      return `${format(release)} comes before ${formatTxnName(lock.txn)} has committed or aborted.`
-    })
-  const wellFormed = operations.flatMap((operation, at) => {
-    const { action } = operation
-    const own = getHeldAt(at).filter((lock) => isSameTarget(lock, operation))
-    if (action === 'w' && own.every((lock) => lock.action !== 'xl'))
+  const exclusiveLocks = locks.filter(({ lock }) => lock.action === 'xl')
+  return {
+    wellFormed: findMissingLocks(operations, locks),
+    legal: findConflictingLocks(locks),
+    twoPhase: findLateLocks(operations, locks),
+    exclusiveLocksHeld: findEarlyUnlocks(operations, exclusiveLocks),
+    allLocksHeld: findEarlyUnlocks(operations, locks),
+  }
+}
+
+const getHeldAt = (locks: readonly HeldLock[], at: number): Operations =>
+  locks.filter(({ from, to }) => from < at && at <= to).map(({ lock }) => lock)
+
+function findMissingLocks(operations: Operations, locks: readonly HeldLock[]): string[] {
+  return operations.flatMap((operation, at) => {
+    const own = getHeldAt(locks, at).filter((lock) => isSameTarget(lock, operation))
+    if (operation.action === 'w' && own.every((lock) => lock.action !== 'xl'))
       return `${format(operation)} has no exclusive lock.`
-    return own.length === 0 && (action === 'r' || isUnlock(operation)) ? `${format(operation)} has no lock.` : []
+
+    const needsLock = operation.action === 'r' || isUnlock(operation)
+    return needsLock && own.length === 0 ? `${format(operation)} has no lock.` : []
   })
-  const legal = locks.flatMap(({ lock, from }) => {
-    const held = getHeldAt(from).find(
-      (other) => other.txn !== lock.txn && other.item === lock.item && [other.action, lock.action].includes('xl'),
-    )
+}
+
+const areInConflict = (a: WrittenOperation, b: WrittenOperation): boolean =>
+  a.txn !== b.txn && a.item === b.item && (a.action === 'xl' || b.action === 'xl')
+
+function findConflictingLocks(locks: readonly HeldLock[]): string[] {
+  return locks.flatMap(({ lock, from }) => {
+    const held = getHeldAt(locks, from).find((other) => areInConflict(other, lock))
     return held ? `${format(lock)} would have to wait, because the lock ${format(held)} is still held.` : []
   })
-  const twoPhase = locks.flatMap(({ lock, from }) => {
+}
+
+function findLateLocks(operations: Operations, locks: readonly HeldLock[]): string[] {
+  return locks.flatMap(({ lock, from }) => {
     const unlock = operations.slice(0, from).find((other) => other.txn === lock.txn && isUnlock(other))
     return unlock ? `${formatTxnName(lock.txn)} is not two-phase: ${format(lock)} comes after ${format(unlock)}.` : []
   })
-  return {
-    wellFormed,
-    legal,
-    twoPhase,
-    exclusiveLocksHeld: findEarlyUnlocks('xl'),
-    allLocksHeld: findEarlyUnlocks('sl', 'xl'),
-  }
+}
+
+function findEarlyUnlocks(operations: Operations, locks: readonly HeldLock[]): string[] {
+  return locks.flatMap(({ lock, to }) => {
+    const release = operations[to]
+    const end = findEnd(operations, lock.txn)
+    const isHeldToEnd = end >= 0 && end <= to
+    if (!release || isHeldToEnd) return []
+    return `${format(release)} comes before ${formatTxnName(lock.txn)} has committed or aborted.`
+  })
 }
 
 const RULES = [

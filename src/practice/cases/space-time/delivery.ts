@@ -37,45 +37,66 @@ export function isBroadcast(diagram: SpaceTimeCase, send: DiagramEvent): boolean
   return send.inline?.isBroadcast === true || (reached > 0 && reached === diagram.processes.length - 1)
 }
 
+interface ProcessState {
+  /** A process that draws the receipt of any of its own messages is taken to draw all of them. */
+  readonly deliversAtSend: boolean
+  /** The messages for this process that it has not delivered yet. */
+  readonly missing: DiagramEvent[]
+  readonly queue: DiagramEvent[]
+  readonly delivered: DiagramEvent[]
+  vector: readonly number[]
+}
+
 /** Runs the diagram with a hold-back queue at each process. A message's causal past has only what its sender delivered. */
 function deliverMessages(diagram: SpaceTimeCase, rule: HoldBackRule) {
   const { rows, causalOrder } = getEventGraph(diagram)
   const sends = causalOrder.filter(({ outgoing }) => outgoing.length > 0)
   const broadcasts = new Set(sends.filter((send) => isBroadcast(diagram, send)))
-  const vectors = new Map<DiagramEvent, readonly number[]>()
-  const precedes = (a: DiagramEvent, b: DiagramEvent) =>
-    a !== b && (vectors.get(a)?.[a.process] ?? Infinity) <= (vectors.get(b)?.[a.process] ?? 0)
-  const processes = rows.map((row, process) => ({
-    /** A process that draws the receipt of any of its own messages is taken to draw all of them. */
+  const processes = rows.map((row, process): ProcessState => ({
     deliversAtSend: row.every(({ incoming }) => incoming?.send.process !== process),
     missing: sends.filter((send) => broadcasts.has(send) || findReceive(send, process)),
-    queue: [] as DiagramEvent[],
-    delivered: [] as DiagramEvent[],
+    queue: [],
+    delivered: [],
     vector: rows.map(() => 0),
   }))
+  const vectors = new Map<DiagramEvent, readonly number[]>()
   const releases = new Map<DiagramEvent | undefined, DiagramEvent>()
-  for (const event of causalOrder) {
-    const state = processes[event.process] as (typeof processes)[number]
-    const { missing, queue, delivered } = state
-    const deliver = (send: DiagramEvent) => delivered.push(...missing.splice(missing.indexOf(send), 1))
-    const isReady = (send: DiagramEvent) =>
-      rule === 'none' ||
-      !missing.some((other) => precedes(other, send) && (rule === 'causal' || other.process === send.process))
-    if (event.incoming) queue.push(event.incoming.send)
+
+  const precedes = (a: DiagramEvent, b: DiagramEvent) =>
+    a !== b && (vectors.get(a)?.[a.process] ?? Infinity) <= (vectors.get(b)?.[a.process] ?? 0)
+  const mustWaitFor = (send: DiagramEvent, other: DiagramEvent) =>
+    precedes(other, send) && (rule === 'causal' || other.process === send.process)
+
+  function releaseReadyMessages(state: ProcessState, event: DiagramEvent): void {
+    const { missing, queue } = state
+    const isReady = (send: DiagramEvent) => rule === 'none' || !missing.some((other) => mustWaitFor(send, other))
     // Only a delivery can release a waiting message.
     for (let send = queue.slice(-1).find(isReady); send; send = queue.find(isReady)) {
       queue.splice(queue.indexOf(send), 1)
-      deliver(send)
+      deliver(state, send)
       releases.set(findReceive(send, event.process), event)
       const sent = vectors.get(send)
       state.vector = state.vector.map((count, p) => Math.max(count, sent?.[p] ?? 0))
     }
-    if (event.outgoing.length === 0) continue
-    state.vector = state.vector.with(event.process, (state.vector[event.process] ?? 0) + 1)
-    vectors.set(event, state.vector)
-    if (state.deliversAtSend && broadcasts.has(event)) deliver(event)
+  }
+
+  function recordSend(state: ProcessState, send: DiagramEvent): void {
+    state.vector = state.vector.with(send.process, (state.vector[send.process] ?? 0) + 1)
+    vectors.set(send, state.vector)
+    if (state.deliversAtSend && broadcasts.has(send)) deliver(state, send)
+  }
+
+  for (const event of causalOrder) {
+    const state = processes[event.process] as ProcessState
+    if (event.incoming) state.queue.push(event.incoming.send)
+    releaseReadyMessages(state, event)
+    if (event.outgoing.length > 0) recordSend(state, event)
   }
   return { processes, vectors, releases, precedes }
+}
+
+function deliver({ missing, delivered }: ProcessState, send: DiagramEvent): void {
+  delivered.push(...missing.splice(missing.indexOf(send), 1))
 }
 
 function findViolations({ processes, precedes }: ReturnType<typeof deliverMessages>) {

@@ -18,7 +18,7 @@ import {
   isEventInsideCut,
   isMarkerMessage,
 } from './model.ts'
-import type { DiagramEvent, SpaceTimeCase } from './model.ts'
+import type { DiagramEvent, DiagramMessage, SpaceTimeCase } from './model.ts'
 import { getDiagramSelection } from './selection.ts'
 import { countAllCuts, sumMoneyTransfers } from './solve.ts'
 import type { SpaceTimeAnswers, SpaceTimeSolution } from './solve.ts'
@@ -174,39 +174,46 @@ export function explainChannelState(diagram: SpaceTimeCase, counts: readonly num
 /** Lists what keeps the markers from being one complete run of the algorithm. */
 function explainSnapshotDefects(diagram: SpaceTimeCase, counts: readonly number[]): WorksheetAnswer[] {
   const { rows, events } = getEventGraph(diagram)
-  const gaps = diagram.processes.flatMap(({ name }, p) =>
-    counts[p] === rows[p]?.length ? `No marker reaches ${name}.` : [],
-  )
-  const faults: string[] = []
   const arrivals = events.flatMap(({ incoming, process }) =>
     incoming && incoming.send.process !== process ? incoming : [],
   )
-  const channels = groupBy(arrivals, ({ send, receive }) => `from ${send.processName} to ${receive?.processName}`)
-  for (const [channel, messages] of channels) {
-    const marker = messages.findIndex(isMarkerMessage)
-    if (marker < 0) gaps.push(`No marker arrives on the channel ${channel}.`)
-    for (const [i, message] of messages.entries()) {
-      const name = formatDiagramMessage(message)
-      const sender = message.send.processName
-      const isBeforeMarker = marker < 0 || i < marker
-      if (isMarkerMessage(message)) {
-        if (i > marker) faults.push(`${name} is a second marker on its channel, and is ignored.`)
-      } else if (isEventInsideCut(counts, message.send) !== isBeforeMarker)
-        faults.push(
-          isBeforeMarker
-            ? `${name} is sent after ${sender} records its state, but arrives before a marker on its channel.`
-            : `${name} is sent before ${sender} records its state, but arrives after the marker on its channel.`,
-        )
-    }
-  }
-  const rule = 'The algorithm needs FIFO channels, and one marker on each channel before any later message.'
-  return [
-    {
+  const channels = [...groupBy(arrivals, ({ send, receive }) => `from ${send.processName} to ${receive?.processName}`)]
+  const answers: WorksheetAnswer[] = []
+
+  const faults = channels.flatMap(([, messages]) => listChannelFaults(messages, counts))
+  if (faults.length > 0)
+    answers.push({
       statement: 'The diagram breaks the rules of the Chandy–Lamport algorithm',
-      reason: faults.length > 0 && `${rule} ${joinReasons(faults)}`,
-    },
-    { statement: 'The snapshot is not complete', reason: joinReasons(gaps) },
-  ].flatMap(({ statement, reason }) => (reason ? { statement, verdict: 'no', reason } : []))
+      verdict: 'no',
+      reason: `The algorithm needs FIFO channels, and one marker on each channel before any later message. ${joinReasons(faults)}`,
+    })
+
+  const unreached = diagram.processes.filter((_, p) => counts[p] === rows[p]?.length)
+  const unmarked = channels.filter(([, messages]) => !messages.some(isMarkerMessage))
+  const gaps = [
+    ...unreached.map(({ name }) => `No marker reaches ${name}.`),
+    ...unmarked.map(([channel]) => `No marker arrives on the channel ${channel}.`),
+  ]
+  if (gaps.length > 0)
+    answers.push({ statement: 'The snapshot is not complete', verdict: 'no', reason: joinReasons(gaps) })
+  return answers
+}
+
+/** `messages` are those of one channel, in the order of their arrival. */
+function listChannelFaults(messages: readonly DiagramMessage[], counts: readonly number[]): string[] {
+  const marker = messages.findIndex(isMarkerMessage)
+  return messages.flatMap((message, i) => {
+    const name = formatDiagramMessage(message)
+    if (isMarkerMessage(message)) return i > marker ? `${name} is a second marker on its channel, and is ignored.` : []
+
+    const sender = message.send.processName
+    const isSentBeforeCut = isEventInsideCut(counts, message.send)
+    const arrivesBeforeMarker = marker < 0 || i < marker
+    if (isSentBeforeCut === arrivesBeforeMarker) return []
+    return arrivesBeforeMarker
+      ? `${name} is sent after ${sender} records its state, but arrives before a marker on its channel.`
+      : `${name} is sent before ${sender} records its state, but arrives after the marker on its channel.`
+  })
 }
 
 function explainSnapshot(diagram: SpaceTimeCase, { snapshot, processes }: SpaceTimeAnswers): WorksheetAnswerSection[] {

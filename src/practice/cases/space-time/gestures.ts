@@ -8,6 +8,7 @@ import {
   getCutFrontier,
   getEventGraph,
   isDiagramConvention,
+  type DiagramConvention,
   type DiagramEvent,
   type DiagramMessage,
   type SpaceTimeCase,
@@ -185,33 +186,44 @@ function deleteProcess({ diagram, view, replace }: EditContext, index: number): 
 }
 
 function applyControl(context: EditContext, id: string, value = ''): WorksheetEdit {
-  const { diagram, view, graph, draft, commit, replace } = context
-  const { event, compared } = getDiagramSelection(diagram, view)
-  const endLine = getInsertionLineNumber([...serializeSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
+  const { diagram, view, draft, commit, replace } = context
   if (id === 'clock') return { view: { ...view, clock: value } }
   if (id === 'process') return replace(addDiagramProcess(diagram))
-  if (isDiagramConvention(id)) {
-    const choice = DIAGRAM_CONVENTIONS[id].slice(1).find((candidate) => candidate === value)
-    const line = diagram.conventions[id]?.line ?? endLine
-    const conventions = { ...omit(diagram.conventions, id), ...(choice && { [id]: { line, choice } }) }
-    return replace({ ...diagram, conventions })
-  }
-  if (id === 'cut') {
-    const middle = graph.events.reduce((last, { column }) => Math.max(last, column), 0) / 2
-    const events = graph.rows.flatMap((row) => row.findLast(({ column }) => column <= middle)?.name ?? [])
-    const cuts = diagram.cuts.length > 0 ? diagram.cuts.slice(0, -1) : [{ line: endLine, events }]
-    return replace({ ...diagram, cuts }, { ...NO_SELECTION, 'handles 0': '' })
-  }
+  if (id === 'cut') return replace(toggleCut(context), { ...NO_SELECTION, 'handles 0': '' })
+  if (isDiagramConvention(id)) return replace(setConvention(diagram, id, value))
+
+  const { event, compared } = getDiagramSelection(diagram, view)
   if (id === 'message' && event && compared) return commit(addDiagramMessage(draft, compared, event), { compared: '' })
-  if (id !== 'checkpoint' || !event) return {}
-  const count = event.index + 1
-  return replace(
-    updateDiagramProcess(diagram, event.process, ({ checkpoints }) => ({
-      checkpoints: checkpoints.includes(count)
-        ? checkpoints.filter((n) => n !== count)
-        : [...checkpoints, count].sort((a, b) => a - b),
-    })),
-  )
+  if (id === 'checkpoint' && event) return replace(toggleCheckpointAfter(diagram, event))
+  return {}
+}
+
+const getEndLine = (diagram: SpaceTimeCase): number =>
+  getInsertionLineNumber([...serializeSpaceTimeLines(diagram).keys()].map((line) => ({ line })))
+
+/** Removes the last cut. If there is none, adds one through the middle of the diagram. */
+function toggleCut({ diagram, graph }: EditContext): SpaceTimeCase {
+  if (diagram.cuts.length > 0) return { ...diagram, cuts: diagram.cuts.slice(0, -1) }
+
+  const middle = graph.events.reduce((last, { column }) => Math.max(last, column), 0) / 2
+  const events = graph.rows.flatMap((row) => row.findLast(({ column }) => column <= middle)?.name ?? [])
+  return { ...diagram, cuts: [{ line: getEndLine(diagram), events }] }
+}
+
+/** The first choice is the default, which needs no line. */
+function setConvention(diagram: SpaceTimeCase, id: DiagramConvention, value: string): SpaceTimeCase {
+  const choice = DIAGRAM_CONVENTIONS[id].slice(1).find((candidate) => candidate === value)
+  const line = diagram.conventions[id]?.line ?? getEndLine(diagram)
+  return { ...diagram, conventions: { ...omit(diagram.conventions, id), ...(choice && { [id]: { line, choice } }) } }
+}
+
+function toggleCheckpointAfter(diagram: SpaceTimeCase, { process, index }: DiagramEvent): SpaceTimeCase {
+  const count = index + 1
+  return updateDiagramProcess(diagram, process, ({ checkpoints }) => ({
+    checkpoints: checkpoints.includes(count)
+      ? checkpoints.filter((n) => n !== count)
+      : [...checkpoints, count].sort((a, b) => a - b),
+  }))
 }
 
 export function applySpaceTimeAction(

@@ -74,30 +74,40 @@ function readProcess(line: NotationLine, name: string, list: string): ParsedDiag
   const events: ParsedDiagramEvent[] = []
   const checkpoints = new Set<number>()
   const items = splitListItems(list.replaceAll(CALL, '$1 $2 ').replaceAll(/[.|]/g, ' $& ')).values()
+
   let gap = 0
   for (const item of items) {
     if (item === '.') gap++
     else if (item === '|') checkpoints.add(events.length)
     else {
-      const verb = SEND.test(item) ? 'send' : RECEIVE.test(item) ? 'recv' : undefined
-      const word = verb ? (items.next().value ?? '') : item
-      if (!NAME.test(word))
-        throw verb
-          ? syntaxError(line, `'${item}' needs the name of a message.`, `Write ${item} m1.`)
-          : syntaxError(
-              line,
-              `'${item}' is not a name.`,
-              /^[*★☆]$/.test(item)
-                ? `If ${name} starts a snapshot here, write 'initiator ${name}' and a cut with the events up to then.`
-                : 'Start the name with a letter, as in a or e1.',
-            )
-      const isBroadcast = item.toLowerCase() === 'broadcast'
-      const inline = verb && ({ verb, message: word, ...(isBroadcast && { isBroadcast }) } as const)
-      events.push(inline ? { name: `${word}.${verb === 'send' ? verb : name}`, gap, inline } : { name: word, gap })
+      const isVerb = SEND.test(item) || RECEIVE.test(item)
+      const { name: event, ...rest } = isVerb
+        ? readInlineEvent(line, name, item, items.next().value ?? '')
+        : readNamedEvent(line, name, item)
+      events.push({ name: event, gap, ...rest })
       gap = 0
     }
   }
   return { name, line: line.number, events, checkpoints: [...checkpoints] }
+}
+
+/** Reads an event such as `send m1` or `deliver m1`. */
+function readInlineEvent(line: NotationLine, process: string, word: string, message: string) {
+  if (!NAME.test(message)) throw syntaxError(line, `'${word}' needs the name of a message.`, `Write ${word} m1.`)
+  if (RECEIVE.test(word)) return { name: `${message}.${process}`, inline: { verb: 'recv', message } } as const
+
+  const isBroadcast = word.toLowerCase() === 'broadcast'
+  return { name: `${message}.send`, inline: { verb: 'send', message, ...(isBroadcast && { isBroadcast }) } } as const
+}
+
+function readNamedEvent(line: NotationLine, process: string, name: string) {
+  if (NAME.test(name)) return { name }
+
+  const isStar = /^[*★☆]$/.test(name)
+  const remedy = isStar
+    ? `If ${process} starts a snapshot here, write 'initiator ${process}' and a cut with the events up to then.`
+    : 'Start the name with a letter, as in a or e1.'
+  throw syntaxError(line, `'${name}' is not a name.`, remedy)
 }
 
 function readArrows(line: NotationLine): ParsedDiagramMessage[] {
@@ -158,13 +168,20 @@ function readSettingItem(line: NotationLine, keyword: 'start' | 'step' | 'balanc
   return { value, ...(process && { process }) }
 }
 
-function checkNames({ processes, messages, cuts, orders, settings }: SpaceTimeCase): void {
+function checkNames(diagram: SpaceTimeCase): void {
+  checkDeclarations(diagram)
+  checkEventReferences(diagram)
+  checkSettings(diagram)
+}
+
+function checkDeclarations({ processes }: SpaceTimeCase): void {
   const processNames = new Set<string>()
   const eventLines = new Map<string, number>()
   for (const { name, line, events } of processes) {
     if (processNames.has(name))
       throw new NotationError(line, 'duplicate', `${name} has two lines.`, 'Put all its events on one line.')
     processNames.add(name)
+
     for (const { name: event, inline } of events) {
       const written = inline ? `'${inline.verb} ${inline.message}'` : `Event ${event}`
       const first = eventLines.get(event)
@@ -172,29 +189,37 @@ function checkNames({ processes, messages, cuts, orders, settings }: SpaceTimeCa
         throw new NotationError(line, 'duplicate', `${written} is already on line ${first}.`, 'Rename one of them.')
       eventLines.set(event, line)
     }
+
     if (eventLines.size > MAX_EVENTS || processNames.size > MAX_PROCESSES) {
       const remedy = `Use at most ${MAX_EVENTS} events and ${MAX_PROCESSES} processes.`
       throw new NotationError(line, 'range', 'The diagram is too large.', remedy)
     }
   }
-  for (const { line, events } of [
-    ...messages.map((m) => ({ line: m.line, events: [m.from, m.to] })),
-    ...cuts,
-    ...orders,
-  ]) {
-    const unknown = events.find((event) => !eventLines.has(event))
+}
+
+function checkEventReferences({ processes, messages, cuts, orders }: SpaceTimeCase): void {
+  const declared = new Set(processes.flatMap(({ events }) => events.map(({ name }) => name)))
+  const arrows = messages.map(({ line, from, to }) => ({ line, events: [from, to] }))
+  for (const { line, events } of [...arrows, ...cuts, ...orders]) {
+    const unknown = events.find((event) => !declared.has(event))
     if (unknown === undefined) continue
+
     const unsent = /^(.*)\.send$/.exec(unknown)?.[1]
     const [message, remedy] = unsent
       ? [`No process sends ${unsent}.`, `Add 'send ${unsent}' to a process, or correct the name.`]
       : [`There is no event ${unknown}.`, 'Add it to the line of its process, or correct the name.']
     throw new NotationError(line, 'unknown-name', message, remedy)
   }
+}
+
+function checkSettings({ processes, settings }: SpaceTimeCase): void {
+  const declared = new Set(processes.map(({ name }) => name))
   const given = new Set<string>()
   for (const { line, keyword, items } of settings)
     for (const { process } of items) {
-      if (process !== undefined && !processNames.has(process))
+      if (process !== undefined && !declared.has(process))
         throw new NotationError(line, 'unknown-name', `There is no process ${process}.`, 'Add it, or correct the name.')
+
       const subject = `The ${keyword} of ${process ?? 'all processes'}`
       const remedy = `Give each process one value, as in ${keyword} P1=6 P2=8.`
       if (given.has(subject)) throw new NotationError(line, 'duplicate', `${subject} is given twice.`, remedy)

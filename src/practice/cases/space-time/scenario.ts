@@ -15,6 +15,7 @@ import { sumMoneyTransfers, type SpaceTimeSolution } from './solve.ts'
 const COLUMN_MS = 100
 const MAX_RUN_EVENTS = 100
 const MAX_RUN_PROCESSES = 12
+const MAX_RUN_BALANCE = 1e6
 /** The `logical-clocks` protocol accepts these names for events and messages. */
 const RUN_NAME = /^[\p{L}\p{N}]{1,6}$/u
 
@@ -63,24 +64,29 @@ export function scheduleDiagramMessages(diagram: SpaceTimeCase, getType: (messag
 
 /** Returns true if the `money` protocol produces exactly these events: transfers, and one complete snapshot. */
 function isCompleteSnapshot(diagram: SpaceTimeCase, { fields: { snapshot, delivery } }: SpaceTimeSolution): boolean {
+  if (!snapshot || !delivery.fifo) return false
+
   const { rows } = getEventGraph(diagram)
   const balances = getSettingPerProcess(diagram, 'balance')
   const [balance = 0] = balances
-  if (!snapshot || !delivery.fifo || balance > 1e6 || balances.some((other) => other !== balance)) return false
+  if (balance > MAX_RUN_BALANCE || balances.some((other) => other !== balance)) return false
+  if (rows.some((row) => sumMoneyTransfers(row).sent > balance)) return false
+
   const recordings = rows.map((row, process) => row[snapshot.counts[process] ?? 0])
-  const isPossible = (event: DiagramEvent) => {
-    const { incoming, outgoing, process } = event
-    if (event === recordings[process])
-      return (
-        outgoing.length === rows.length - 1 && [...outgoing, ...(incoming ? [incoming] : [])].every(isMarkerMessage)
-      )
-    return incoming ? outgoing.length === 0 : outgoing.length === 1 && outgoing.every((m) => getTransferAmount(m) > 0)
-  }
-  return (
-    recordings.every((event) => event !== undefined) &&
-    recordings.filter((event) => !event.incoming).length === 1 &&
-    rows.every((row) => row.every(isPossible) && sumMoneyTransfers(row).sent <= balance)
-  )
+  if (!recordings.every((event) => event !== undefined)) return false
+
+  const initiators = recordings.filter((event) => !event.incoming)
+  const isPossible = (event: DiagramEvent) =>
+    event === recordings[event.process] ? isMarkerBroadcast(event, rows.length) : isReceiveOrTransfer(event)
+  return initiators.length === 1 && rows.every((row) => row.every(isPossible))
+}
+
+const isMarkerBroadcast = ({ incoming, outgoing }: DiagramEvent, processCount: number): boolean =>
+  outgoing.length === processCount - 1 && outgoing.every(isMarkerMessage) && (!incoming || isMarkerMessage(incoming))
+
+function isReceiveOrTransfer({ incoming, outgoing }: DiagramEvent): boolean {
+  if (incoming) return outgoing.length === 0
+  return outgoing.length === 1 && outgoing.every((message) => getTransferAmount(message) > 0)
 }
 
 /** Returns a run of the `money` protocol. The diagram must consist of transfers and one complete snapshot. */
@@ -216,6 +222,19 @@ export function toSpaceTimeScenario(
   solution: SpaceTimeSolution,
   view: WorksheetViewState,
 ): Scenario | string {
+  const diagramProblem = explainUnrunnableDiagram(diagram)
+  if (diagramProblem) return diagramProblem
+  if (isCompleteSnapshot(diagram, solution)) return toSnapshotScenario(diagram)
+
+  const clock = view['clock'] === 'vector' || view['clock'] === 'none' ? view['clock'] : 'lamport'
+  const clockProblem = explainUnrunnableClock(diagram, clock)
+  if (clockProblem) return clockProblem
+
+  const caption = 'The processes execute the events of your diagram.'
+  return toLogicalClocksScenario(diagram, { title: 'Space-time diagram', clock, caption })
+}
+
+function explainUnrunnableDiagram(diagram: SpaceTimeCase): string | undefined {
   const { events, messages } = getEventGraph(diagram)
   const names = diagram.processes.map(({ name }) => name.toLowerCase())
   if (events.length > MAX_RUN_EVENTS || names.length > MAX_RUN_PROCESSES)
@@ -226,16 +245,19 @@ export function toSpaceTimeScenario(
     return 'In the simulator, every message must be received, and by another process than its sender.'
   if (getConvention(diagram, 'hold-back') !== 'none')
     return 'This run has no hold-back queues. Remove the hold-back line, or open the broadcast sandbox.'
-  if (isCompleteSnapshot(diagram, solution)) return toSnapshotScenario(diagram)
-  const clock = view['clock'] === 'vector' || view['clock'] === 'none' ? view['clock'] : 'lamport'
+  return undefined
+}
+
+function explainUnrunnableClock(diagram: SpaceTimeCase, clock: 'lamport' | 'vector' | 'none'): string | undefined {
   if (clock !== 'none' && getConvention(diagram, 'ticks') === 'sends')
     return 'In the simulator, local events always tick. Choose another rule, or no clocks.'
+  if (clock !== 'lamport') return undefined
+
   const isDefault = (keyword: 'start' | 'step', value: number) =>
     getSettingPerProcess(diagram, keyword).every((n) => n === value)
-  if (clock === 'lamport' && !(isDefault('start', 0) && isDefault('step', 1)))
+  if (!isDefault('start', 0) || !isDefault('step', 1))
     return 'In the simulator, Lamport clocks start at 0 and advance by 1. Remove the start and step lines.'
-  if (clock === 'lamport' && getConvention(diagram, 'receive-rule') !== 'max-first')
+  if (getConvention(diagram, 'receive-rule') !== 'max-first')
     return 'In the simulator, a receive takes the maximum before it ticks. Remove the receive-rule line.'
-  const caption = 'The processes execute the events of your diagram.'
-  return toLogicalClocksScenario(diagram, { title: 'Space-time diagram', clock, caption })
+  return undefined
 }

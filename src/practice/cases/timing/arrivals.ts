@@ -90,23 +90,33 @@ function followOrders({ orders }: TimedCase, { arrivals }: TimedRun): { places: 
 function listCandidates(
   parsed: TimedCase,
   run: TimedRun,
-  { arrival, previousMs, isFilled }: Place,
+  place: Place,
   changes: ReadonlyMap<string, Rescheduling>,
 ): Rescheduling[] {
+  const { arrival, previousMs } = place
   const gapMs = getDefaultDelayMs(parsed) || getUnitMs(parsed)
-  return run.messages
-    .filter((message) => fillsArrival(message, arrival) && message.fate !== 'lost')
-    .flatMap((message) => {
-      const change = changes.get(getKey(message))
-      const isHeld = change?.arrival === arrival && change.atMs === Infinity
-      const isLate = !isFilled && arrival.atMs !== undefined && (message.receivedMs ?? Infinity) > arrival.atMs
-      if (!isHeld && !isLate) return []
-      const originalMs = change?.originalMs ?? message.receivedMs ?? message.dueMs
-      const canTie = message.sentMs < previousMs
-      const atMs = arrival.atMs ?? (originalMs === previousMs && canTie ? previousMs : round(previousMs + gapMs))
-      if (atMs < previousMs || atMs < message.sentMs) return []
-      return { message, arrival, originalMs, atMs, isTied: atMs === previousMs && canTie }
-    })
+  const matching = run.messages.filter((message) => fillsArrival(message, arrival) && message.fate !== 'lost')
+
+  return matching.flatMap((message) => {
+    const change = changes.get(getKey(message))
+    if (!isHeldFor(place, change) && !isLateFor(place, message)) return []
+
+    const originalMs = change?.originalMs ?? message.receivedMs ?? message.dueMs
+    const canTie = message.sentMs < previousMs
+    const keepsTie = canTie && originalMs === previousMs
+    const atMs = arrival.atMs ?? (keepsTie ? previousMs : round(previousMs + gapMs))
+    if (atMs < previousMs || atMs < message.sentMs) return []
+
+    return { message, arrival, originalMs, atMs, isTied: atMs === previousMs && canTie }
+  })
+}
+
+const isHeldFor = ({ arrival }: Place, change: Rescheduling | undefined): boolean =>
+  change?.arrival === arrival && change.atMs === Infinity
+
+function isLateFor({ arrival, isFilled }: Place, { receivedMs }: RunMessage): boolean {
+  if (isFilled || arrival.atMs === undefined) return false
+  return receivedMs === undefined || receivedMs > arrival.atMs
 }
 
 export interface OrderedRun {

@@ -54,27 +54,39 @@ function readDelays({ processes, readMs }: StatementContext, settings: readonly 
       new NotationError(line.number, 'duplicate', `${subject} is given twice.`, 'Remove one of the two.')
     const words = splitWords(rest.replaceAll(/[=:]|\b(?:takes?|is|except)\b/gi, ' '))
     if (words.length === 0) throw new NotationError(line.number, 'missing', 'The delay is missing.', "Write 'delay 1'.")
+
     const remaining = words.values()
     for (const word of remaining) {
-      const [, left, both, right = ''] = /^(.*?)(<)?->(.*)$/.exec(word) ?? []
-      if (left === undefined) {
+      const directions = readLink(processes, line, word)
+      if (!directions) {
         const ms = readMs(line, word)
         if (delayMs !== undefined) throw duplicate('The delay of all links')
         delayMs = ms
         continue
       }
-      const a = readProcess(processes, line, left)
-      const b = readProcess(processes, line, right)
-      if (a === b)
-        throw new NotationError(line.number, 'range', 'A process sends no message to itself.', 'Remove this delay.')
+
       const value = remaining.next().value ?? ''
-      for (const [from, to] of both ? [[a, b] as const, [b, a] as const] : [[a, b] as const]) {
+      for (const { from, to } of directions) {
         if (links.has(`${from} ${to}`)) throw duplicate(`The delay of ${word}`)
         links.set(`${from} ${to}`, { from, to, delayMs: value === 'lost' ? value : readMs(line, value) })
       }
     }
   }
   return { delayMs, links: [...links.values()] }
+}
+
+/** Returns the directions of `P1->P2` or `P1<->P2`, or `undefined` if the word has no arrow. */
+function readLink(processes: StatementContext['processes'], line: NotationLine, word: string) {
+  const [, left, both, right = ''] = /^(.*?)(<)?->(.*)$/.exec(word) ?? []
+  if (left === undefined) return undefined
+
+  const from = readProcess(processes, line, left)
+  const to = readProcess(processes, line, right)
+  if (from === to)
+    throw new NotationError(line.number, 'range', 'A process sends no message to itself.', 'Remove this delay.')
+
+  const forward = { from, to }
+  return both ? [forward, { from: to, to: from }] : [forward]
 }
 
 /** Reads `clocks P1=40 P3=7`. The other clocks start at 0. */

@@ -12,24 +12,36 @@ const formatArrival = (parsed: TimedCase, arrival: Pick<Arrival, 'type' | 'subje
 /** Says why no message fills a place, or returns `undefined` if the reason is not known. */
 function explainUnfilled(parsed: TimedCase, { run, changes }: OrderedRun, arrival: Arrival, previousMs: number) {
   const { atMs, to } = arrival
-  const receiver = getProcessName(parsed, to)
   if (atMs !== undefined && atMs < previousMs)
     return `The message before it arrives only at ${formatMs(parsed, previousMs)}.`
+
+  const receiver = getProcessName(parsed, to)
   const matching = run.messages.filter((message) => fillsArrival(message, arrival))
   const waiting = matching.filter(({ receivedMs }) => receivedMs === undefined)
   const [first] = waiting
-  if (!first) {
-    const held = changes.flatMap(({ message, atMs: time }) =>
-      time === Infinity ? `${getProcessName(parsed, message.to)} receives ${formatArrival(parsed, message)}` : [],
-    )
-    const condition = held.length > 0 ? ` before ${held.slice(0, 3).join(' or ')}, which must come later` : ''
-    return `With these times and delays, no ${matching.length > 0 ? 'further ' : ''}such message is sent to ${receiver}${condition}.`
-  }
+  if (!first)
+    return `With these times and delays, no ${matching.length > 0 ? 'further ' : ''}such message is sent to ${receiver}${describeHeld(parsed, changes)}.`
+
   if (atMs !== undefined && first.sentMs > atMs) return `It is not sent until ${formatMs(parsed, first.sentMs)}.`
   if (waiting.some(({ fate }) => fate === undefined)) return undefined
   if (first.fate === 'behind another')
     return `Links are FIFO in this algorithm, and ${getProcessName(parsed, first.from)} has sent an earlier message that must arrive later.`
   return first.fate === 'lost' ? 'Its link loses all messages.' : `${receiver} has crashed by then.`
+}
+
+const isHeld = ({ atMs }: Rescheduling): boolean => atMs === Infinity
+
+function describeHeld(parsed: TimedCase, changes: readonly Rescheduling[]): string {
+  const arrivals = changes
+    .filter(isHeld)
+    .map(({ message }) => `${getProcessName(parsed, message.to)} receives ${formatArrival(parsed, message)}`)
+  return arrivals.length > 0 ? ` before ${arrivals.slice(0, 3).join(' or ')}, which must come later` : ''
+}
+
+function describePlace(parsed: TimedCase, arrival: Arrival, next: Arrival | undefined): string {
+  const message = formatArrival(parsed, arrival)
+  if (arrival.atMs !== undefined) return `${message} at ${formatMs(parsed, arrival.atMs)}`
+  return next ? `${message} before ${formatArrival(parsed, next)}` : message
 }
 
 function findImpossibleOrder(parsed: TimedCase, ordered: OrderedRun): WorksheetAnswer | undefined {
@@ -40,18 +52,15 @@ function findImpossibleOrder(parsed: TimedCase, ordered: OrderedRun): WorksheetA
     const reason = `${getProcessName(parsed, to)} has its own message ${subject} as soon as it broadcasts it, at ${formatMs(parsed, sentMs)}. Give the broadcast a later time, or leave it out of the order.`
     return { statement, verdict: 'no', reason }
   }
-  if (unfilled.length === 0 && changes.every(({ atMs }) => atMs < Infinity)) return undefined
+  if (unfilled.length === 0 && !changes.some(isHeld)) return undefined
+
   const reasons = unfilled.flatMap(({ arrival, next, previousMs }) => {
     const why = explainUnfilled(parsed, ordered, arrival, previousMs)
-    const place =
-      arrival.atMs === undefined
-        ? next && ` before ${formatArrival(parsed, next)}`
-        : ` at ${formatMs(parsed, arrival.atMs)}`
-    return why
-      ? `${getProcessName(parsed, arrival.to)} cannot receive ${formatArrival(parsed, arrival)}${place ?? ''}. ${why}`
-      : []
+    if (!why) return []
+    return `${getProcessName(parsed, arrival.to)} cannot receive ${describePlace(parsed, arrival, next)}. ${why}`
   })
   if (reasons.length > 0) return { statement, verdict: 'no', reason: reasons.join(' ') }
+
   const reason = 'The worksheet found no delays for it. Give different times to arrivals that have the same time.'
   return { statement: 'Undecided whether this order of arrivals can happen', verdict: 'undecided', reason }
 }

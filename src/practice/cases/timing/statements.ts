@@ -55,42 +55,26 @@ const SHORT_NAME = /^\p{L}[\d_']*$/u
 const listNonNames = (words: readonly string[]): string[] =>
   words.filter((word) => !MESSAGE_NAME.test(word) || (words.length > 1 && !SHORT_NAME.test(word)))
 
-export function readActions({ family, readMs }: StatementContext, statement: Statement): TimedAction[] {
+export function readActions(context: StatementContext, statement: Statement): TimedAction[] {
   const { line, subjects } = statement
   const isHeld = statement.verb === 'hold'
   const verb = statement.verb === 'hold' ? 'request' : statement.verb
   if (verb === 'receive') return []
-  let rest = ` ${statement.rest.replaceAll(/[()]/g, ' ').replaceAll(/[,;]/g, ' , ')} `.replaceAll(/ +/g, ' ')
-  /** Removes the first match of a phrase, and returns the word after it. */
-  const take = (phrase: string) => {
-    const [found, word] = new RegExp(String.raw` (?:${phrase})(?: ?= ?| )(\S+)`, 'i').exec(rest) ?? []
-    if (found) rest = rest.replace(found, '')
-    return word
-  }
-  const takeMs = (phrase: string) => {
-    const word = take(phrase)
-    return word === undefined ? undefined : readMs(line, word)
-  }
-  const untilMs = isHeld ? takeMs('until(?: at| time)?') : undefined
-  const atMs = takeMs('at')
-  if (isHeld && atMs) {
-    const message = 'Only the start, at 0, can have a process in the critical section.'
-    throw new NotationError(line.number, 'range', message, "Remove the time, or write 'until' before it.")
-  }
-  const forMs = untilMs ?? (verb === 'request' ? takeMs('for') : undefined)
-  if (forMs === 0)
-    throw new NotationError(line.number, 'range', 'The critical section cannot take 0.', 'Use a positive time.')
-  const stamp = verb === 'request' ? take('(?:with )?(?:lamport )?(?:timestamp|ts)') : undefined
-  const timestamp = stamp === undefined ? undefined : parseIntegerInRange(line, stamp, 'A timestamp', 1, MAX_TIMESTAMP)
-  const after = verb === 'broadcast' ? take('after(?: delivering| it delivers)?') : undefined
-  const phrases = rest.split(/ (?:,|and|then)(?= )/i).map((phrase) => splitWords(phrase.replace(MESSAGE_NOUN, ' ')))
-  const words = phrases.flat()
-  const extra = verb === 'broadcast' ? phrases.flatMap(listNonNames)[0] : words[0]
+
+  const phrases = createPhraseReader(context, statement)
+  const { atMs, forMs } = takeTimes(phrases, statement)
+  const timestamp = verb === 'request' ? takeTimestamp(phrases, line) : undefined
+  const after = verb === 'broadcast' ? phrases.take('after(?: delivering| it delivers)?') : undefined
+
+  const rest = phrases.listRest()
+  const [extra] = verb === 'broadcast' ? rest.flatMap(listNonNames) : rest.flat()
   if (extra !== undefined)
-    throw new NotationError(line.number, 'syntax', `'${extra}' is not expected here.`, describeForms(family))
-  if (verb === 'broadcast' && words.length === 0)
-    throw new NotationError(line.number, 'missing', 'The message has no name.', `Write '${family.example}'.`)
-  const messages = verb === 'broadcast' ? words : [undefined]
+    throw new NotationError(line.number, 'syntax', `'${extra}' is not expected here.`, describeForms(context.family))
+
+  const messages = verb === 'broadcast' ? rest.flat() : [undefined]
+  if (messages.length === 0)
+    throw new NotationError(line.number, 'missing', 'The message has no name.', `Write '${context.family.example}'.`)
+
   return subjects.flatMap((process) =>
     messages.map((message) => ({
       line: line.number,
@@ -106,6 +90,50 @@ export function readActions({ family, readMs }: StatementContext, statement: Sta
   )
 }
 
+type PhraseReader = ReturnType<typeof createPhraseReader>
+
+/** Reads the phrases after the verb, such as `at 2` and `for 3`, which may be in any order. */
+function createPhraseReader({ readMs }: StatementContext, statement: Statement) {
+  let rest = ` ${statement.rest.replaceAll(/[()]/g, ' ').replaceAll(/[,;]/g, ' , ')} `.replaceAll(/ +/g, ' ')
+
+  /** Removes the first match of a phrase, and returns the word after it. */
+  function take(phrase: string): string | undefined {
+    const [found, word] = new RegExp(String.raw` (?:${phrase})(?: ?= ?| )(\S+)`, 'i').exec(rest) ?? []
+    if (found) rest = rest.replace(found, '')
+    return word
+  }
+
+  function takeMs(phrase: string): number | undefined {
+    const word = take(phrase)
+    return word === undefined ? undefined : readMs(statement.line, word)
+  }
+
+  /** Returns the words of each phrase that is left. */
+  const listRest = () =>
+    rest.split(/ (?:,|and|then)(?= )/i).map((phrase) => splitWords(phrase.replace(MESSAGE_NOUN, ' ')))
+  return { take, takeMs, listRest }
+}
+
+function takeTimes({ takeMs }: PhraseReader, { line, verb }: Statement): Pick<TimedAction, 'atMs' | 'forMs'> {
+  const untilMs = verb === 'hold' ? takeMs('until(?: at| time)?') : undefined
+  const atMs = takeMs('at')
+  if (verb === 'hold' && atMs) {
+    const message = 'Only the start, at 0, can have a process in the critical section.'
+    throw new NotationError(line.number, 'range', message, "Remove the time, or write 'until' before it.")
+  }
+  if (verb !== 'hold' && verb !== 'request') return { atMs }
+
+  const forMs = untilMs ?? takeMs('for')
+  if (forMs === 0)
+    throw new NotationError(line.number, 'range', 'The critical section cannot take 0.', 'Use a positive time.')
+  return { atMs, forMs }
+}
+
+function takeTimestamp({ take }: PhraseReader, line: NotationLine): number | undefined {
+  const word = take('(?:with )?(?:lamport )?(?:timestamp|ts)')
+  return word === undefined ? undefined : parseIntegerInRange(line, word, 'A timestamp', 1, MAX_TIMESTAMP)
+}
+
 /** Returns one order for each subject. `broadcasts` has the names of all broadcasts. */
 export function readOrders(
   context: StatementContext,
@@ -115,33 +143,49 @@ export function readOrders(
   const { family, processes, readMs } = context
   const { line, subjects } = statement
   const [mainType] = family.messageTypes
-  const text = statement.rest.replaceAll(/(\S+)'s (\S+?)(?=[ ,;]|$)/g, '$2 from $1').replaceAll(/->|</g, ' ')
-  const words = splitWords(text)
-    .filter((word) => !/^(?:then|before|first|the)$/i.test(word))
-    .values()
+  const words = splitOrder(statement.rest).values()
+  const takeWord = () => words.next().value ?? ''
+
   const order: Omit<Arrival, 'to'>[] = []
   for (const word of words) {
     const last = order.at(-1)
-    const [, name = '', subject] = /^([^()]*)(?:\((.+)\))?$/.exec(word) ?? []
-    const type = family.messageTypes.find((candidate) => candidate === name.toLowerCase())
-    if (broadcasts.includes(word)) order.push({ type: mainType, subject: word })
-    else if (word === 'at' && last && last.atMs === undefined)
-      order[order.length - 1] = { ...last, atMs: readMs(line, words.next().value ?? '') }
-    else if (word === 'from' || findProcess(processes, word) >= 0) {
-      const from = readProcess(processes, line, word === 'from' ? (words.next().value ?? '') : word)
-      if (word === 'from' && last && last.from === undefined) order[order.length - 1] = { ...last, from }
-      else order.push({ type: last?.type ?? mainType, from })
-    } else if (type) order.push({ type, subject })
-    else {
-      const names = [
-        ...broadcasts,
-        ...family.messageTypes.slice(broadcasts.length > 0 ? 1 : 0).map((one) => one.toUpperCase()),
-      ]
-      const remedy = `Use one of ${names.join(', ')}. 'from ${processes[0]?.name}' and 'at 5' may follow it.`
-      throw new NotationError(line.number, 'unknown-name', `There is no message ${word}.`, remedy)
+    if (broadcasts.includes(word)) {
+      order.push({ type: mainType, subject: word })
+    } else if (word === 'at' && last && last.atMs === undefined) {
+      order[order.length - 1] = { ...last, atMs: readMs(line, takeWord()) }
+    } else if (word === 'from' && last && last.from === undefined) {
+      order[order.length - 1] = { ...last, from: readProcess(processes, line, takeWord()) }
+    } else if (word === 'from' || findProcess(processes, word) >= 0) {
+      const from = readProcess(processes, line, word === 'from' ? takeWord() : word)
+      order.push({ type: last?.type ?? mainType, from })
+    } else {
+      order.push(readTypedMessage(context, line, word, broadcasts))
     }
   }
+
   if (order.length === 0)
     throw new NotationError(line.number, 'missing', 'The line names no message.', 'List them in the order of arrival.')
   return subjects.map((to) => order.map((arrival) => ({ ...arrival, to })))
+}
+
+/** Turns `P1's REPLY` into `REPLY from P1`, and leaves out the words and arrows that only join the messages. */
+function splitOrder(list: string): string[] {
+  const text = list.replaceAll(/(\S+)'s (\S+?)(?=[ ,;]|$)/g, '$2 from $1').replaceAll(/->|</g, ' ')
+  return splitWords(text).filter((word) => !/^(?:then|before|first|the)$/i.test(word))
+}
+
+/** Reads `REPLY` or `ELECTION(3)`. */
+function readTypedMessage(
+  { family, processes }: StatementContext,
+  line: NotationLine,
+  word: string,
+  broadcasts: readonly string[],
+): Omit<Arrival, 'to'> {
+  const [, name = '', subject] = /^([^()]*)(?:\((.+)\))?$/.exec(word) ?? []
+  const type = family.messageTypes.find((candidate) => candidate === name.toLowerCase())
+  if (type) return { type, subject }
+
+  const types = family.messageTypes.slice(broadcasts.length > 0 ? 1 : 0).map((one) => one.toUpperCase())
+  const remedy = `Use one of ${[...broadcasts, ...types].join(', ')}. 'from ${processes[0]?.name}' and 'at 5' may follow it.`
+  throw new NotationError(line.number, 'unknown-name', `There is no message ${word}.`, remedy)
 }

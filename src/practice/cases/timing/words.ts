@@ -62,30 +62,46 @@ export const splitWords = (list: string): string[] =>
  * else its position. Except on a ring, the processes are sorted by id.
  */
 export function readProcesses(line: NotationLine, list: string, isRing: boolean): TimedCase['processes'] {
-  const reject = (message: string, remedy: string) => new NotationError(line.number, 'range', message, remedy)
-  const words = splitWords(list.replaceAll('->', ' '))
-  const count = words.length === 1 && /^\d+$/.test(words[0] ?? '') ? Number(words[0]) : words.length
-  if (count < 2 || count > MAX_PROCESSES)
-    throw reject(`There must be 2 to ${MAX_PROCESSES} processes.`, "Write 'processes 3', or 'processes A B C'.")
-  const items = (count === words.length ? words : Array.from({ length: count }, (_, i) => `P${i + 1}`)).map((word) => {
-    const [, name, id] = /^([\p{L}\p{N}_]{1,16})(?:=(.*))?$/u.exec(word) ?? []
-    if (name !== undefined) return { name, id, number: /\d+$/.exec(name)?.[0] }
-    throw new NotationError(line.number, 'syntax', `'${word}' is not a process.`, 'Use up to 16 letters and digits.')
-  })
-  const hasIds = items.some(({ id }) => id !== undefined)
-  const isNumbered = new Set(items.flatMap(({ number }) => (number ? Number(number) : []))).size === count
-  const processes = items.map(({ name, id, number }, i) => {
-    if (hasIds && id === undefined) throw reject(`${name} has no id.`, 'Give an id to every process, or to none.')
-    return {
-      name,
-      id: parseIntegerInRange(line, id ?? (isNumbered ? number : undefined) ?? `${i + 1}`, 'An id', 0, MAX_ID),
-    }
-  })
-  const names = processes.map(({ name }) => name.toLowerCase())
-  const ids = processes.map(({ id }) => id)
-  if (new Set(names).size < count || new Set(ids).size < count)
+  const items = listProcessWords(line, list).map((word) => splitProcessWord(line, word))
+  const processes = assignIds(line, items)
+
+  const names = new Set(processes.map(({ name }) => name.toLowerCase()))
+  const ids = new Set(processes.map(({ id }) => id))
+  if (names.size < processes.length || ids.size < processes.length)
     throw new NotationError(line.number, 'duplicate', 'Two processes have the same name or id.', 'Change one of them.')
+
   return isRing ? processes : processes.toSorted((a, b) => a.id - b.id)
+}
+
+function listProcessWords(line: NotationLine, list: string): string[] {
+  const words = splitWords(list.replaceAll('->', ' '))
+  const isCount = words.length === 1 && /^\d+$/.test(words[0] ?? '')
+  const count = isCount ? Number(words[0]) : words.length
+  if (count < 2 || count > MAX_PROCESSES) {
+    const remedy = "Write 'processes 3', or 'processes A B C'."
+    throw new NotationError(line.number, 'range', `There must be 2 to ${MAX_PROCESSES} processes.`, remedy)
+  }
+  return isCount ? Array.from({ length: count }, (_, i) => `P${i + 1}`) : words
+}
+
+function splitProcessWord(line: NotationLine, word: string) {
+  const [, name, id] = /^([\p{L}\p{N}_]{1,16})(?:=(.*))?$/u.exec(word) ?? []
+  if (name === undefined)
+    throw new NotationError(line.number, 'syntax', `'${word}' is not a process.`, 'Use up to 16 letters and digits.')
+  return { name, id, number: /\d+$/.exec(name)?.[0] }
+}
+
+function assignIds(line: NotationLine, items: readonly ReturnType<typeof splitProcessWord>[]): TimedCase['processes'] {
+  const hasIds = items.some(({ id }) => id !== undefined)
+  const isNumbered = new Set(items.flatMap(({ number }) => (number ? Number(number) : []))).size === items.length
+
+  return items.map(({ name, id, number }, i) => {
+    if (hasIds && id === undefined)
+      throw new NotationError(line.number, 'range', `${name} has no id.`, 'Give an id to every process, or to none.')
+
+    const defaultId = isNumbered && number ? number : `${i + 1}`
+    return { name, id: parseIntegerInRange(line, id ?? defaultId, 'An id', 0, MAX_ID) }
+  })
 }
 
 export const findProcess = (processes: TimedCase['processes'], word: string): number =>
