@@ -1,6 +1,6 @@
 import { hashId } from '#core/engine/primitives/random.ts'
 import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import { isAuthoredType, WRITTEN_TYPE_ERROR } from '#practice/questions/catalog.ts'
 import { generateQuestion, getTrapForSeed, type QuestionSize } from '#practice/questions/question-type.ts'
@@ -43,31 +43,50 @@ export const countQuestionsOfType = (id: string, questionsPerType: number): numb
  * added at the end changes no other sheet.
  */
 export function* generateStudentQuestions(assignment: QuestionSheetSpec): Generator<AssignedQuestion> {
-  const { name, secret, types, questionsPerType, students } = assignment
   const seen = new Set<string>()
-  for (const [student, studentName] of students.entries()) {
-    for (const loaded of types) {
-      const { entry, version, type } = loaded
-      const length = countQuestionsOfType(entry.id, questionsPerType)
+  for (const [student, name] of assignment.students.entries()) {
+    for (const loaded of assignment.types) {
+      const { entry, version } = loaded
       const size = isAuthoredType(entry.id) ? undefined : assignment.size
-      const createRandom = (owner: string) =>
-        createSequentialRng(hashId(JSON.stringify([name, secret, owner])), entry.id)
-      const random = createRandom(`student ${studentName}`)
-      // Equal traps make the sheets equally hard. Where the answers are few, they would make the answers equal too.
-      const traps = (entry.isEasyToGuess || type.isTrapTheAnswer ? random : createRandom('class')).shuffle(type.traps)
-      for (const trap of random.shuffle(Array.from({ length }, (_, at) => traps[at % traps.length]))) {
-        for (let tries = 1; ;) {
-          const seed = random.integer(0, MAX_QUESTION_SEED)
-          if (getTrapForSeed(type.traps, seed) !== trap) continue
-          const given = generateQuestion(type, seed, size)
-          const fingerprint = JSON.stringify([entry.id, given])
-          if (seen.has(fingerprint) && tries++ < MAX_TRIES) continue
-          seen.add(fingerprint)
-          yield { ...loaded, address: { type: entry.id, version, seed, size }, given, student }
-          break
-        }
+      const random = createRandom(assignment, loaded, `student ${name}`)
+
+      for (const trap of drawTraps(assignment, loaded, random)) {
+        const pose = () => poseQuestion(loaded, { type: entry.id, version, seed: drawSeed(loaded, trap, random), size })
+        yield { ...poseUnseenQuestion(pose, seen), student }
       }
     }
+  }
+}
+
+const createRandom = ({ name, secret }: QuestionSheetSpec, { entry }: LoadedQuestionType, owner: string) =>
+  createSequentialRng(hashId(JSON.stringify([name, secret, owner])), entry.id)
+
+/** Equal traps make the sheets equally hard. Where the answers are few, they would make the answers equal too. */
+function drawTraps(assignment: QuestionSheetSpec, loaded: LoadedQuestionType, random: SequentialRng) {
+  const { entry, type } = loaded
+  const hasFewAnswers = entry.isEasyToGuess || type.isTrapTheAnswer
+  const traps = (hasFewAnswers ? random : createRandom(assignment, loaded, 'class')).shuffle(type.traps)
+
+  const length = countQuestionsOfType(entry.id, assignment.questionsPerType)
+  return random.shuffle(Array.from({ length }, (_, at) => traps[at % traps.length]))
+}
+
+function drawSeed({ type }: LoadedQuestionType, trap: string | undefined, random: SequentialRng): number {
+  for (;;) {
+    const seed = random.integer(0, MAX_QUESTION_SEED)
+    if (getTrapForSeed(type.traps, seed) === trap) return seed
+  }
+}
+
+/** Adds the question to `seen`. */
+function poseUnseenQuestion(pose: () => PosedQuestion, seen: Set<string>): PosedQuestion {
+  for (let tries = 1; ; tries++) {
+    const question = pose()
+    const fingerprint = JSON.stringify([question.entry.id, question.given])
+    if (seen.has(fingerprint) && tries < MAX_TRIES) continue
+
+    seen.add(fingerprint)
+    return question
   }
 }
 

@@ -60,22 +60,36 @@ function isCountedNoun({ unit, label }: AnswerField, word: string): boolean {
 }
 
 function readNumber(text: string, field: AnswerField): number | undefined {
-  const bare = text
+  const bare = replaceNumberWord(stripBrackets(text))
+  const [, sign, digits, words = ''] = /^([+±-]?) ?(\d{1,15}|\d{0,15}[.,]\d{1,15}) ?([\p{L} ]*)$/u.exec(bare) ?? []
+  if (digits === undefined || isAmbiguous(digits)) return undefined
+  if (sign === '±' && !field.isErrorBound) return undefined
+
+  const decimal = `${sign === '-' ? '-' : ''}${digits.replace(',', '.')}`
+  return field.unit === 'ms' ? toMilliseconds(decimal, words) : toCount(field, decimal, words)
+}
+
+const stripBrackets = (text: string): string =>
+  text
     .replace(/^<(.*)>$/, '$1')
     .replaceAll(/[\p{Ps}\p{Pe} ]+/gu, ' ')
     .trim()
-    .replace(/^[a-z]+/, (word) =>
-      word === 'none' ? '0' : NUMBER_WORDS.includes(word) ? String(NUMBER_WORDS.indexOf(word)) : word,
-    )
-  const [, sign, digits, words = ''] = /^([+±-]?) ?(\d{1,15}|\d{0,15}[.,]\d{1,15}) ?([\p{L} ]*)$/u.exec(bare) ?? []
-  // "1,000" and "1.000" mean 1 in some countries, and 1000 in others.
-  if (digits === undefined || /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)) return undefined
-  if (sign === '±' && !field.isErrorBound) return undefined
-  const decimal = `${sign === '-' ? '-' : ''}${digits.replace(',', '.')}`
-  if (field.unit === 'ms') {
-    const [, exponent] = TIME_UNITS.find(([pattern]) => pattern.test(words)) ?? []
-    return exponent === undefined ? undefined : Number(`${decimal}e${exponent}`)
-  }
+
+const replaceNumberWord = (text: string): string =>
+  text.replace(/^[a-z]+/, (word) => {
+    if (word === 'none') return '0'
+    return NUMBER_WORDS.includes(word) ? String(NUMBER_WORDS.indexOf(word)) : word
+  })
+
+/** "1,000" and "1.000" mean 1 in some countries, and 1000 in others. */
+const isAmbiguous = (digits: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)
+
+function toMilliseconds(decimal: string, unit: string): number | undefined {
+  const [, exponent] = TIME_UNITS.find(([pattern]) => pattern.test(unit)) ?? []
+  return exponent === undefined ? undefined : Number(`${decimal}e${exponent}`)
+}
+
+function toCount(field: AnswerField, decimal: string, words: string): number | undefined {
   const isCount = words === '' || words.split(' ').every((word) => isCountedNoun(field, word))
   return isCount && Number.isInteger(Number(decimal)) ? Number(decimal) : undefined
 }

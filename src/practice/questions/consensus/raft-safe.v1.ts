@@ -112,6 +112,47 @@ const getElectableKey = (given: RaftCase): QuestionAnswer => ({
   electable: getElectableServers(given).map(({ name }) => name),
 })
 
+function drawQuestion(given: RaftCase, grid: RaftLogGrid, answered: number | undefined, isInteractive: boolean) {
+  const index = Math.min(answered ?? 0, grid.columns)
+  const logs = drawLogs(given, grid, index, { tone: 'selected' })
+  if (!isInteractive) return { shapes: logs, labelRows: 0 }
+
+  const target = { id: HANDLE, label: `End of the safe entries, after index ${index}`, isDraggable: true }
+  const text = answered === undefined ? 'drag' : `up to ${index}`
+  const handle = drawIndexLine(grid, index, text, 0, { tone: 'selected', target })
+  return { shapes: [...logs, ...drawColumnTargets(given, grid, answered), ...handle], labelRows: 1 }
+}
+
+function drawSolution(given: RaftCase, grid: RaftLogGrid, answered: number | undefined) {
+  const safe = getSafePrefix(given).length
+  const logs = drawLogs(given, grid, safe, { tone: 'right', isBold: true })
+  const drawSafeLine = (row: number) => drawIndexLine(grid, safe, `safe: ${safe}`, row, { tone: 'right' })
+  if (answered === undefined || answered === safe) return { shapes: [...logs, ...drawSafeLine(0)], labelRows: 1 }
+
+  const index = Math.min(answered, grid.columns)
+  const wrongLine = drawIndexLine(grid, index, `you: ${answered}`, 0, { tone: 'wrong', isDashed: true })
+  return { shapes: [...logs, ...drawSafeLine(1), ...wrongLine], labelRows: 2 }
+}
+
+/** The entries up to `lastIndex` get the style. */
+const drawLogs = (given: RaftCase, grid: RaftLogGrid, lastIndex: number, style: Pick<RectShape, 'tone' | 'isBold'>) =>
+  drawRaftLogGrid(
+    given,
+    grid,
+    () => ({}),
+    (_, index) => (index <= lastIndex ? style : {}),
+  )
+
+function drawColumnTargets({ servers }: RaftCase, grid: RaftLogGrid, answered: number | undefined): FigureShape[] {
+  const { columns, cell, bottom, getX } = grid
+  return Array.from({ length: columns }, (_, column) => {
+    const index = column + 1
+    const terms = servers.filter(({ log }) => log.length >= index).map(({ name, log }) => `${name} term ${log[column]}`)
+    const target = { id: String(index), label: `Index ${index}: ${terms.join(', ')}`, isPressed: index === answered }
+    return { type: 'rect', topLeft: [getX(column), 2], width: cell, height: bottom, fill: 'invisible', target }
+  })
+}
+
 export const questionType: QuestionType<RaftCase> = {
   traps: ['figure-8', 'majority-suffices', 'two-elections'],
   misconceptions: {
@@ -182,43 +223,11 @@ export const questionType: QuestionType<RaftCase> = {
   },
   draw(given, answer, { layout, isChecked }) {
     const grid = layOutRaftLogGrid(given, layout, true)
-    const { columns, cell, bottom, getX } = grid
     const answered = readIndex(answer)
-    const index = Math.min(answered ?? 0, columns)
-    const safe = isChecked ? getSafePrefix(given).length : 0
-    const shapes = drawRaftLogGrid(
-      given,
-      grid,
-      () => ({}),
-      (_, at) => (at <= safe ? { tone: 'right', isBold: true } : !isChecked && at <= index ? { tone: 'selected' } : {}),
-    )
-    const isWrong = isChecked && answered !== undefined && answered !== safe
-    if (isChecked) {
-      shapes.push(...drawIndexLine(grid, safe, `safe: ${safe}`, isWrong ? 1 : 0, { tone: 'right' }))
-      if (isWrong) shapes.push(...drawIndexLine(grid, index, `you: ${answered}`, 0, { tone: 'wrong', isDashed: true }))
-    } else if (layout !== 'print') {
-      for (let at = 1; at <= columns; at++) {
-        const terms = given.servers.flatMap(({ name, log }) => (log.length < at ? [] : `${name} term ${log[at - 1]}`))
-        const target = { id: String(at), label: `Index ${at}: ${terms.join(', ')}`, isPressed: at === answered }
-        shapes.push({
-          type: 'rect',
-          topLeft: [getX(at - 1), 2],
-          width: cell,
-          height: bottom,
-          fill: 'invisible',
-          target,
-        })
-      }
-      const target = { id: HANDLE, label: `End of the safe entries, after index ${index}`, isDraggable: true }
-      shapes.push(
-        ...drawIndexLine(grid, index, answered === undefined ? 'drag' : `up to ${index}`, 0, {
-          tone: 'selected',
-          target,
-        }),
-      )
-    }
-    const rows = isWrong ? 2 : isChecked || layout !== 'print' ? 1 : 0
-    return { width: getX(columns) + 10, height: bottom + 8 + rows * (grid.height + 4), shapes }
+    const { shapes, labelRows } = isChecked
+      ? drawSolution(given, grid, answered)
+      : drawQuestion(given, grid, answered, layout !== 'print')
+    return { width: grid.getX(grid.columns) + 10, height: grid.bottom + 8 + labelRows * (grid.height + 4), shapes }
   },
   applyGesture(given, answer, gesture, layout) {
     const { columns, cell } = layOutRaftLogGrid(given, layout, true)

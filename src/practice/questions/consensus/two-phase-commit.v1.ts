@@ -4,6 +4,7 @@ import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { serverIndexToNodeId } from '#practice/cases/servers.ts'
 import { drawBoxTable, type LabelledBoxStyle } from '#practice/cases/paxos/draw.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
+import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '../answers.ts'
@@ -35,6 +36,9 @@ const ACTIONS = [
 ]
 const COLUMNS = ['participant', 'vote', 'decision', 'state']
 const VOTE_LABELS = { yes: 'yes', lost: 'yes (lost)', no: 'no', none: 'not voted' }
+/** Repeating a vote makes it likelier. */
+const ASKER_VOTES = ['yes', 'yes', 'yes', 'yes', 'yes', 'lost'] as const
+const OTHER_VOTES = [...ASKER_VOTES, 'no', 'none'] as const
 
 const isInDoubt = ({ vote, hasDecision }: Participant): boolean => !hasDecision && (vote === 'yes' || vote === 'lost')
 const getOthers = ({ participants, asker }: InterruptedCommit) => participants.filter(({ name }) => name !== asker)
@@ -51,30 +55,24 @@ const toAnswer = (given: InterruptedCommit, action: Action): QuestionAnswer => (
 })
 
 function generateCommit(random: SequentialRng, size: QuestionSize): InterruptedCommit | undefined {
-  const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(
-    0,
-    size === 'short' ? random.integer(3, 5) : random.integer(6, 7),
-  )
+  const count = size === 'short' ? random.integer(3, 5) : random.integer(6, 7)
+  const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'].slice(0, count)
   const asker = random.pick(names)
-  const votes = names.map((name) =>
-    random.pick<Participant['vote']>([
-      'yes',
-      'yes',
-      'yes',
-      'yes',
-      'yes',
-      'lost',
-      ...(name === asker ? [] : (['no', 'none'] as const)),
-    ]),
-  )
+
+  const votes = names.map((name) => random.pick<Participant['vote']>(name === asker ? ASKER_VOTES : OTHER_VOTES))
   // In the run, only the paying bank can vote no.
   if (votes.filter((vote) => vote === 'no').length > 1) return undefined
-  const decision = random.chance(0.35) ? 'none' : votes.every((vote) => vote === 'yes') ? 'commit' : 'abort'
+
+  const outcome = votes.every((vote) => vote === 'yes') ? 'commit' : 'abort'
+  const decision = random.chance(0.35) ? 'none' : outcome
   const participants = names.map((name, at) => {
     const vote = votes[at] ?? 'yes'
-    const hasDecision = name !== asker && decision !== 'none' && vote !== 'none' && random.chance(0.35)
-    return { name, vote, hasDecision, isDown: name !== asker && random.chance(0.3) }
+    if (name === asker) return { name, vote, hasDecision: false, isDown: false }
+
+    const hasDecision = decision !== 'none' && vote !== 'none' && random.chance(0.35)
+    return { name, vote, hasDecision, isDown: random.chance(0.3) }
   })
+
   const given = { participants, asker, decision } as const
   return getOthers(given).every(({ isDown }) => isDown) ? undefined : given
 }
@@ -158,6 +156,53 @@ function createTerminationScenario(given: InterruptedCommit): Scenario {
   })
 }
 
+function drawParticipants(
+  given: InterruptedCommit,
+  chosen: readonly string[],
+  layout: FigureLayoutMode,
+  isChecked: boolean,
+) {
+  const { participants, asker, decision } = given
+  const revealed = isChecked ? toNames(getInformants(given)) : []
+
+  function getLabel(name: string): string {
+    if (name === asker) return `${name} asks`
+    return revealed.includes(name) ? `${name} tells` : name
+  }
+
+  const rows = participants.map(({ name, vote, hasDecision, isDown }) => [
+    getLabel(name),
+    VOTE_LABELS[vote],
+    hasDecision ? decision : 'none',
+    isDown ? nodeLooks.crashed.word : 'running',
+  ])
+
+  function getHighlight(name: string, isBold: boolean): LabelledBoxStyle {
+    if (revealed.includes(name)) return { tone: 'right', isBold }
+    return chosen.includes(name) ? { tone: isChecked ? 'wrong' : 'selected', isBold } : {}
+  }
+
+  function getTarget(name: string, row: number) {
+    const [, vote, received, state] = rows[row] ?? []
+    return {
+      id: name,
+      label: `${name}: vote ${vote}, decision ${received}, ${state}`,
+      isPressed: chosen.includes(name),
+    }
+  }
+
+  const isInteractive = !isChecked && layout !== 'print'
+  return drawBoxTable(COLUMNS, rows, [4, 4], layout, (row, column): LabelledBoxStyle => {
+    const { name, isDown } = participants[row] as Participant
+    const isName = column === 0
+    if (name === asker) return isName ? { isBold: true } : {}
+    if (isDown && COLUMNS[column] === 'state') return { look: 'crashed' }
+
+    const highlight = getHighlight(name, isName)
+    return isName && isInteractive ? { ...highlight, target: getTarget(name, row) } : highlight
+  })
+}
+
 export const questionType: QuestionType<InterruptedCommit> = {
   traps: ['commit-known', 'abort-known', 'voted-no', 'not-voted', 'blocked', 'blocked-after-commit'],
   misconceptions: {
@@ -236,44 +281,9 @@ export const questionType: QuestionType<InterruptedCommit> = {
     score: scoreVerdictWithReason,
   },
   draw(given, answer, { layout, isChecked }) {
-    const { participants, asker, decision } = given
-    const informants = getInformants(given)
-    const isChosen = (name: string) => getListAnswer(answer, 'informants').includes(name)
-    const rows = participants.map((participant) => {
-      const { name, vote, hasDecision, isDown } = participant
-      const mark = !isChecked ? '' : informants.includes(participant) ? ' tells' : ''
-      return [
-        name === asker ? `${name} asks` : `${name}${mark}`,
-        VOTE_LABELS[vote],
-        hasDecision ? decision : 'none',
-        isDown ? nodeLooks.crashed.word : 'running',
-      ]
-    })
-    const table = drawBoxTable(COLUMNS, rows, [4, 4], layout, (row, column): LabelledBoxStyle => {
-      const participant = participants[row]
-      if (!participant || participant.name === asker) return column === 0 ? { isBold: true } : {}
-      const { name, isDown } = participant
-      if (isDown && COLUMNS[column] === 'state') return { look: 'crashed' }
-      if (isChecked && informants.includes(participant)) return { tone: 'right', isBold: column === 0 }
-      const style = isChosen(name) ? ({ tone: isChecked ? 'wrong' : 'selected', isBold: column === 0 } as const) : {}
-      if (column > 0 || isChecked || layout === 'print') return style
-      const [, vote, received, state] = rows[row] ?? []
-      return {
-        ...style,
-        target: {
-          id: name,
-          label: `${name}: vote ${vote}, decision ${received}, ${state}`,
-          isPressed: isChosen(name),
-        },
-      }
-    })
-    const buttons = drawChoiceButtons(
-      ACTIONS,
-      getSingleValueAnswer(answer, 'action'),
-      isChecked ? getAction(given) : undefined,
-      table,
-      layout,
-    )
+    const table = drawParticipants(given, getListAnswer(answer, 'informants'), layout, isChecked)
+    const rightAction = isChecked ? getAction(given) : undefined
+    const buttons = drawChoiceButtons(ACTIONS, getSingleValueAnswer(answer, 'action'), rightAction, table, layout)
     return { width: table.right + 4, height: buttons.bottom + 4, shapes: [...table.shapes, ...buttons.shapes] }
   },
   applyGesture(_given, answer, { type, target }) {

@@ -56,30 +56,38 @@ function generateSchedule(random: SequentialRng, trap: string, size: QuestionSiz
   const hasReader = trap === 'none' || trap === 'dirty-read' ? random.chance(0.5) : trap.includes('read')
   const hasAbort = trap === 'dirty-read' || (trap === 'none' && random.chance(0.3))
   const items = random.shuffle(['x', 'y'] as const)
+
   const first = random.pick(hasReader ? READERS : UPDATERS)
-  const programs = random
-    .shuffle([
-      `${size === 'exam' ? addReadOfZ(random, first) : first} c`,
-      `${random.pick(hasReader ? WRITERS : UPDATERS)} ${hasAbort ? 'a' : 'c'}`,
-      ...(size === 'exam' ? [`rz wz ${random.pick(['c', 'a', 'a'])}`] : []),
-    ])
-    .map((program) => program.split(' '))
-  const turns = random.shuffle(programs.flatMap((words, i) => words.map(() => i)))
-  const steps = toTxnScheduleSteps(
-    turns.map((i) => {
-      const [action, item = ''] = programs[i]?.shift() ?? ''
-      const name = items[['x', 'y'].indexOf(item)] ?? item
-      return { action: action as TxnScheduleOperation['action'], txn: i + 1, item: name, line: 0 }
-    }),
-  )
+  const programs = random.shuffle([
+    `${size === 'exam' ? addReadOfZ(random, first) : first} c`,
+    `${random.pick(hasReader ? WRITERS : UPDATERS)} ${hasAbort ? 'a' : 'c'}`,
+    ...(size === 'exam' ? [`rz wz ${random.pick(['c', 'a', 'a'])}`] : []),
+  ])
+  return { initial, operations: addValues(interleave(random, programs, items), initial) }
+}
+
+/** `items` are the names that replace x and y. */
+function interleave(random: SequentialRng, programs: readonly string[], items: readonly string[]) {
+  const remaining = programs.map((program) => program.split(' '))
+  const turns = random.shuffle(remaining.flatMap((words, i) => words.map(() => i)))
+  return turns.map((i): TxnScheduleOperation => {
+    const [action, item = ''] = remaining[i]?.shift() ?? ''
+    const name = items[['x', 'y'].indexOf(item)] ?? item
+    return { action: action as TxnScheduleOperation['action'], txn: i + 1, item: name, line: 0 }
+  })
+}
+
+/** A transaction writes the item's initial value plus its own number, so each value shows its writer. */
+function addValues(operations: readonly TxnScheduleOperation[], initial: AnomalyQuestion['initial']) {
+  const steps = toTxnScheduleSteps(operations)
   const sources = new Map(findReadsFrom(steps).map(({ read, write }) => [read, write]))
-  const operations = steps.map((step): TxnScheduleOperation => {
+  return steps.map((step): TxnScheduleOperation => {
     const { action, txn, item, line } = step
     if (item === '') return { action, txn, item, line }
+
     const writer = action === 'w' ? txn : (sources.get(step)?.txn ?? 0)
     return { action, txn, item, value: String((initial[item] ?? 0) + writer), line }
   })
-  return { initial, operations }
 }
 
 /** The writer of z has just one conflict, so it is on no cycle, and z can be judged apart from x and y. */
@@ -183,6 +191,17 @@ const getReadOptions = ({ operations }: AnomalyQuestion) =>
       : [],
   )
 
+const withRightZ = (answer: QuestionAnswer, z: Part | undefined): QuestionAnswer =>
+  z ? { ...answer, z: z.anomaly } : answer
+
+const matchesKeyExceptZ = (question: AnomalyQuestion, answer: QuestionAnswer, z: Part | undefined): boolean =>
+  getKeys(question).some((key) => isSameAnswer(questionType, question, withRightZ(answer, z), key))
+
+function describeInvolvedReads({ reads }: Part): string {
+  const positions = reads.map(({ position }) => position).join(' and ')
+  return `The name is right, but the anomaly involves the ${reads.length > 1 ? 'reads in steps' : 'read in step'} ${positions}.`
+}
+
 export const questionType: QuestionType<AnomalyQuestion> = {
   traps: Object.keys(ANOMALY_LABELS),
   isTrapTheAnswer: true,
@@ -230,23 +249,22 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     const [main, z] = getParts(question)
     const parts = z ? [main, z] : [main]
     const wrong = parts.filter(({ field, anomaly }) => getSingleValueAnswer(answer, field) !== anomaly)
+    const isNameRight = !wrong.includes(main)
+    const hasWrongReads = isNameRight && main.anomaly !== 'none' && !matchesKeyExceptZ(question, answer, z)
+
     const confusions = [...new Set(wrong.flatMap((part) => findConfusion(part, answer) ?? []))]
-    const hasWrongReads =
-      !wrong.includes(main) &&
-      main.anomaly !== 'none' &&
-      !getKeys(question).some((key) =>
-        isSameAnswer(questionType, question, { ...answer, ...(z && { z: z.anomaly }) }, key),
-      )
-    const positions = main.reads.map(({ position }) => position).join(' and ')
-    const readsNote = `The name is right, but the anomaly involves the ${main.reads.length > 1 ? 'reads in steps' : 'read in step'} ${positions}.`
     const explanations = parts.map(({ field, anomaly, reason }) => {
       const items = field === 'z' ? ' on z' : ' on x and y'
       return `${ANOMALY_LABELS[anomaly]}${z ? items : ''}. ${reason}`
     })
     return {
-      score: wrong.includes(main) ? 0 : (hasWrongReads ? 0.5 : 1) * (wrong.length > 0 ? WRONG_Z_SHARE : 1),
+      score: isNameRight ? (hasWrongReads ? 0.5 : 1) * (wrong.length > 0 ? WRONG_Z_SHARE : 1) : 0,
       misconceptions: confusions.map(({ id }) => id),
-      notes: [...confusions.map(({ diagnosis }) => diagnosis), ...(hasWrongReads ? [readsNote] : []), ...explanations],
+      notes: [
+        ...confusions.map(({ diagnosis }) => diagnosis),
+        ...(hasWrongReads ? [describeInvolvedReads(main)] : []),
+        ...explanations,
+      ],
     }
   },
   markingScheme: {
@@ -264,7 +282,7 @@ export const questionType: QuestionType<AnomalyQuestion> = {
     },
     score({ answer, lacksReason }, question) {
       const [, z] = getParts(question)
-      const { score } = questionType.grade(question, { ...answer, ...(z && { z: z.anomaly }) })
+      const { score } = questionType.grade(question, withRightZ(answer, z))
       const main = scoreVerdict(score > 0, score === 1 && !lacksReason)
       return z ? (1 - Z_SHARE) * main + Z_SHARE * Number(answer['z'] === z.anomaly) : main
     },

@@ -63,23 +63,31 @@ function generateExamOperations(random: SequentialRng): HistoryOperation[] | und
   const inEffectOrder = spans
     .map((span) => ({ span, point: random.integer(10 * span.start + 1, 10 * span.end - 1) }))
     .toSorted((a, b) => a.point - b.point)
+
   const unused = random.shuffle(['1', '2', '3', '4', '5', '6', '7'])
   const stored: string[] = []
   const operations = inEffectOrder.map(({ span }): HistoryOperation => {
     const held = stored.at(-1) ?? NIL_VALUE
     const isSwap = span.client === swapper && stored.length > 0 && random.chance(0.7)
     if (!isSwap && random.chance(0.6)) return { ...span, action: 'read', key: 'x', value: held }
+
     const value = unused.pop() ?? ''
-    const expected = isSwap ? random.pick([held, ...stored.slice(-2)]) : held
-    if (expected !== held) return { ...span, action: 'failed-cas', key: 'x', expected, value }
-    stored.push(value)
-    return isSwap
-      ? { ...span, action: 'cas', key: 'x', expected, value }
-      : { ...span, action: 'write', key: 'x', value }
+    if (!isSwap) {
+      stored.push(value)
+      return { ...span, action: 'write', key: 'x', value }
+    }
+
+    const expected = random.pick([held, ...stored.slice(-2)])
+    const succeeds = expected === held
+    if (succeeds) stored.push(value)
+    return { ...span, action: succeeds ? 'cas' : 'failed-cas', key: 'x', expected, value }
   })
+  return isVaried(operations) ? operations.toSorted((a, b) => a.client - b.client || a.start - b.start) : undefined
+}
+
+function isVaried(operations: readonly HistoryOperation[]): boolean {
   const count = (...actions: string[]) => operations.filter(({ action }) => actions.includes(action)).length
-  const isVaried = count('read') >= 4 && count('write') >= 2 && count('cas') >= 1 && count('cas', 'failed-cas') >= 2
-  return isVaried ? operations.toSorted((a, b) => a.client - b.client || a.start - b.start) : undefined
+  return count('read') >= 4 && count('write') >= 2 && count('cas') >= 1 && count('cas', 'failed-cas') >= 2
 }
 
 /** Gives one read another value. That usually makes a history not linearizable. */
@@ -134,23 +142,34 @@ export function findMisorderedOps(
 ): { readonly index: number; readonly sentence: string; readonly isMisordered?: boolean }[] {
   const operations = findHistoryOpsByName(history, order)
   if (!operations) return [{ index: -1, sentence: 'The order must contain every operation exactly once.' }]
-  return operations.flatMap(({ index, name, client, action, value, expected, start }, i) => {
+
+  return operations.flatMap((operation, i) => {
+    const { index, name, client, start } = operation
     const earlier = operations
       .slice(i + 1)
       .find((other) => other.end < start && (keepsRealTime || other.client === client))
+    if (earlier) {
+      const call = earlier.client === client ? `the same client calls ${name}` : `${name} is called`
+      const sentence = `You put ${name} before ${earlier.name}, but ${earlier.name} returns before ${call}.`
+      return { index, isMisordered: true, sentence }
+    }
+
     const held = operations.slice(0, i).findLast(storesValue)?.value ?? NIL_VALUE
-    if (earlier)
-      return {
-        index,
-        isMisordered: true,
-        sentence: `You put ${name} before ${earlier.name}, but ${earlier.name} returns before ${earlier.client === client ? 'the same client calls ' + name : `${name} is called`}.`,
-      }
-    const result = action === 'read' ? value : action === 'cas' ? 'ok' : 'fail'
-    const actual = action === 'read' ? held : held === expected ? 'ok' : 'fail'
-    return action !== 'write' && actual !== result
-      ? { index, sentence: `You put ${name} where x is ${held}, but it returns ${result}.` }
-      : []
+    if (canRunOn(held, operation)) return []
+    return { index, sentence: `You put ${name} where x is ${held}, but it returns ${formatResult(operation)}.` }
   })
+}
+
+/** Returns whether the operation has its result if the register holds this value. */
+function canRunOn(held: string, { action, value, expected }: HistoryOperation): boolean {
+  if (action === 'write') return true
+  if (action === 'read') return held === value
+  return action === 'cas' ? held === expected : held !== expected
+}
+
+function formatResult({ action, value }: HistoryOperation): string {
+  if (action === 'read') return value
+  return action === 'cas' ? 'ok' : 'fail'
 }
 
 /** Returns the order of the calls or of the returns, if it is a linearization. */

@@ -2,9 +2,10 @@ import { joinWithAnd } from '#lib/format-text.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import type { CircleShape, Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
 import { drawFigureLabel, drawNodeOutline } from '#practice/figure/elements.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
-import type { AnswerField, Misconception, QuestionType } from '../question-type.ts'
+import type { AnswerField, Misconception, QuestionSize, QuestionType } from '../question-type.ts'
 
 interface Election {
   readonly algorithm: 'chang-roberts' | 'bully'
@@ -136,6 +137,32 @@ function drawNodes(given: Election): Figure {
   return { width: FIGURE_WIDTH_PT, height: 2 * RING_CENTER_Y_PT, shapes }
 }
 
+function generateBully(random: SequentialRng, pool: readonly number[], trap: string, size: QuestionSize) {
+  const count = size === 'short' ? random.integer(5, 7) : random.integer(8, 10)
+  const ids = pool.slice(0, count).toSorted((a, b) => a - b)
+  const [initiator = 0, second = 0] = random.shuffle(ids.slice(0, -1))
+  const crashed = [...(trap === 'bully' ? [] : [second]), Math.max(...ids)]
+  if (crashed.some((id) => id <= initiator)) return undefined
+
+  const given: Election = { algorithm: 'bully', ids, initiators: [initiator], crashed }
+  const fewestParticipants = size === 'short' ? 3 : 5
+  return traceBully(given).length >= fewestParticipants ? given : undefined
+}
+
+function generateRing(random: SequentialRng, pool: readonly number[], trap: string, size: QuestionSize) {
+  const ids = pool.slice(0, size === 'short' ? random.integer(5, 8) : random.integer(9, 10))
+  const chosen = random.shuffle(ids).slice(0, trap === 'one-initiator' ? 1 : random.integer(2, ids.length))
+  const initiators = ids.filter((id) => chosen.includes(id))
+  const given: Election = { algorithm: 'chang-roberts', ids, initiators, crashed: [] }
+
+  const { election = 0 } = countMessages(given)
+  if (election < ids.length + 3) return undefined
+
+  const oneLapEach = ids.length * initiators.length
+  const fitsTrap = initiators.length === 1 ? election > oneLapEach : election < oneLapEach
+  return fitsTrap ? given : undefined
+}
+
 export const questionType: QuestionType<Election> = {
   traps: ['one-initiator', 'several-initiators', 'bully', 'bully-second-crash'],
   misconceptions: {
@@ -175,32 +202,7 @@ export const questionType: QuestionType<Election> = {
   },
   generate(random, trap, size) {
     const pool = random.shuffle(Array.from({ length: 20 }, (_, i) => i + 1))
-    if (trap.startsWith('bully')) {
-      const ids = pool
-        .slice(0, size === 'short' ? random.integer(5, 7) : random.integer(8, 10))
-        .toSorted((a, b) => a - b)
-      const [initiator = 0, second = 0] = random.shuffle(ids.slice(0, -1))
-      const crashed = [...(trap === 'bully' ? [] : [second]), Math.max(...ids)]
-      const given: Election = { algorithm: 'bully', ids, initiators: [initiator], crashed }
-      // The other crashed node has a higher id than the initiator, and enough nodes take part.
-      return crashed.every((id) => id > initiator) && traceBully(given).length >= (size === 'short' ? 3 : 5)
-        ? given
-        : undefined
-    }
-    const ids = pool.slice(0, size === 'short' ? random.integer(5, 8) : random.integer(9, 10))
-    const chosen = random.shuffle(ids).slice(0, trap === 'one-initiator' ? 1 : random.integer(2, ids.length))
-    const given: Election = {
-      algorithm: 'chang-roberts',
-      ids,
-      initiators: ids.filter((id) => chosen.includes(id)),
-      crashed: [],
-    }
-    const { election = 0 } = countMessages(given)
-    return election >= ids.length + 3 &&
-      election > ids.length * chosen.length === (chosen.length === 1) &&
-      election !== ids.length * chosen.length
-      ? given
-      : undefined
+    return trap.startsWith('bully') ? generateBully(random, pool, trap, size) : generateRing(random, pool, trap, size)
   },
   getPrompt(given) {
     const { ids, initiators, crashed } = given

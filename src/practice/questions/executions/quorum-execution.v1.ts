@@ -107,34 +107,36 @@ function* listWriteMoves(given: ReadResults, moment: Moment): Generator<Moment> 
 }
 
 function* listReadMoves(given: ReadResults, moment: Moment, read: Read): Generator<Moment> {
+  const { versions, completeWrites, readsLeft } = moment
+  const isNext = readsLeft.find(({ client }) => client === read.client) === read
+  const isStillWriting = read.client === ANA && completeWrites < LAST_VERSION
+  if (!isNext || isStillWriting) return
+
+  for (const quorum of iterateSubsets([...versions.keys()], given.r)) {
+    const newest = Math.max(...quorum.map((replica) => versions[replica] ?? 0))
+    if (newest === read.version) yield applyRead(given, moment, read, quorum)
+  }
+}
+
+function applyRead(given: ReadResults, moment: Moment, read: Read, quorum: readonly number[]): Moment {
   const { versions, completeWrites, readsLeft, benWriteBacks } = moment
   const { client, name, position, version } = read
-  const isNext = readsLeft.find((other) => other.client === client) === read
-  if (!isNext || (client === ANA && completeWrites < LAST_VERSION)) return
-  for (const quorum of iterateSubsets([...versions.keys()], given.r)) {
-    const seen = quorum.map((replica) => versions[replica] ?? 0)
-    if (Math.max(...seen) !== version) continue
-    const mustWriteBack = given.writesBack && version > 0 && seen.filter((own) => own === version).length < given.w
-    const targets = mustWriteBack ? pickNewest(given, moment) : []
-    const putOrdinal = (client === ANA ? LAST_VERSION : benWriteBacks) + 1
-    const state = `S1 to S${given.n} have ${joinWithAnd(versions.map((own) => formatVersion(given, own)))}`
-    yield {
-      completeWrites,
-      versions: raise(versions, targets, version),
-      readsLeft: readsLeft.filter((other) => other !== read),
-      benWriteBacks: benWriteBacks + Number(mustWriteBack && client === BEN),
-      steps: withRound(
-        withRound(moment.steps, client, quorum, 'get', position + 1),
-        client,
-        targets,
-        'put',
-        putOrdinal,
-      ),
-      story: [
-        ...moment.story,
-        `When ${state}, ${name} reaches ${joinWithAnd(quorum.map((replica) => `S${replica + 1}`))}.`,
-      ],
-    }
+  const holders = quorum.filter((replica) => versions[replica] === version)
+  const mustWriteBack = given.writesBack && version > 0 && holders.length < given.w
+  const targets = mustWriteBack ? pickNewest(given, moment) : []
+
+  const afterGet = withRound(moment.steps, client, quorum, 'get', position + 1)
+  const putOrdinal = (client === ANA ? LAST_VERSION : benWriteBacks) + 1
+
+  const state = `S1 to S${given.n} have ${joinWithAnd(versions.map((own) => formatVersion(given, own)))}`
+  const reached = joinWithAnd(quorum.map((replica) => `S${replica + 1}`))
+  return {
+    completeWrites,
+    versions: raise(versions, targets, version),
+    readsLeft: readsLeft.filter((other) => other !== read),
+    benWriteBacks: benWriteBacks + Number(mustWriteBack && client === BEN),
+    steps: withRound(afterGet, client, targets, 'put', putOrdinal),
+    story: [...moment.story, `When ${state}, ${name} reaches ${reached}.`],
   }
 }
 

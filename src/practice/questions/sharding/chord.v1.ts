@@ -10,8 +10,9 @@ import {
 } from '#practice/cases/chord/ring.ts'
 import type { ChordCase, ChordCaseLookup, ChordCaseRing } from '#practice/cases/chord/ring.ts'
 import { toChordScenario } from '#practice/cases/chord/scenario.ts'
+import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { getListAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { QuestionAnswer, QuestionType } from '../question-type.ts'
+import type { QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 
 type Lookup = ChordCaseRing & ChordCaseLookup
 
@@ -48,6 +49,23 @@ function findFirstWrongHop(given: Lookup, hops: readonly number[]): number {
   return index < 0 ? right.length : index
 }
 
+/** Starts with the smallest gaps between the nodes, and widens random ones until they fill the ring. */
+function generateNodes(random: SequentialRng, size: QuestionSize): number[] {
+  const { bits, fewestNodes, minGap } = SIZES[size]
+  const ringSize = 1 << bits
+  const gaps = Array.from({ length: random.integer(fewestNodes, fewestNodes + 3) }, () => minGap)
+  for (let spare = ringSize - gaps.length * minGap; spare > 0; spare--) {
+    const i = random.integer(0, gaps.length - 1)
+    gaps[i] = (gaps[i] ?? 0) + 1
+  }
+
+  let id = random.integer(0, ringSize - 1)
+  return gaps.map((gap) => (id += gap) % ringSize).toSorted((a, b) => a - b)
+}
+
+const isKeyClearOfNodes = ({ bits, nodes, key }: Lookup): boolean =>
+  nodes.map((node) => Math.abs(node - key)).every((distance) => distance > 1 && distance < (1 << bits) - 1)
+
 export const questionType: QuestionType<Lookup> = {
   traps: ['finger-past-key', 'wraps-around'],
   misconceptions: {
@@ -65,24 +83,18 @@ export const questionType: QuestionType<Lookup> = {
     },
   },
   generate(random, trap, size) {
-    const { bits, fewestNodes, minGap, fewestHops } = SIZES[size]
-    const ringSize = 1 << bits
-    const gaps = Array.from({ length: random.integer(fewestNodes, fewestNodes + 3) }, () => minGap)
-    for (let spare = ringSize - gaps.length * minGap; spare > 0; spare--) {
-      const i = random.integer(0, gaps.length - 1)
-      gaps[i] = (gaps[i] ?? 0) + 1
-    }
-    let id = random.integer(0, ringSize - 1)
-    const nodes = gaps.map((gap) => (id += gap) % ringSize).toSorted((a, b) => a - b)
-    const given = { bits, nodes, from: random.pick(nodes), key: random.integer(0, ringSize - 1) }
+    const { bits, fewestHops } = SIZES[size]
+    const nodes = generateNodes(random, size)
+    const given = { bits, nodes, from: random.pick(nodes), key: random.integer(0, (1 << bits) - 1) }
+    if (!isKeyClearOfNodes(given)) return undefined
+
     const hops = getHops(given)
-    const isClearOfNodes = nodes.every(
-      (node) => Math.abs(node - given.key) > 1 && Math.abs(node - given.key) < ringSize - 1,
-    )
-    if (hops.length < fewestHops || hops.includes(given.from) || !isClearOfNodes) return undefined
+    if (hops.length < fewestHops || hops.includes(given.from)) return undefined
     if (isSameList(hops, walkRing(given, given.from))) return undefined
+
     const hasShortcut = findShortcut(given) < hops.length - 1
-    return (trap === 'finger-past-key' ? hasShortcut : !hasShortcut && given.key < given.from) ? given : undefined
+    const fitsTrap = trap === 'finger-past-key' ? hasShortcut : !hasShortcut && given.key < given.from
+    return fitsTrap ? given : undefined
   },
   getPrompt: ({ bits, key, from }) => ({
     situation: `This Chord ring has ${bits}-bit IDs and correct finger tables. A node forwards a lookup to its successor if the successor stores the key. Otherwise, it forwards the lookup to its closest preceding finger for the key.`,
