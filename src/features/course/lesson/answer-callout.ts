@@ -75,10 +75,12 @@ export function findDecidingEvent(run: Run, since: Micros, moment: RunMoment): T
 }
 
 function findSurprisingNote({ timeline }: Run, since: Micros, moment: RunMoment): TraceEvent | undefined {
-  const start = timeline.traceCount(timeline.momentAt(since))
-  return timeline.trace
-    .slice(start, timeline.traceCount(moment))
-    .find((event) => event.kind === 'note' && event.significance === 'surprising')
+  const end = timeline.traceCount(moment)
+  for (let id = timeline.traceCount(timeline.momentAt(since)); id < end; id++) {
+    const event = timeline.trace[id]
+    if (event?.kind === 'note' && event.significance === 'surprising') return event
+  }
+  return undefined
 }
 
 /** Returns the trace ids of the events that violated an invariant. Without evidence, the latest event counts. */
