@@ -1,4 +1,8 @@
+import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { getRestingEnd } from '#runtime/player/revealed-run.ts'
 import { getSpoilerHiddenNodes, isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import type { Figure } from '#view-model/scene/figures/figure.ts'
 import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
@@ -8,7 +12,13 @@ import { getFigure, getFigureId, loadFigure } from './figure-registry.ts'
 /** How often a figure whose data changes between steps is built again during playback. */
 const REFRESH_MS = 100
 
-/** Returns a getter for the figure at the playhead, which builds it once per step. Calls `onLoad` when its code arrives. */
+/** Returns the moment that the figure shows. A figure without nodes shows a goal's whole run, as the diagram does. */
+export function getFigureMoment(player: Player): { readonly moment: RunMoment; readonly at: Micros } {
+  const end = isSeparateFigure(player.run().plan.scenario.stage?.figure) && getRestingEnd(player)
+  return end ? { moment: end, at: end.at } : player.getState()
+}
+
+/** Returns a getter for the run's figure, which builds it once per step. Calls `onLoad` when its code arrives. */
 export function createFigureCache(player: Player, onLoad: () => void): () => Figure | undefined {
   let requestedId: string | undefined
   let inputs: readonly unknown[] = []
@@ -24,11 +34,11 @@ export function createFigureCache(player: Player, onLoad: () => void): () => Fig
 
     const selected = getSelectedNode()
     const hidden = getSpoilerHiddenNodes(player).nodes
-    const time = figure?.followsPlayhead && getRefreshTime(player)
-    const next = [run, player.world(), selected, hidden, player.session().answers, time]
+    const { moment, at } = getFigureMoment(player)
+    const time = figure?.followsPlayhead && getRefreshTime(player, at)
+    const next = [run, player.world(), moment.step, selected, hidden, player.session().answers, time]
     if (figure && next.every((input, i) => input === inputs[i])) return figure
 
-    const { moment, at } = player.getState()
     inputs = next
     figure = getFigure(run, moment, at, { selected, hidden, isOutcomeHidden: isOutcomeHidden(player) })
     return figure
@@ -41,7 +51,5 @@ function getSelectedNode() {
 }
 
 /** Changes with every move of a paused playhead, but only every `REFRESH_MS` during playback. */
-function getRefreshTime(player: Player): number {
-  const { at, status } = player.getState()
-  return status === 'playing' ? Math.floor(performance.now() / REFRESH_MS) : at
-}
+const getRefreshTime = (player: Player, at: Micros): number =>
+  player.getState().status === 'playing' ? Math.floor(performance.now() / REFRESH_MS) : at

@@ -10,7 +10,7 @@ import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { isBehindPrerenderedPage } from '#ui/browser/prerendered-page.ts'
 import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
 import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import { createFigureCache } from './figure-cache.ts'
+import { createFigureCache, getFigureMoment } from './figure-cache.ts'
 import { isFigureLoading } from './figure-registry.ts'
 
 export interface StagePlayerBinding {
@@ -51,7 +51,8 @@ export function bindStageToPlayer(
     // The nodes would jump when the figure's layout arrives.
     if (hasFigure && isFigureLoading(plan)) return
 
-    const { at, moment, status, isPreview } = player.getState()
+    const { status, isPreview } = player.getState()
+    const { at, moment } = hasFigure ? getFigureMoment(player) : player.getState()
     const isPlaying = status === 'playing'
     svg.toggleAttribute('data-resting', !isPlaying)
     renderer.draw({
