@@ -80,23 +80,26 @@ export const scenario: Scenario = {
     textbook: 'Stragglers (backup tasks, hedged requests)',
     principle:
       'A parallel job finishes only when its slowest task does. Running a backup copy of a slow task on another worker can shorten the job.',
-    goal: 'Kill one server so that Ana is still waiting for the result when the run ends.',
+    goal: 'Set “Service call timeout” to 2,000 ms, so that the coordinator starts backup tasks. Then kill one server so that the job still finishes, but takes at least five seconds.',
     reached: {
       expect: [
-        { measure: 'ok', max: 0, missed: 'Ana received the result.' },
         {
-          measure: 'longestWaitMs',
-          min: 11_900,
-          missed: 'Ana did not wait for the whole run.',
-          nothing: 'Ana never sent her request.',
+          measure: 'answeredAfterMs',
+          min: 5000,
+          missed: 'The job took only {came} ms.',
+          nothing: 'Ana did not get the result.',
         },
       ],
       faultsMax: 1,
       faultKinds: ['crash'],
+      settings: { callTimeoutMs: 2000 },
       may: {},
     },
-    hint: 'What happens to the task of a worker that has crashed?',
-    solution: [{ atMs: 1505, do: 'crash', node: 'w1' }],
+    hint: 'With backup tasks, does the job still need W4? Which workers complete its tasks?',
+    solution: [
+      { atMs: 0, do: 'set', knob: 'callTimeoutMs', value: 2000 },
+      { atMs: 1505, do: 'crash', node: 'w1' },
+    ],
     notes:
       'Ask what is wrong with W4. A health check would find no problem, which is why a slow machine can be worse than a crashed one. Then have the class look for a fix, and expect “repair W4” as the first answer. A backup task needs no diagnosis. It requires only that the task gives the same result if it runs twice and that the result is counted once. The same technique speeds up web pages that combine responses from a hundred servers. If one response in a hundred is slow, most pages would have to wait for a slow response.',
   },
