@@ -82,10 +82,14 @@ const settingName = ({ knob, rule }: Extract<Intervention, { do: 'set' }>): stri
 /** Returns the value that a setting or safety rule has at the start of the run. Undefined if it is never set. */
 export function getSettingAtRunStart(
   { script, knobs = {}, rulesOff = [] }: LearnerEditableFields,
-  { rulesOff: authoredOff = [], endMs }: LearnerEditableFields & Pick<Scenario, 'endMs'>,
+  authored: LearnerEditableFields & Pick<Scenario, 'endMs' | 'workload'>,
   name: string,
 ): unknown {
-  const firstMs = script.find((entry) => entry.do !== 'set')?.atMs ?? Infinity
+  const { rulesOff: authoredOff = [], endMs, workload = [] } = authored
+  // A scenario without a script starts with its first request.
+  const requests = authored.script.length === 0 ? workload : []
+  const actions = [...script.filter((entry) => entry.do !== 'set'), ...requests]
+  const firstMs = actions.reduce((earliestMs, { atMs = 0 }) => Math.min(earliestMs, atMs), Infinity)
   const set = script.findLast(
     (entry) =>
       entry.do === 'set' && settingName(entry) === name && entry.atMs <= Math.max(firstMs, NEAR_FRACTION * endMs),
@@ -140,7 +144,9 @@ export function getNonFaultScriptEdits(
   const isOnlyOne = (entry: Intervention) =>
     run.script.filter((other) => isMoved(other, entry) && isNear(other, entry)).length === 1
   const altered = missing.filter(
-    (entry) => !moved.includes(entry) && takeMatch(entry, (other) => isNear(entry, other) && isOnlyOne(other)),
+    (entry) =>
+      !moved.includes(entry) &&
+      takeMatch(entry, (other) => isNear(entry, other) && isOnlyOne(other) && hasSameClientKey(entry, other)),
   )
   const added = extra.filter(interventionStartsFault)
   const changed = [
@@ -153,6 +159,12 @@ export function getNonFaultScriptEdits(
     ...altered.map((intervention) => ({ editKind: 'altered', intervention }) as const),
     ...changed.map((intervention) => ({ editKind: 'changed', intervention }) as const),
   ]
+}
+
+/** A client's request for another key is a different request, and not the original one with other values. */
+function hasSameClientKey(a: Intervention, b: Intervention): boolean {
+  const getKey = (entry: Intervention) => (entry.do === 'op' && entry.client !== undefined ? entry.key : undefined)
+  return getKey(a) === getKey(b)
 }
 
 /** Returns true if the learner's run still partitions `nodes` as the original does, in time for each request. */
@@ -213,11 +225,12 @@ export function canEndFault(repair: Intervention, fault: Intervention): boolean 
 /** Returns true if the intervention ends a fault that the learner added, and none of the original faults. */
 function healsAddedFault(intervention: Intervention, added: Script, authored: Script): boolean {
   const isOnTarget = (fault: Intervention) => isFaultOnTargetOf(fault, intervention)
-  if (intervention.do === 'op' || !added.some(isOnTarget)) return false
-  if (!authored.some(isOnTarget)) return true
+  if (!isRepair(intervention) || !added.some(isOnTarget)) return false
 
   const isOver = (fault: Intervention) =>
     authored.some((repair) => repair.atMs < intervention.atMs && canEndFault(repair, fault))
   const endsOriginal = authored.some((fault) => canEndFault(intervention, fault) && !isOver(fault))
-  return added.some((fault) => canEndFault(intervention, fault)) && !endsOriginal
+  if (endsOriginal) return false
+
+  return !authored.some(isOnTarget) || added.some((fault) => canEndFault(intervention, fault))
 }

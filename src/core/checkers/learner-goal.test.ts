@@ -85,6 +85,20 @@ describe('evaluateLearnerGoal', () => {
     expect(attempt({ ...violationGoal, keepsFaults: true }, { script: [] }).state).toBe('disallowed')
   })
 
+  test('disallows weakening a kept fault while it lasts, unless its values may change', () => {
+    const split = (atMs: number, ...sides: string[][]) => ({ atMs, do: 'partition', sides }) as const
+    const start = split(100, ['n1'], ['n2', 'n3'])
+    const heal = { atMs: 500, do: 'heal' } as const
+    const listReasons = (script: readonly Intervention[], may = {}) =>
+      findDisallowedEdits({ script }, { script: [start, heal], endMs: 2000 }, { ...holdsGoal, keepsFaults: true, may })
+
+    const weakened = [start, split(200, ['n1', 'n2'], ['n3']), heal]
+    expect(listReasons(weakened)).toEqual([{ is: 'faultUndone', kind: 'partition', how: 'replaced' }])
+    expect(listReasons(weakened, { alter: ['partition'] })).toEqual([])
+    expect(listReasons([start, split(200, ['n1'], ['n2'], ['n3']), heal])).toEqual([])
+    expect(listReasons([start, heal, split(600, ['n1', 'n2'], ['n3'])])).toEqual([])
+  })
+
   test('disallows a fault kind that is not in `faultKinds`', () => {
     const script = [
       { ...crash, atMs: 5 },

@@ -1,5 +1,5 @@
 import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import { isFault, type Intervention, type InterventionKind } from '#core/engine/faults/interventions.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import type { LearnerGoalSpec, LearnerGoalCondition } from '#core/engine/scenario/schema.ts'
 import {
@@ -13,6 +13,7 @@ import {
   type LearnerEditableFields,
   type NonFaultScriptEdit,
 } from './learner-edits.ts'
+import { findFaultyProtectedTargets, findUndoneFault, type ProtectedTarget, type UndoneFault } from './kept-faults.ts'
 import { checkRunExpectations, type RunVerdictsAndMetrics } from './expectations.ts'
 
 type EditVerb = 'added' | 'removed' | 'moved' | 'changed'
@@ -22,6 +23,8 @@ export type DisallowedEdit =
   /** The learner added a kind of fault that the exercise does not allow. */
   | { readonly is: 'kind'; readonly kind: InterventionKind }
   | { readonly is: 'faultsRemoved' | 'partitionChanged' }
+  | UndoneFault
+  | ProtectedTarget
   /** The learner edited a scripted event. `only` names the kind of edit that would have been allowed. */
   | {
       readonly is: 'scriptChanged'
@@ -103,9 +106,27 @@ export function findDisallowedEdits(
   const settingsMax = getMaxSettingChanges(goal)
   if (counts.settings > settingsMax) disallowed.push({ is: 'settings', count: counts.settings, max: settingsMax })
 
+  disallowed.push(...findFaultyProtectedTargets(run.script, authored.script, goal))
+
   if (!may) return disallowed
   const scriptEdits = getNonFaultScriptEdits(run, authored).map((edit) => checkDeviation(edit, may, run))
-  return [...disallowed, ...scriptEdits.filter((edit) => edit !== undefined)]
+  const undone = authored.script.filter(isFault).map((fault) => checkKeptFault(fault, run, authored, goal))
+  return [...disallowed, ...scriptEdits, ...undone].filter((edit) => edit !== undefined)
+}
+
+/** Checks that a fault stays in effect, if the goal keeps its faults or lets this one only move. */
+function checkKeptFault(
+  fault: Intervention,
+  { script }: LearnerEditableFields,
+  authored: AuthoredScenario,
+  goal: LearnerGoalSpec,
+): UndoneFault | undefined {
+  const permission = getPermission(goal, fault.do)
+  if (!goal.keepsFaults && permission !== 'move') return undefined
+
+  const undone = findUndoneFault(fault, script, authored)
+  const mayGetOtherValues = permission === 'alter' || permission === 'change'
+  return undone?.how === 'replaced' && mayGetOtherValues ? undefined : undone
 }
 
 /** Manual delivery can delay any message and fire any timer, which would get around every limit on faults. */

@@ -336,7 +336,8 @@ export function resolveInitialConfig(scenario: Pick<RunSpec, 'knobs' | 'rulesOff
 
 function validateGoal({ lesson }: Scenario, scope: ReferenceScope): void {
   const { protocol } = scope
-  assertNodesExist(lesson?.reached?.keepsApart, 'lesson.reached.keepsApart', scope)
+  for (const field of ['keepsApart', 'keepsHealthy', 'keepsConnected'] as const)
+    assertNodesExist(lesson?.reached?.[field], `lesson.reached.${field}`, scope)
 
   for (const [name, value] of Object.entries(lesson?.reached?.settings ?? {})) {
     const path = `lesson.reached.settings.${name}`

@@ -5,7 +5,6 @@ import {
   type DisallowedEdit,
   type UnmetGoalCondition,
 } from '#core/checkers/learner-goal.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
 import { type RunPlan, createRunPlan } from '#core/engine/plan.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
@@ -15,9 +14,10 @@ import type { Run } from '#runtime/run.ts'
 import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
 import { setupFields } from '#core/engine/scenario/fields.ts'
+import { joinWithAnd } from '#lib/format-text.ts'
 import { except } from '#lib/lists.ts'
 
-/** Adds the display name of the guarantee, metric, setting or operation concerned, if it has one. */
+/** Adds the display name of the guarantee, metric, setting, operation or nodes concerned, if it has one. */
 type WithTitle<T> = T & { readonly title?: string | undefined }
 
 export type UnmetGoalRequirement = WithTitle<UnmetGoalCondition> & {
@@ -60,7 +60,7 @@ export function evaluateGoalAttempt(
   const current = { run: scenario, result: { verdicts, measures }, metricForClient, isOver }
   const original = getAuthoredRun(authored, run.plan)
   const { state, disallowed, unmet } = evaluateLearnerGoal(goal, current, original.scenario, original.getViolations)
-  const getTitle = createTitleLookup(protocol, verdicts)
+  const getTitle = createTitleLookup(run.plan, verdicts)
   return {
     state,
     changeCount: countLearnerEdits(scenario, original.scenario),
@@ -74,13 +74,18 @@ export function evaluateGoalAttempt(
 }
 
 function createTitleLookup(
-  { knobs, rules, operations, metrics }: Protocol,
+  { protocol: { knobs, rules, operations, metrics }, nodes }: RunPlan,
   verdicts: ReturnType<typeof verdictsAt>,
 ): (item: UnmetGoalCondition | DisallowedEdit) => string | undefined {
   const checkTitle = (id: string) => verdicts.find(({ check }) => check === id)?.title
   const settingTitle = (name: string) => knobs[name]?.label ?? rules.find(({ id }) => id === name)?.title
+  const nodeName = (id: string) => nodes.find((node) => node.id === id)?.name ?? id
   return (item) => {
     switch (item.is) {
+      case 'unhealthy':
+        return nodeName(item.node)
+      case 'disconnected':
+        return joinWithAnd(item.nodes.map(nodeName))
       case 'set':
       case 'setting':
         return settingTitle(item.name)

@@ -116,7 +116,7 @@ function moveEntry(script: Script, old: Intervention, moved: Intervention, { goa
 const alterAuthored: Reading = (script, action, { authored }) => {
   const slots = authored.script.filter((entry) => hasSameName(entry, action))
   const present = script.filter((entry) => hasSameName(entry, action))
-  const atTimeOf = ({ atMs }: Intervention) => ({ ...action, atMs })
+  const atTimeOf = (old: Intervention) => ({ ...withKeyOf(old, action), atMs: old.atMs })
 
   const same = present.filter((entry) => hasSameSubject(entry, action))
   if (same.length > 0) return replace(script, same, same.map(atTimeOf))
@@ -127,6 +127,12 @@ const alterAuthored: Reading = (script, action, { authored }) => {
   const [oldest] = present
   return oldest && action.do !== 'op' ? replace(script, [oldest], [atTimeOf(oldest)]) : undefined
 }
+
+/** A menu offers a request before its form has given it a key. */
+const withKeyOf = (old: Intervention, action: Intervention): Intervention =>
+  old.do === 'op' && action.do === 'op' && action.key === undefined && old.key !== undefined
+    ? { ...action, key: old.key }
+    : action
 
 /** Replaces the entry that the action repeats, or an original fault if there is no room for another one. */
 const changeExisting: Reading = (script, action, exercise) => {

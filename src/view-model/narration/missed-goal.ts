@@ -1,3 +1,4 @@
+import type { UndoneFault } from '#core/checkers/kept-faults.ts'
 import { countWithNoun, fillTemplate } from '#lib/format-text.ts'
 import type { GoalAttemptResult, UnmetGoalRequirement } from '#runtime/exercise/goal-attempt.ts'
 import { getActionName, getFaultDisplayNames } from './fault-names.ts'
@@ -22,6 +23,12 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
       return `You may not add a fault of this type (${getFaultDisplayNames([excess.kind]).join('')}).`
     case 'faultsRemoved':
       return 'You may not remove the faults of the original run.'
+    case 'faultUndone':
+      return describeUndoneFault(getActionName(excess.kind), excess.how)
+    case 'unhealthy':
+      return `You may not put a fault on ${title}, or on a link or message to or from ${title}.`
+    case 'disconnected':
+      return `${title} must stay connected, with no added fault between them.`
     case 'partitionChanged':
       return 'The partition must separate the same servers as in the original run, and it must start before the same request.'
     case 'scriptChanged': {
@@ -33,6 +40,16 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
     case 'set':
       return `Do not change the setting “${title || excess.name}”.`
   }
+}
+
+function describeUndoneFault(fault: string, how: UndoneFault['how']): string {
+  const cause = {
+    zeroed: 'A value of 0 removes it.',
+    afterEnd: 'You moved it past the end of the run.',
+    endedAtOnce: 'It now ends at the moment when it starts.',
+    replaced: `Your later ${fault} would replace it.`,
+  }[how]
+  return `The original ${fault} must stay in effect. ${cause}`
 }
 
 function describeScriptEdit(action: string, { did, only }: { did: string; only?: 'moved' | 'altered' }): string {

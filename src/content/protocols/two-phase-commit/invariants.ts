@@ -332,6 +332,17 @@ const countDecisions = (id: string, title: string, isCommit: boolean): Metric<nu
     },
   })
 
+const banksPreCommitted: Metric<number, State> = counterMetric({
+  id: 'banksPreCommitted',
+  title: 'Pre-commits at banks',
+  unit: 'pre-commits',
+  only: onlyThreePhase,
+  step(count, _event, before, after) {
+    const isPreCommitted = ({ context }: typeof after) => context.disk.prepared?.state === 'pre-committed'
+    return isPreCommitted(after) && !isPreCommitted(before) ? count + 1 : count
+  },
+})
+
 export const metrics = [
   totalMoney,
   longestBlockedMs,
@@ -339,4 +350,5 @@ export const metrics = [
   outcomeMetric('aborted', 'Transfers aborted'),
   countDecisions('banksCommitted', 'Commits at banks', true),
   countDecisions('banksAborted', 'Aborts at banks that voted yes', false),
+  banksPreCommitted,
 ]

@@ -272,8 +272,12 @@ export const goalSpecSchema = objectSchema({
   faultsMax: v.optional(countSchema),
   /** The kinds of fault that may be added. Default: all. */
   faultKinds: v.optional(kindsSchema),
-  /** If true, the authored faults must not be removed, because the goal would then be trivial. */
+  /** If true, the authored faults must not be removed. With `may`, a later fault must not weaken them either. */
   keepsFaults: v.optional(booleanSchema),
+  /** The learner must not put a fault on these nodes, their links or their messages. A partition is still allowed. */
+  keepsHealthy: v.optional(boundedListSchema(textSchema)),
+  /** The learner must not separate these nodes by a partition, or put a fault on a link or message between them. */
+  keepsConnected: v.optional(boundedListSchema(textSchema)),
   /**
    * Nodes that must stay on their sides if the learner alters the scenario's partition. That partition must also start
    * before the scenario's next request.

@@ -104,6 +104,8 @@ export const allFieldsTestScenario = (overrides: Partial<Scenario> = {}): Scenar
       settingsMax: 1,
       settings: { loud: true },
       keepsApart: ['n1', 'n2'],
+      keepsHealthy: ['c1'],
+      keepsConnected: ['c1', 'n1'],
       may: { move: ['drop'], alter: ['cut'], change: ['crash', 'heal'], ask: ['add'], break: ['no-ghosts'] },
     },
     hint: 'One, two.',

@@ -88,7 +88,7 @@ export const scenario: Scenario = {
     textbook: 'Distributed snapshot (Chandy–Lamport)',
     principle:
       'The global state of a distributed system consists of the state of every node and the messages in flight between the nodes.',
-    goal: 'Do not change the safety rules. Delay one message so that Eli’s snapshot includes all 300 euros.',
+    goal: 'Do not change the safety rules. Delay one message so that Eli’s snapshot includes all 300 euros. Ana’s payment must still succeed.',
     reached: {
       expect: [
         {
@@ -98,6 +98,7 @@ export const scenario: Scenario = {
           max: 300,
           missed: 'Eli’s snapshot totals {came} euros.',
         },
+        { measure: 'ok', by: 'c1', min: 1, missed: 'Ana’s payment did not succeed.' },
       ],
       faultsMax: 1,
       faultKinds: ['hold', 'slowLink'],

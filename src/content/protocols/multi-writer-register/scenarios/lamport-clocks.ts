@@ -108,6 +108,7 @@ export const scenario: Scenario = {
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
       ],
       faultsMax: 0,
+      keepsFaults: true,
       may: { move: ['heal'] },
     },
     hint: 'S2’s Lamport clock continues from the highest timestamp that it has received.',

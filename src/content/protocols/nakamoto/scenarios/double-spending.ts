@@ -90,6 +90,7 @@ export const scenario: Scenario = {
         },
       ],
       faultsMax: 0,
+      keepsFaults: true,
       settings: { confirmations: 3 },
       may: { ask: ['publish'] },
     },

@@ -91,7 +91,7 @@ export const scenario: Scenario = {
     textbook: 'Multi-partition transaction',
     principle:
       'If each shard executes one transaction at a time, a transaction that spans all shards blocks every shard until it finishes.',
-    goal: 'Delay one message so that the four servers complete fewer calls than one server could alone. No order may be lost.',
+    goal: 'Delay one message between two servers so that the four servers complete fewer calls than one server could alone. No order may be lost.',
     reached: {
       expect: [
         { measure: 'ok', max: 82, missed: 'Calls completed: {came}. One server alone can complete 83.' },
@@ -99,11 +99,12 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       faultKinds: ['hold', 'slowLink'],
+      keepsHealthy: sellers.map(({ client }) => client),
       may: {},
     },
     hint: 'A blocked server waits for a message from S1, and S1 waits for a message from every other server.',
     because:
-      'A multi-partition transaction blocks all four servers until it ends. A late message makes the servers or a client wait even longer.',
+      'A multi-partition transaction blocks all four servers until it ends. A late message makes them wait even longer.',
     solution: [{ atMs: 400, do: 'hold', from: 'n2', to: 'n1', type: 'stands', nth: 1, forMs: 1000 }],
     notes:
       'Ask the class to guess first, and expect “a tenth less”. Then work out what a multi-partition transaction costs. The main cost is not its work but the time that four servers spend waiting for messages. Ask which queries in the students’ own systems need every shard: reports, searches on a column other than the key, uniqueness checks, and constraints that span tables. That is one reason why some sharded databases have no foreign keys. Replicating a table to every server works only if the table is small and rarely changes. Otherwise, you can query each shard separately and accept a result that may not match any single point in time. VoltDB calls this pattern Run Everywhere. An architecture like this one, in which servers share neither memory nor disks, is called shared-nothing.',

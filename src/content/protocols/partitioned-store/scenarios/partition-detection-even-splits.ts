@@ -82,6 +82,7 @@ export const scenario: Scenario = {
     reached: {
       expect: [{ measure: 'ordersRefused', max: 0, missed: 'Orders refused: {came}.' }],
       faultsMax: 0,
+      keepsHealthy: ['c1'],
       may: { alter: ['crash'] },
     },
     hint: 'In an even split, the half that contains the server with the lowest id keeps running.',

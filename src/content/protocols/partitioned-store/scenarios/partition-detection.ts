@@ -140,6 +140,7 @@ export const scenario: Scenario = {
         { measure: 'ordersRefused', max: 0, missed: 'Orders refused: {came}. Both servers must keep serving.' },
       ],
       faultsMax: 0,
+      keepsFaults: true,
       may: { move: ['heal'] },
     },
     hint: 'No server is declared dead until the failure detection timeout expires, 1.5 s after its last heartbeat. Heal the partition early enough for another heartbeat to arrive. Heartbeats are 500 ms apart.',

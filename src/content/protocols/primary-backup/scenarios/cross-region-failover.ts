@@ -122,6 +122,7 @@ export const scenario: Scenario = {
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
       ],
       faultsMax: 0,
+      keepsFaults: true,
       may: { move: ['heal'] },
     },
     hint: 'The servers in the West declare S1 dead after half a second without a heartbeat, and the next heartbeat needs time to arrive. Heal within 0.25 s of the partition.',

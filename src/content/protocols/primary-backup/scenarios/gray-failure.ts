@@ -102,7 +102,7 @@ export const scenario: Scenario = {
   lesson: {
     textbook: 'Gray failure (one-way partition)',
     principle: 'A heartbeat shows that a server can send messages, not that it can serve requests.',
-    goal: 'Set “Step-down timeout” to 1,000 ms. Then cut one more link so that at least two of Ana’s requests time out anyway.',
+    goal: 'Set “Step-down timeout” to 1,000 ms. Then cut one more link, other than Ana’s link to S1, so that at least two of Ana’s requests time out anyway.',
     reached: {
       expect: [
         {
@@ -114,6 +114,7 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       faultKinds: ['cut', 'partition'],
+      keepsConnected: ['c1', 'n1'],
       settings: { stepDownMs: 1000 },
       may: {},
     },

@@ -123,7 +123,7 @@ export const scenario: Scenario = {
     textbook: 'In-sync replicas (ISR)',
     principle:
       'A write that all in-sync replicas have acknowledged may have only as many copies as the minimum size of the ISR. Electing a replica from outside the ISR can lose it.',
-    goal: 'Keep the settings and the faults. Add one fault so that no acknowledged write is lost. At least one write must succeed.',
+    goal: 'Keep the settings and the faults, and keep Ana connected to S1. Add one fault, but not to Ana, so that no acknowledged write is lost. At least one write must succeed.',
     reached: {
       expect: [
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
@@ -131,6 +131,8 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       keepsFaults: true,
+      keepsHealthy: ['c1'],
+      keepsConnected: ['c1', 'n1'],
       may: { break: ['one-writer-at-once'] },
     },
     hint: 'S1 cannot change the ISR alone. Which node must store the change first?',

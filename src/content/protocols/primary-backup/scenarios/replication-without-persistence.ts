@@ -81,6 +81,7 @@ export const scenario: Scenario = {
       expect: [
         { measure: 'takeovers', min: 1, missed: 'The monitors promoted no replica.' },
         { measure: 'ackedLost', max: 0, missed: 'Acknowledged writes lost: {came}.' },
+        { measure: 'ok', min: 3, missed: 'Only {came} of the 3 writes succeeded.' },
       ],
       faultsMax: 1,
       may: { change: ['restart'], break: ['one-writer-at-once', 'replicas-converge'] },

@@ -110,7 +110,7 @@ export const scenario: Scenario = {
     textbook: 'CAP theorem',
     principle:
       'During a partition, a replicated store cannot be both linearizable and available. A server that is cut off must either reject requests or risk returning stale data.',
-    goal: 'Keep C partitioned from A and B. Make every request succeed while the history stays linearizable.',
+    goal: 'Keep C partitioned from A and B. Make every request succeed while the history stays linearizable. Chi must still read x twice.',
     reached: {
       expect: [
         {
@@ -119,6 +119,7 @@ export const scenario: Scenario = {
           missed: 'The history must include a successful read and be linearizable.',
         },
         { measure: 'leastAnsweredShare', min: 1, missed: 'At least one request did not succeed.' },
+        { measure: 'ok', by: 'c3', min: 2, missed: 'Only {came} of Chi’s 2 reads succeeded.' },
       ],
       faultsMax: 0,
       keepsApart: ['n1', 'n2', 'n3'],

@@ -112,6 +112,7 @@ export const scenario: Scenario = {
         },
       ],
       faultsMax: 0,
+      keepsConnected: ['n1', 'n2', 'n3'],
       may: { alter: ['partition'] },
     },
     hint: 'A partition can also separate the servers from the clients.',

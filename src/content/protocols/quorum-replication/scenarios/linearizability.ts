@@ -110,6 +110,7 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       faultKinds: ['hold', 'slowLink'],
+      keepsFaults: true,
       may: {},
     },
     hint: 'The history would be linearizable if the reads returned 0, 0 and 1, in that order. Whose read has to come last?',

@@ -96,7 +96,7 @@ export const scenario: Scenario = {
     textbook: 'Latency versus consistency (PACELC)',
     principle:
       'With distant replicas, either reads or writes must wait for a long round trip, or reads can be stale. Faster hardware cannot remove the delay caused by distance.',
-    goal: 'Partition the network so that all of Ben’s requests succeed and at least two of Ana’s time out.',
+    goal: 'Keep Ana connected to London. Partition the network so that all of Ben’s requests succeed and at least two of Ana’s time out.',
     reached: {
       expect: [
         {
@@ -110,6 +110,7 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       faultKinds: ['partition', 'cut'],
+      keepsConnected: ['c1', 'london'],
       may: { change: ['partition'] },
     },
     hint: 'Ana’s writes need two of the three replicas. Which side of the partition is New York on?',

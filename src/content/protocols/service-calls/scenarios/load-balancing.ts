@@ -95,7 +95,7 @@ export const scenario: Scenario = {
     textbook: 'Load balancing (round robin and least connections)',
     principle:
       'Round robin ignores how busy each server is, so it can overload a slow server while faster ones are idle.',
-    goal: 'Keep round robin. Add one fault so that half of Ana’s requests time out.',
+    goal: 'Keep round robin. Add one fault, but not to Ana or her link, so that at least half of Ana’s requests time out.',
     reached: {
       expect: [
         {
@@ -107,6 +107,7 @@ export const scenario: Scenario = {
       ],
       faultsMax: 1,
       faultKinds: ['slow', 'pause', 'slowLink', 'bandwidth'],
+      keepsHealthy: ['c1'],
       may: {},
     },
     hint: 'What if another server were as slow as S4? It needs a delay of at least 100 ms per event.',

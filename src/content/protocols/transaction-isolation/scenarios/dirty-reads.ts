@@ -88,11 +88,12 @@ export const scenario: Scenario = {
   lesson: {
     textbook: 'Dirty read (read uncommitted)',
     principle: 'A dirty read returns uncommitted data, which may still be rolled back.',
-    goal: 'Without changing the isolation level, delay one message so that the shop does not ship a package that has not been paid for. Its transaction must still finish.',
+    goal: 'Without changing the isolation level, delay one message so that the shop does not ship a package that has not been paid for. Both transactions must still finish.',
     reached: {
       expect: [
         { measure: 'total', max: 0, missed: 'The package was shipped without payment.' },
         { measure: 'ok', min: 1, missed: 'The shop got no response.' },
+        { measure: 'failed', by: 'c1', min: 1, missed: 'Ana’s transaction did not finish.' },
       ],
       faultsMax: 1,
       faultKinds: ['hold', 'slowLink'],

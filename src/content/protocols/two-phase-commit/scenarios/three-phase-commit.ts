@@ -68,9 +68,10 @@ export const scenario: Scenario = {
     textbook: 'Three-phase commit: non-blocking atomic commit',
     principle:
       'In three-phase commit, no node commits while a running participant is uncertain. So in a synchronous system without partitions, the running participants can decide from their own states.',
-    goal: 'Both banks voted yes, and S2 receives PRE-COMMIT. Add one crash so that the transfer is aborted anyway.',
+    goal: 'Both banks voted yes, and S2 receives PRE-COMMIT. Add one crash after that, so that the transfer is aborted anyway.',
     reached: {
       expect: [
+        { measure: 'banksPreCommitted', min: 1, missed: 'S2 must receive PRE-COMMIT. Add your crash later.' },
         { measure: 'banksAborted', min: 1, missed: 'No bank that voted yes has aborted.' },
         { measure: 'banksCommitted', max: 0, missed: 'A bank committed the transfer.' },
       ],

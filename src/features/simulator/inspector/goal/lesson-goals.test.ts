@@ -5,6 +5,8 @@ import { createGoalEditRules } from '#runtime/exercise/goal-edits.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
 import { createFault, getMovableFaults } from '#view-model/drag/faults.ts'
 import { FaultMove } from '#view-model/drag/move.ts'
+import { createFigureCache } from '#ui/stage/figure-cache.ts'
+import { getFigure, loadFigure } from '#ui/stage/figure-registry.ts'
 import { getOfferedActions } from '#ui/stage/input/actions/target-actions.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { listMessageOptions } from './message-options.ts'
@@ -26,6 +28,7 @@ const REACHED = '✓ Goal reached'
 type Attempt = (user: GoalUser) => GoalUser
 const link = (from: string, to: string) => ({ kind: 'link', from, to }) as const
 const cut = (from: string, to: string) => ({ do: 'cut', from, to }) as const
+const backupTasks = { knob: 'callTimeoutMs', value: 2000 }
 const dropFromAna = (nth: number) => ({ atMs: 0, do: 'drop', from: 'c1', to: 'n1', nth }) as const
 
 test.each<[string, string, Attempt]>([
@@ -139,7 +142,7 @@ test.each<[string, string, Attempt]>([
   ['E1', 'You added 1 fault, but you may not add any.', (user) => user.press({ do: 'crash', node: 'n2' })],
   ['E6', 'You added a request', (user) => user.press({ do: 'op', client: 'c1', op: 'write', key: 'x', value: 99 })],
   ['J4', 'Not reached yet. At the end of this run:', (user) => user.set({ rule: 'seeded-random', on: true })],
-  ['G9', 'Not reached yet.', (user) => user.at(600).choose('c1', 'skew', { offsetMs: 0 })],
+  ['G9', 'must stay in effect.', (user) => user.at(600).press({ do: 'skew', node: 'c1', offsetMs: 0 })],
   [
     'gray-failure',
     '2 faults added, but the limit is 1.',
@@ -153,8 +156,9 @@ test.each<[string, string, Attempt]>([
     (user) => user.at(6000).choose('n1', 'wipe').choose('n2', 'wipe').choose('n3', 'wipe'),
   ],
   ['A4', 'must keep timing out', (user) => user.at(105).press({ do: 'crash', node: 'c1' })],
-  ['K7', 'Ana never sent her request.', (user) => user.press({ do: 'crash', node: 'c1' })],
-  ['K7', 'Ana did not wait for the whole run.', (user) => user.at(1505).press({ do: 'crash', node: 'c1' })],
+  ['K7', 'Ana did not get the result.', (user) => user.set(backupTasks).press({ do: 'crash', node: 'c1' })],
+  ['K7', 'Ana did not get the result.', (user) => user.set(backupTasks).choose('boss', 'crash')],
+  ['K7', 'The job took only', (user) => user.set(backupTasks).choose('w4', 'crash')],
   ['A9', 'does not allow that change.', (user) => user.press({ do: 'slowLink', from: 'boss', to: 'w1', delayMs: 20 })],
 ])('%s says “%s”', async (id, text, attempt) => {
   expect(attempt(await GoalUser.open(id)).readStatus()).toContain(text)
@@ -191,6 +195,23 @@ test('a goal offers only the tools and handles that it accepts', async () => {
   const rules = getEditRules(player)
   expect(rules?.allows('crash')).toBe(false)
   expect(player.run().plan.script.filter((entry) => rules?.mayMove(entry))).toMatchObject([{ do: 'heal' }])
+})
+
+test.each(['double-spending', 'lost-updates'])('the figure of %s opens with the whole run', async (id) => {
+  const user = await GoalUser.open(id)
+  const { player } = user
+  const { plan, timeline } = player.run()
+  await loadFigure(plan)
+  const getShown = createFigureCache(player, () => undefined)
+  const describeAt = (at: number) => getFigure(player.run(), timeline.momentAt(at), at)?.description
+  expect(getShown()?.description).toBe(describeAt(0))
+
+  user.readStatus()
+  expect(getShown()?.description).toBe(describeAt(plan.endsAt))
+  expect(describeAt(plan.endsAt)).not.toBe(describeAt(0))
+
+  user.at(1)
+  expect(getShown()?.description).toBe(describeAt(1000))
 })
 
 test('after the last allowed fault, the menus offer only its repair', async () => {

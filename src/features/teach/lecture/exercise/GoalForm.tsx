@@ -37,7 +37,7 @@ export function GoalForm({ goal, context, onChange }: GoalFormProps) {
   const [draft, setDraft] = useState<string>()
   const simple = findSimpleGoal(context, reached)
   // Drop the fault restrictions, which applied only to the previous goal.
-  const { faultKinds: _kinds, keepsFaults: _keeps, ...base } = reached
+  const { faultKinds: _kinds, keepsFaults: _keeps, keepsHealthy: _nodes, keepsConnected: _links, ...base } = reached
   const choose = (next: SimpleGoal) => {
     const spec = { ...base, expect: [toGoalExpectation(next)] }
     const isDefaultText = say === describeSimpleGoal(reached, context)
