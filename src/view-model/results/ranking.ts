@@ -16,6 +16,7 @@ const RANKS = [
   'rejected',
   'outcome-unknown',
   'declared-dead',
+  'stale-read',
   'diverged',
   // That a client reaches no server says little about the algorithm.
   'cut-off-client',

@@ -57,6 +57,7 @@ export const results: ResultRules<State, Config> = {
     // Without a TTL, any other read only overlaps a delayed write.
     if (finding.what.is === 'otherValue' && context.config.mode !== 'ttl' && !outlivesLease(finding, context))
       return null
+    if (missesAcknowledgedWrite(finding, context)) return { kind: 'stale-read' }
     return isCutOffBesideLeaseWait(finding, context) ? null : undefined
   },
 
@@ -74,6 +75,7 @@ export const results: ResultRules<State, Config> = {
         )
       case 'delayed':
         return explainDelay(statement, context)
+      case 'stale-read':
       case 'different-result':
         return outlivesLease(statement, context)
           ? explainStaleRead(statement, context)
@@ -150,6 +152,16 @@ function hasLeaseExpired(hit: Note, { history }: Context): boolean {
 function outlivesLease({ request }: Finding, context: Context): boolean {
   const hit = findNoteOnPath(request, context, 'hit')
   return hit !== undefined && hasLeaseExpired(hit, context) && isStale(hit, context)
+}
+
+/** Returns true if a cache serves an old copy in place of a value whose write was acknowledged before the read began. */
+function missesAcknowledgedWrite({ what, request }: Finding, context: Context): boolean {
+  if (what.is !== 'otherValue') return false
+
+  const hit = findNoteOnPath(request, context, 'hit')
+  const { operations } = context.run.worldAt(what.request.calledAt)
+  const writes = operations.filter(({ op, outcome }) => op.op === 'write' && outcome === 'ok')
+  return hit !== undefined && isStale(hit, context) && writes.some(({ op }) => op.value === what.usual)
 }
 
 function explainStaleRead(statement: Statement, context: Context): Wording | undefined {

@@ -21,6 +21,7 @@ import {
 } from '#kit'
 import { formatValues, joinStates } from './data-types.ts'
 import type { spec, State } from './replica.ts'
+import { isStaleCount } from './stale-count.ts'
 
 type Config = ConfigOf<typeof spec>
 type Context = ResultContext<State, Config>
@@ -38,6 +39,11 @@ export const results: ResultRules<State, Config> = {
 
   find: (context) => [findRestoredState(context)],
 
+  review({ what, at }, { run }) {
+    const isStale = what.is === 'otherValue' && isStaleCount(what.request, run.worldAt(at).operations)
+    return isStale ? { kind: 'stale-read' } : undefined
+  },
+
   explain(statement, context) {
     switch (statement.kind) {
       case 'lost-write':
@@ -45,6 +51,7 @@ export const results: ResultRules<State, Config> = {
         return explainUnsafe(statement, context)
       case 'unavailable-write':
         return because(statement.fact, 'a replica acknowledges an update before it gossips')
+      case 'stale-read':
       case 'different-result':
         return explainLocalRead(statement)
       case 'diverged':

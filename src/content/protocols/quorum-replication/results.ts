@@ -19,6 +19,7 @@ import {
   type Micros,
   type Note,
   type OperationRecord,
+  type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Revision,
@@ -48,6 +49,8 @@ export const results: ResultRules<State, Config> = {
   question: () => 'Do reads and writes get their quorums, and does a read see the latest write?',
 
   clocks: describeClocks,
+
+  find: (context) => [findStaleRead(context)],
 
   review(finding, context) {
     switch (finding.kind) {
@@ -178,6 +181,43 @@ function findMissedRequest(read: OperationRecord, context: Context): OperationRe
   const earlier = operations.filter((other) => other.outcome === 'ok' && getKey(other) === getKey(read))
   const latest = [earlier.findLast(({ op }) => op.op !== 'read'), earlier.findLast(({ op }) => op.op === 'read')]
   return latest.find(hasNewerVersion)
+}
+
+/** Finds a read that small quorums let miss a write. The checker reports only the first one, which may need no fault. */
+function findStaleRead(context: Context): OwnFinding | undefined {
+  const { run, from, names, formatRequest } = context
+  const reason = describeMissingOverlap(context)
+  if (!reason || context.isRepair) return undefined
+
+  const reads = run.worldAt(run.to).operations.filter(({ op, calledAt }) => op.op === 'read' && calledAt >= from)
+  const read = reads.find((request) => findUnreceivedWrite(request, context))
+  const write = read && findUnreceivedWrite(read, context)
+  if (!write || read.returnedAt === undefined) return undefined
+
+  return {
+    kind: 'stale-read',
+    at: read.returnedAt,
+    subject: { type: 'request', id: read.op.id },
+    nodes: [read.client],
+    request: read,
+    events: write.returnId === undefined ? [] : [write.returnId],
+    describe: () => ({
+      text: because(`${names(read.client)}’s read misses the acknowledged ${formatRequest(write)}`, reason),
+      labels: [{ text: 'stale read', detail: `missed ${formatRequest(write)}` }],
+    }),
+  }
+}
+
+/** Returns the write that a read has missed, if a fault keeps that write from every replica that responded. */
+function findUnreceivedWrite(read: OperationRecord, context: Context): OperationRecord | undefined {
+  const responders = findQuorums(read, context)?.readFrom ?? []
+  const write = responders.length > 0 ? findMissedRequest(read, context) : undefined
+  if (!write || write.op.op === 'read') return undefined
+
+  const lost = context.run.undelivered.filter(
+    ({ message }) => message.type === 'put' && getField(message, 'task') === write.op.id,
+  )
+  return responders.every((id) => lost.some(({ to }) => to === id)) ? write : undefined
 }
 
 function explainStaleRead(statement: Statement, context: Context) {

@@ -17,6 +17,7 @@ export const resultLabels = {
   rejected: 'Rejected',
   'outcome-unknown': 'Outcome unknown',
   'declared-dead': 'Declared dead',
+  'stale-read': 'Stale read',
   diverged: 'Diverged',
   'different-result': 'Different result',
   prevented: 'Prevented',

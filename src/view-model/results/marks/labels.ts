@@ -32,7 +32,7 @@ export const isRunning = (node: NodeId, { since, context }: Candidate): boolean 
 
 function getLook(node: NodeId, { isNotice }: NodeLabel, result: Candidate): LabelLook {
   const { kind } = result
-  if (kind === 'diverged' || UNSAFE_KINDS.has(kind)) return 'wrong'
+  if (kind === 'diverged' || kind === 'stale-read' || UNSAFE_KINDS.has(kind)) return 'wrong'
   return kind === 'blocked' && !isNotice && isRunning(node, result) ? 'waiting' : 'notice'
 }
 

@@ -73,6 +73,7 @@ const OUTCOMES: Partial<Record<ResultKind, readonly TestOracleClientCall['outcom
   blocked: ['open', 'unknown'],
   'outcome-unknown': ['open', 'unknown'],
   rejected: ['failed'],
+  'stale-read': ['ok'],
   'different-result': ['ok', 'failed'],
   delayed: ['ok'],
   recovered: ['ok'],
