@@ -40,6 +40,7 @@ const CLOCK_USES = {
 }
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['query'],
   premises: {
     hit: { 'cachesFor|cachesUntilInvalidated|fills': ['node', 'key', 'value'] },
     fills: { queries: ['from', 'key', 'value'], deletes: ['node', 'key'] },

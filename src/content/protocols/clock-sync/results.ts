@@ -41,6 +41,7 @@ const KEEPING_NOTES = ['keepsSample', 'keepsOutdatedSample']
 const subject = { type: 'clock' }
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['processing'],
   question: () => 'Can the nodes synchronize their clocks?',
 
   clocks(context) {

@@ -31,6 +31,7 @@ import { EXPIRY_NOTES } from './spec.ts'
 type Context = ResultContext<ServerState>
 
 export const results: ResultRules<ServerState> = {
+  workTimers: ['work', 'prepare'],
   premises: {
     wroteStale: { granted: ['key', 'token'], 'ranOut|ranOutEarly': ['key', 'token'] },
     wroteLate: { granted: ['key', 'token'], 'ranOut|ranOutEarly': ['key', 'token'] },

@@ -42,6 +42,7 @@ const JOB = { type: 'job' }
 const LONG_WAIT_SECONDS = 11
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['map', 'reduce'],
   premises: {
     wrong: { 'recordsTwice|writesEarly': [] },
   },
@@ -346,10 +347,7 @@ function findFinishedJob(context: Context): OwnFinding | undefined {
   if (lateness >= second) return { ...about, kind: 'delayed', ...explainLateEnd(end, lateness, context) }
   if (lateness > -second) return { ...about, kind: 'tolerated', describe: () => describeTimelyEnd(context) }
 
-  const describe = () => ({
-    text: `the job finishes ${formatDuration(-lateness)} earlier than without this fault`,
-    remark: isClockFault(context) ? 'In this model, a worker’s clock also times its tasks' : undefined,
-  })
+  const describe = () => `the job finishes ${formatDuration(-lateness)} earlier than without this fault`
   return { ...about, kind: 'side-effect', describe }
 }
 

@@ -28,6 +28,7 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<ServerState, Config>
 
 export const results: ResultRules<ServerState, Config> = {
+  workTimers: ['charge'],
   question: () => 'Does each message take effect exactly once?',
 
   clocks({ run, previous }) {

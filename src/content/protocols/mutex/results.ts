@@ -53,6 +53,7 @@ function clocks({ config }: Context): string {
 }
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['exit'],
   premises: {
     waiting: {
       'asksCoordinator|multicasts|asksVoters|wantsToken|!enters': ['node'],

@@ -38,6 +38,7 @@ const NEW_BLOCKS = ['findsBlock', 'findsBlockWithPayments']
 const CHAIN = { type: 'chain' }
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['mining'],
   premises: {
     paymentLost: { acceptsPayment: ['node', 'coin'], reorganizes: ['node'] },
     paymentUnconfirmed: { acceptsPayment: ['node', 'coin'], reorganizes: ['node'] },

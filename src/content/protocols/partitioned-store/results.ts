@@ -37,6 +37,7 @@ import type { Config } from './spec.ts'
 type Context = ResultContext<State, Config>
 
 export const results: ResultRules<State, Config> = {
+  workTimers: ['call'],
   question: () => 'Does one cluster keep running, with a replica of every shard?',
 
   clocks(context) {

@@ -18,6 +18,7 @@ const QUESTIONS: Readonly<Record<Config['manager'], string>> = {
 }
 
 export const results: Rules = {
+  workTimers: ['unpack'],
   premises: {
     elected: { 'soundsOut|standsAsTold': ['node', 'epoch'] },
     repliesAlone: { 'fellBack|!waitsAgain|!elected|!promoted|!tookOver': ['node'] },

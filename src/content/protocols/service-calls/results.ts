@@ -52,6 +52,7 @@ import {
 import type { State } from './server.ts'
 
 export const results: ResultRules<State, Context['config']> = {
+  workTimers: ['work', 'move'],
   question: ({ isRepair }) =>
     isRepair ? 'Are requests served in time after the repair?' : 'Are requests still served in time?',
 

@@ -58,6 +58,8 @@ export interface ResultRules<S = unknown, C = Config> {
    * `explain`. Returns `undefined` if the run does not show that reason.
    */
   clocks?(context: ResultContext<S, C>): string | undefined
+  /** The timers that stand for the time that some work takes. If a drift changes one, the result says so. */
+  readonly workTimers?: readonly string[]
 }
 
 /**

@@ -1,7 +1,7 @@
 import { formatDisclaimer } from '#core/checkers/verdict.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
-import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
+import { resultLabels, type AppliedAction, type ResultKind } from '#core/engine/protocol/results.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
 import { getPropertyName } from '#view-model/narration/what-can-go-wrong.ts'
@@ -28,6 +28,7 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
     ...remark('detail', ending && describeFinalViolation(ending, plan)),
     ...remark('detail', what.is === 'violation' && describeViolation(what, result.context).rest),
     ...remark('detail', delayed && !isAnyway && !ending && describeLaterMessages(delayed, since, context)),
+    ...remark('detail', hasClockChangedWork(result, context) && CLOCK_SETS_SPEED, 'Clock stands for speed'),
     ...(kind === 'recovered' ? describeAftermath(result, context) : []),
     ...describeGuarantee(result),
     ...asides.flatMap((aside) => describeAside(aside, context)),
@@ -35,6 +36,24 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
     ...remark('contrast', isAnyway && describeAnyway(kind, context), 'Happens anyway'),
     ...remark('rule-off', mayBreakRule(result) && describeRulesOff(context)),
   ]
+}
+
+const CLOCK_SETS_SPEED =
+  'in this model, a node’s clock speed also sets how fast it works. A real clock does not set a processor’s speed'
+
+/** Returns true if a drift before the result has changed the duration of a node's work. */
+function hasClockChangedWork({ kind, at }: Candidate, { rules, history }: Context): boolean {
+  const workTimers = rules?.workTimers
+  if (!workTimers || kind === 'pending') return false
+
+  const worksAfter = (drift: AppliedAction) =>
+    history.events.some(
+      (event) =>
+        event.kind === 'timer' && event.at >= drift.at && drift.nodes.includes(event.node) && workTimers.includes(event.name),
+    )
+  return history.actions.some(
+    (action) => action.entry.do === 'drift' && !action.isRepair && action.at <= at && worksAfter(action),
+  )
 }
 
 function describeAside(aside: Aside, context: Context): readonly Remark[] {

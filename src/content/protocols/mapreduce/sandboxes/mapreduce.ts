@@ -37,10 +37,10 @@ const coordinatorCrash: Limit = {
 
 const straggler: Limit = {
   title: 'Straggler',
-  text: 'Set up starts a job. Use Skew clock to run W3 at 0.2× speed. How long does the job take?',
+  text: 'Set up starts a job. Select W3, More, Slow down. How long does the job take?',
   size: 5,
   setUp: [click('Run job')],
-  steps: [{ do: 'drift', node: 'n4', driftPpm: -800_000 }, note('finishes')],
+  steps: [{ do: 'slow', node: 'n4', delayMs: 50 }, note('finishes')],
   never: ['marksFailed'],
   measure: { id: 'jobMs', min: 600 },
   answer: 'Without backup tasks, a job waits for its slowest task, so one straggler stretches it to {measure} ms.',
