@@ -328,7 +328,7 @@ const noPersistence: OutageSandbox = {
     knobs: { appendOnly: 'off' },
     steps: [...quickRestart, note('restartedEmpty'), note('resyncDiscarded', { primary: 'n1' })],
     violates: DURABILITY,
-    answer: 'S1 returns as an empty primary, so {node} discards {writes} when it copies S1.',
+    answer: 'S1 returns as an empty primary, so a replica discards acknowledged writes when it copies S1.',
   },
   remedy: {
     text: 'Use Set up to turn on persistence. Kill S1, and restart it at once.',

@@ -25,7 +25,7 @@ const asymmetry: Limit = {
   steps: [slowResponses, note('requests', { node: 'n2' }), note('corrects', { node: 'n2' })],
   measure: { id: 'clockErrorMs', max: -70 },
   answer:
-    'Adding RTT/2 assumes equal delays in both directions: the error is {measure} ms, about half their difference.',
+    'Adding RTT/2 assumes equal delays in both directions, so a delay in only one direction shifts the estimate by half of it.',
 }
 
 const serverCrash: Limit = {

@@ -23,7 +23,7 @@ const asymmetry: Limit = {
   steps: [slowResponses, ...repeat(2, note('corrects', { node: 'n2' }))],
   measure: { id: 'clockErrorMs', max: -70 },
   answer:
-    'NTP assumes equal delays in both directions, and no filter can detect a constant difference: the estimate is {measure} ms off.',
+    'NTP assumes equal delays in both directions: no filter detects a constant difference, which shifts the estimate by half of it.',
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -56,7 +56,7 @@ const residue: Limit = {
   settleMs: 200,
   measure: { id: 'residuePct', min: 1 },
   answer:
-    'Rumor mongering does not guarantee delivery: a rumor can die out, and so far the average one has missed {measure}% of nodes.',
+    'Rumor mongering does not guarantee delivery: every node that has a rumor can stop spreading it before all nodes have it.',
   result: findDeadRumor,
 }
 

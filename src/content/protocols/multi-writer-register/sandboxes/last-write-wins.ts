@@ -27,7 +27,7 @@ const clockSkew: Limit = {
   solution: [skew('n2', 5000), click('Write'), wait(80), click('Write')],
   violates: 'acked-writes-survive',
   answer:
-    'Last write wins assumes synchronized clocks: {node} acknowledges {what} and discards it, because {held} has a higher timestamp.',
+    'Last write wins assumes synchronized clocks: a later write is acknowledged but discarded, because it has a lower timestamp.',
   remedy: 'version-vectors',
 }
 

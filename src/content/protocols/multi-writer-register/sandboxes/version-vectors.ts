@@ -15,10 +15,18 @@ export const algorithm: Algorithm = {
   },
 }
 
+/** Matches the values of Write concurrently, such as `x = 1a`. Those of the opening have no number. */
+const CLICKED_VALUE = /\d[ab]$/
+
+/** On the way, a new value also meets an older one, which the other new value soon replaces. */
+const keepsClickedValues = note('keepsBoth', ({ values }) =>
+  [values['what'], values['held']].every((value) => CLICKED_VALUE.test(String(value))),
+)
+
 const conflict: Limit = {
   title: 'Conflicts stay unresolved',
   text: 'Click Write concurrently. How many values does a replica keep?',
-  steps: [click('Write concurrently'), note('keepsBoth')],
+  steps: [click('Write concurrently'), keepsClickedValues],
   answer:
     'Version vectors only detect conflicts: {what} and {held} are concurrent, so {node} keeps both for a client to merge.',
   remedy: 'crdts',
