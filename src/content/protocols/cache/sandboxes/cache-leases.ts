@@ -19,7 +19,7 @@ const storesOnRelease: TaskEvent = (event, action, trace) =>
 
 const slowClock: Limit = {
   title: 'Clock drift',
-  text: 'Use Set up to slow a cache’s clock. Partition it, click Write, and Read all after the OK.',
+  text: 'Set up slows C2’s clock. Partition off C2 and Ben. Click Write, and Read all after the OK.',
   setUp: [
     { do: 'drift', node: 'n3', driftPpm: -500_000 },
     click('Write'),

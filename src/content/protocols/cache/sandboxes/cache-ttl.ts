@@ -13,7 +13,7 @@ export const algorithm: Algorithm = {
 
 const staleRead: Limit = {
   title: 'Stale read',
-  text: 'Click Read all, then Write, then Read all again. Does every cache have the new value?',
+  text: 'Click Read all, then Write, then Read all before the copies expire. Is every read fresh?',
   steps: [click('Read all'), wait(100), click('Write'), succeeds('write'), click('Read all'), staleHit],
   answer: 'A TTL only bounds staleness: a write does not invalidate the copies, so {node} still returns its old copy.',
   remedy: 'cache-invalidation',

@@ -20,7 +20,7 @@ const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
 
 const stall: Limit = {
   title: 'One server stalls all writes',
-  text: 'Kill the tail, then click Write. How long does the write wait?',
+  text: 'Kill the tail, and click Write before the master removes it. How long does the write wait?',
   setUp: [],
   steps: [crash(inState('tail')), click('Write'), note('removes')],
   answer: 'A write needs every server of the chain, not only a majority, so it waits until the master removes {peer}.',

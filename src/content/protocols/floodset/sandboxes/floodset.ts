@@ -26,7 +26,7 @@ const partition: Limit = {
 
 const tooManyCrashes: Limit = {
   title: 'A crash in every round',
-  text: 'Set Number of rounds to 2. Kill S1 while sending to S2, then S2 while sending to S3.',
+  text: 'Set up 2 rounds. Kill S1 while sending to S2. In round 2, kill S2 while sending to S3.',
   knobs: { rounds: 2 },
   setUp: atStart,
   steps: [crashWhileSending('n1', ['n2']), note('floods', { round: 2 }), crashWhileSending('n2', ['n3'])],

@@ -17,11 +17,13 @@ export const algorithm: Algorithm = {
 
 const detectorCrash: Limit = {
   title: 'Detector crash',
-  text: 'Use Set up for a deadlock between S2 and S3. Kill the detector, S1, before it forms.',
+  text: 'Set up kills the detector, S1, before S2 and S3 deadlock. Press Play. Is the cycle found?',
   size: 3,
   knobs: { schedule: 'w2(y) w3(z) w2(z) w3(y)' },
-  setUp: atStart,
-  steps: [crash('n1')],
+  // A kill by hand is followed by a request for a key of S1, whose wait would be the result.
+  setUp: [...atStart, crash('n1')],
+  steps: [],
+  shows: ({ nodes }) => nodes[0]?.state.up === 'down',
   settleMs: 600,
   never: ['detects'],
   violates: 'every-transaction-ends',

@@ -33,7 +33,7 @@ const clockSkew: Limit = {
 
 const concurrentWrites: Limit = {
   title: 'Concurrent writes',
-  text: 'Click Write concurrently. Which write is discarded?',
+  text: 'With no request pending, click Write concurrently. Which write is discarded?',
   steps: [click('Write concurrently'), note('drops')],
   answer:
     'Last write wins keeps only one of two conflicting writes: {what} has a lower timestamp than {held}, so {node} discards it.',

@@ -48,7 +48,7 @@ const orderFromFaultyServer: TrafficRound = (count, { nodes }, action) => {
 
 const multiShard: Limit = {
   title: 'Multi-shard transaction',
-  text: 'Click Read all shards, then quickly click Read. Does the read have to wait?',
+  text: 'Click Read all shards. Once S1 blocks the shards, click Read. Does the read have to wait?',
   setUp: [],
   steps: [click('Read all shards'), note('stopsAll'), click('Read'), note('waits', { client: 'c1' })],
   answer:

@@ -107,7 +107,7 @@ const minority: Limit = {
 
 const lostUpdate: Limit = {
   title: 'Lost update',
-  text: 'Click Add concurrently. Does the list keep both items?',
+  text: 'With no request pending, click Add concurrently. Does the list keep both items?',
   steps: [click('Add concurrently'), succeeds('add'), succeeds('add')],
   violates: 'acked-writes-survive',
   answer: 'Quorums do not make a read-modify-write atomic: each client writes back its own list, so one item is lost.',

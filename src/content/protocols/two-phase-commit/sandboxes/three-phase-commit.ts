@@ -39,7 +39,7 @@ const transferToAll: TrafficRound = (_count, world, action) =>
 
 const partition: Limit = {
   title: 'Network partition',
-  text: 'Kill S1 while sending, so only S2 gets PRE-COMMIT. Draw a Partition line to cut off S2.',
+  text: 'Kill S1 while sending, so only S2 gets PRE-COMMIT. When it arrives, partition off S2.',
   setUp: [click('Transfer'), note('preCommits')],
   steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
   violates: 'all-or-nothing',
