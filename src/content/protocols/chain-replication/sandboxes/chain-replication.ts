@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, inState, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashDuring, inState, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chain replication',
@@ -17,6 +17,27 @@ export const algorithm: Algorithm = {
 /** Returns the running head or tail, or else the master, which redirects the client. */
 const findChainEnd = ({ nodes }: WorldSnapshot, end: 'head' | 'tail'): string =>
   nodes.find(({ state }) => state.up === 'up' && [end, 'alone'].includes(state.leaf.path))?.state.id ?? 'm'
+
+/** A replaced tail that needs no lease keeps serving its clients, so they do not learn of the new tail. */
+function findReadTarget(world: WorldSnapshot): string {
+  const tail = findChainEnd(world, 'tail')
+  if (world.config.rules['tail-has-lease']) return tail
+
+  const oldTail = world.nodes.find(({ state }) => state.id !== tail && state.up === 'up' && state.leaf.path === 'tail')
+  return oldTail?.state.id ?? tail
+}
+
+const staleTail: Limit = {
+  title: 'Tail wrongly declared dead',
+  text: 'Set up turns off leases and cuts S3 from the master. Click Write, and Read after the OK.',
+  size: 4,
+  rulesOff: ['tail-has-lease'],
+  setUp: [{ do: 'cut', from: 'n3', to: 'm' }, note('removes', { peer: 'n3' }), wait(50)],
+  steps: [click('Write'), succeeds('write'), click('Read'), succeeds('read')],
+  violates: 'queries-see-acknowledged',
+  answer:
+    'Chain replication assumes fail-stop servers: without a lease, a tail that was wrongly declared dead serves stale reads.',
+}
 
 const stall: Limit = {
   title: 'One server stalls all writes',
@@ -61,7 +82,7 @@ export const sandbox: AlgorithmSandbox = {
       label: 'Write',
       create: (count, world) => [{ op: 'write', key: 'x', value: count, to: findChainEnd(world, 'head') }],
     },
-    { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findChainEnd(world, 'tail') }] },
+    { label: 'Read', create: (_, world) => [{ op: 'read', key: 'x', to: findReadTarget(world) }] },
   ],
   traffic: ['Write', 'Read'],
   keyEvents: ['receive:request', 'receive:append', 'receive:append', 'return'],
@@ -80,5 +101,5 @@ export const sandbox: AlgorithmSandbox = {
     },
     masterCrash,
   ],
-  limits: [stall, masterCrash],
+  limits: [staleTail, stall, masterCrash],
 }
