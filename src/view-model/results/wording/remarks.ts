@@ -49,7 +49,10 @@ function hasClockChangedWork({ kind, at }: Candidate, { rules, history }: Contex
   const worksAfter = (drift: AppliedAction) =>
     history.events.some(
       (event) =>
-        event.kind === 'timer' && event.at >= drift.at && drift.nodes.includes(event.node) && workTimers.includes(event.name),
+        event.kind === 'timer' &&
+        event.at >= drift.at &&
+        drift.nodes.includes(event.node) &&
+        workTimers.includes(event.name),
     )
   return history.actions.some(
     (action) => action.entry.do === 'drift' && !action.isRepair && action.at <= at && worksAfter(action),

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 const senderCrash: Limit = {
   title: 'Sender crashes while sending',
-  text: 'Kill P1 while sending, so that only P2 hears it. Do the others deliver?',
+  text: 'After Set up, kill P1 while sending, so that only P2 hears it. Do the others deliver?',
   setUp: [click('Broadcast')],
   steps: [crashWhileSending('n1', ['n2'])],
   violates: 'agreement',

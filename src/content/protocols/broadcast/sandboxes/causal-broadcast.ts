@@ -22,7 +22,7 @@ const notTotal: Limit = {
 
 const lostMessage: Limit = {
   title: 'Lost message',
-  text: 'Drop P1’s question to P3. Does P3 ever deliver the reply?',
+  text: 'After Set up, drop P1’s question to P3. Does P3 ever deliver the reply?',
   setUp: [click('Ask and reply')],
   steps: [drop({ from: 'n1', to: 'n3' }), note('holdsForEarlier', { node: 'n3' })],
   violates: 'queues-empty',

@@ -24,7 +24,7 @@ const notCausal: Limit = {
 
 const lostMessage: Limit = {
   title: 'Lost message',
-  text: 'Drop the first of two messages to P2. What happens to the second?',
+  text: 'After Set up, drop the first of two messages to P2. What happens to the second?',
   setUp: [click('Send two')],
   steps: [drop({ to: 'n2' })],
   violates: 'queues-empty',

@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 const nodeCrash: Limit = {
   title: 'Crash of any node',
-  text: 'Kill a receiver before it proposes a priority.',
+  text: 'After Set up, kill a receiver before it proposes a priority.',
   setUp: [click('Broadcast')],
   steps: [crashDuring({ type: 'data' }, anyServer)],
   violates: 'validity',

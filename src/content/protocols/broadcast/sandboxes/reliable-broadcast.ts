@@ -17,7 +17,7 @@ export const algorithm: Algorithm = {
 
 const notUniform: Limit = {
   title: 'No uniform agreement',
-  text: 'Kill P1 while sending, so that no node hears it. Who has delivered?',
+  text: 'After Set up, kill P1 while sending, so that no node hears it. Who has delivered?',
   setUp: [click('Broadcast')],
   steps: [crashWhileSending('n1', [])],
   violates: 'uniform-agreement',

@@ -22,7 +22,7 @@ const holdFill = hold({ type: 'set' }, 200)
 
 const lostDelete: Limit = {
   title: 'Crash before the invalidation',
-  text: 'Kill W1 after the database stores its write, but before its DELETE. Then click Read.',
+  text: 'After Set up, the database has W1’s write. Kill W1 before its DELETE. Then click Read.',
   setUp: [...startFill, note('fills'), click('Write'), note('stores')],
   steps: [crashDuring({ from: 'n1', to: 'n3' }, 'n3'), click('Read'), staleHit],
   never: ['deletes'],

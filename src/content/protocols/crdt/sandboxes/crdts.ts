@@ -73,7 +73,7 @@ const invariant: Limit = {
 
 const staleRead: Limit = {
   title: 'Stale read',
-  text: 'Draw a Partition line to cut off S3 and Ben. Click Increment, then click Read counter.',
+  text: 'Partition off S3 and Ben. Click Increment, wait ten seconds, then click Read counter.',
   size: 3,
   steps: [
     cutOff('n3', 'c2'),

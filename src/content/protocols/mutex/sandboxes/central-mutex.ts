@@ -29,7 +29,7 @@ const coordinatorCrash: Limit = {
 
 const holderCrash: Limit = {
   title: 'Lock holder crash',
-  text: 'Kill the node that is inside while others wait.',
+  text: 'After Set up, kill the node that is inside while others wait.',
   setUp: [click('All request'), note('enters'), wait(8)],
   steps: [crash(inState('held'))],
   violates: 'every-request-granted',

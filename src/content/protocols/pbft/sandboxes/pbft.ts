@@ -43,11 +43,11 @@ function createRequest(index: number) {
 
 const twoTraitors: Limit = {
   title: 'More than f traitors',
-  text: 'Make both S1 and S2 equivocate from the start. Do S3 and S4 still agree?',
+  text: 'Set up makes S1 equivocate. Make S2 equivocate too. Do S3 and S4 still agree?',
   size: 4,
-  setUp: atStart,
-  steps: [makeByzantine(anyServer, 'equivocate'), makeByzantine(anyServer, 'equivocate')],
-  solution: [makeByzantine('n1', 'equivocate'), makeByzantine('n2', 'equivocate')],
+  setUp: [...atStart, makeByzantine('n1', 'equivocate')],
+  steps: [makeByzantine(anyServer, 'equivocate')],
+  solution: [makeByzantine('n2', 'equivocate')],
   violates: 'agreement',
   answer:
     'PBFT assumes at most f traitors among 3f + 1 replicas: four tolerate only one, so two can make the others disagree.',

@@ -104,7 +104,8 @@ const emptyRestart: Limit = {
   knobs: { appendOnly: 'off' },
   steps: [crash(leader), wait(25), restart(anyServer), note('restartedEmpty'), copiesRestarted],
   violates: 'acked-writes-survive',
-  answer: 'Without persistence, a primary restarts with no data, so a replica discards acknowledged writes when it copies {primary}.',
+  answer:
+    'Without persistence, a primary restarts with no data, so a replica discards acknowledged writes when it copies {primary}.',
 }
 
 export const sandbox: AlgorithmSandbox = {

@@ -1,4 +1,4 @@
-import type { Intervention, NetworkLinkSpec, WorldSnapshot } from '#kit'
+import type { Intervention, NetworkLinkSpec, OperationRecord, WorldSnapshot } from '#kit'
 import type { Config } from '../spec.ts'
 import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
 import { anyServer, click, crash, cutOff, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
@@ -80,17 +80,25 @@ const repeatAfterOpening: TrafficRound = (count, world, action) => {
   return writes.some(({ calledAt }) => calledAt > openingEndsAt) ? [] : writeFromSlowestClock(count, world, action)
 }
 
-function missesLastWrite({ operations }: WorldSnapshot): boolean {
-  const findLast = (name: string) => operations.findLast(({ op, outcome }) => op.op === name && outcome === 'ok')
-  return findLast('read')?.value !== findLast('write')?.op.value
+const precedes = ({ outcome, returnedAt = Infinity }: OperationRecord, later: OperationRecord): boolean =>
+  outcome === 'ok' && returnedAt < later.calledAt
+
+/** Returns true if the last read has a value that an acknowledged write had replaced before the read began. */
+function hasStaleRead({ operations }: WorldSnapshot): boolean {
+  const read = operations.findLast(({ op, outcome }) => op.op === 'read' && outcome === 'ok')
+  if (!read) return false
+
+  const writes = operations.filter(({ op }) => op.op === 'write')
+  const source = writes.find(({ op }) => op.value === read.value)
+  return writes.some((write) => precedes(write, read) && (!source || precedes(source, write)))
 }
 
 const smallQuorums: Limit = {
   title: 'Quorums that do not overlap',
-  text: 'Set R and W to 1. Draw a Partition line to cut off S1 and Ana. Click Write, then Read.',
+  text: 'Set R and W to 1. Partition off S1 and Ana. Click Write, and Read after the OK.',
   knobs: { readQuorum: 1, writeQuorum: 1 },
   steps: [cutOff('n1', 'c1'), click('Write'), succeeds('write'), wait(100), click('Read'), succeeds('read')],
-  shows: missesLastWrite,
+  shows: hasStaleRead,
   violates: 'linearizable',
   answer: 'With R + W ≤ N, the quorums need not overlap, so a read can miss an acknowledged write.',
 }

@@ -15,7 +15,7 @@ export const algorithm: Algorithm = {
 
 const retry: Limit = {
   title: 'Duplicates and gaps',
-  text: 'Drop a record that is in flight to a replica. Find the gap and the duplicate.',
+  text: 'After Set up, drop a record in flight to a replica. Find the gap and the duplicate.',
   setUp: [click('Append')],
   steps: [drop({ type: 'put' }), note('leavesGap')],
   answer:

@@ -23,7 +23,8 @@ const partition: Limit = {
   title: 'False positive in a partition',
   text: 'Partition the group. Who is declared dead?',
   steps: [cutOff('n1', 'n2', 'n3'), note('suspects'), note('gaveUp')],
-  answer: 'SWIM does not guarantee accuracy: it cannot tell a partition from a crash, so it declares a running member dead.',
+  answer:
+    'SWIM does not guarantee accuracy: it cannot tell a partition from a crash, so it declares a running member dead.',
 }
 
 const slowMember: Limit = {

@@ -39,7 +39,7 @@ const transferToAll: TrafficRound = (_count, world, action) =>
 
 const partition: Limit = {
   title: 'Network partition',
-  text: 'Kill S1 while sending, so only S2 gets PRE-COMMIT. When it arrives, partition off S2.',
+  text: 'After Set up, kill S1 while sending only to S2. When S2 has PRE-COMMIT, partition it off.',
   setUp: [click('Transfer'), note('preCommits')],
   steps: [crashWhileSending('n1', ['n2']), note('entersPreDecision'), cutOff('n2')],
   violates: 'all-or-nothing',
