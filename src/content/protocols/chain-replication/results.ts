@@ -52,6 +52,7 @@ export const results: ResultRules<State> = {
     const { kind, what, at, nodes } = finding
     // A server that restarts with an old configuration only believes that it is the head.
     if (what.is === 'takeover' && getChain(at, context).chain[0] !== nodes[0]) return null
+    if (kind === 'violation') return reviewOldTail(finding, context)
     return kind === 'recovered' && what.is !== 'stepDown' ? reviewRejoin(finding, context) : undefined
   },
 
@@ -181,12 +182,27 @@ function explainWipe({ at, check, nodes: [server = '', ...successors] }: Stateme
   return `${names(server)} lost its disk, so it has forgotten updates that it had already passed down the chain to ${names(...successors)}`
 }
 
+/** Returns the read that ends at `at`, if a server outside the chain has answered it. */
+function findReadOfOldTail(at: Micros, context: Context) {
+  const read = findReadAt(at, context)
+  const server = read && getRequestReceivers(read, at, context).at(-1)
+  const isOldTail = read && server !== undefined && !getChain(at, context).chain.includes(server)
+  return isOldTail ? { read, server } : undefined
+}
+
+/** Adds the old tail's removal to the events that show a stale read. */
+function reviewOldTail({ at, events = [] }: Finding, context: Context): Revision | undefined {
+  const server = findReadOfOldTail(at, context)?.server
+  const removal = context.history.notes('removes').findLast((note) => note.at <= at && getPeer(note) === server)
+  return removal && { events: [removal.id, ...events] }
+}
+
 function explainOldTail({ kind, at }: Statement, context: Context) {
   const { names } = context
-  const read = kind === 'violation' ? findReadAt(at, context) : undefined
-  const server = read && getRequestReceivers(read, at, context).at(-1)
-  if (!read || server === undefined || getChain(at, context).chain.includes(server)) return undefined
+  const found = kind === 'violation' ? findReadOfOldTail(at, context) : undefined
+  if (!found) return undefined
 
+  const { read, server } = found
   return `${names(read.client)}’s read is stale, because ${names(server)} still answers as the tail after the master has removed it`
 }
 

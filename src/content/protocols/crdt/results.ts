@@ -9,10 +9,12 @@ import {
   getRunningServers,
   ifResent,
   isSameJsonValue,
+  sum,
   type ConfigOf,
   type MessageReasons,
   type Micros,
   type NodeId,
+  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -21,7 +23,6 @@ import {
 } from '#kit'
 import { formatValues, joinStates } from './data-types.ts'
 import type { spec, State } from './replica.ts'
-import { isStaleCount } from './stale-count.ts'
 
 type Config = ConfigOf<typeof spec>
 type Context = ResultContext<State, Config>
@@ -101,6 +102,18 @@ function explainUnsafe(statement: Statement, context: Context) {
 
   const text = explainRuleOff(short, RULES, context) ?? explainUnsafeStep(short, { collected }, context)
   return text && { text, remark: check in SHORT_FACTS ? fact : undefined }
+}
+
+/** Returns true if a counter was read below the increments that were acknowledged before, minus all decrements. */
+function isStaleCount(read: OperationRecord, operations: readonly OperationRecord[]): boolean {
+  if (read.op.op !== 'count' || read.outcome !== 'ok') return false
+
+  const changes = operations.map(({ op, outcome, returnedAt = Infinity }) => {
+    if (op.key !== read.op.key) return 0
+    if (op.op === 'decrement') return -Number(op.value)
+    return op.op === 'increment' && outcome === 'ok' && returnedAt < read.calledAt ? Number(op.value) : 0
+  })
+  return Number(read.value) < sum(changes)
 }
 
 /** Only a register that orders its writes by timestamps can return another value after the same updates. */

@@ -57,6 +57,9 @@ export const results: ResultRules<State, Config> = {
       case 'blocked':
       case 'rejected':
         return reviewMissingQuorum(finding, context)
+      case 'violation':
+        // The checker's account of the same read also says what is not guaranteed.
+        return findStaleRead(context)?.at === finding.at ? { kind: 'violation' } : undefined
       case 'diverged':
         // If quorums overlap, it is normal that some replicas have an old value.
         return getSizes(context).overlaps ? null : undefined

@@ -68,3 +68,11 @@ test('a futile drop is not the cause of a blocked request', async () => {
 
   expect(user.describe().join('\n')).toMatch(/would not have arrived anyway/)
 })
+
+test('a stale read in a partition has that name, although the checker has reported an earlier one', async () => {
+  const user = (await SandboxUser.open('quorums', { readQuorum: 1, writeQuorum: 1 })).wait(30).cutOff(['n1', 'c1'])
+  user.wait(10).player.intervene({ do: 'op', client: 'c1', op: 'write', key: 'x', value: 'new' })
+  user.wait(2).player.intervene({ do: 'op', client: 'c2', op: 'read', key: 'x' })
+
+  expect(user.answer.results.at(-1)?.kind).toBe('stale-read')
+})

@@ -108,3 +108,13 @@ test('a repair that makes the job slower is no recovery', async () => {
 
   expect(user.describe().join('\n')).toMatch(/Side effect: .* later than without this repair/)
 })
+
+test('a result says that a clock stands for speed only if the clock times some work', async () => {
+  const getTags = async (node: string) => {
+    const user = (await openAt('mapreduce', 30)).act({ do: 'drift', node, driftPpm: -500_000 })
+    return getResult(user)?.remarks.map(({ tag }) => tag)
+  }
+
+  expect(await getTags('n4')).toContain('Clock stands for speed')
+  expect(await getTags('n5')).not.toContain('Clock stands for speed')
+})

@@ -1,5 +1,4 @@
-import type { WorldSnapshot } from '#kit'
-import { isStaleCount } from '../stale-count.ts'
+import { sum, type WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
 import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
 import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
@@ -42,9 +41,16 @@ const createRequest = (
 const increment = createRequest('Increment', { op: 'increment', key: 'x', value: 1 })
 const readCounter = createRequest('Read counter', { op: 'count', key: 'x' })
 
+/** Returns true if the last read is below the increments that were acknowledged before it, minus all decrements. */
 function missesIncrement({ operations }: WorldSnapshot): boolean {
   const read = operations.findLast(({ op, outcome }) => op.op === 'count' && outcome === 'ok')
-  return read !== undefined && isStaleCount(read, operations)
+  if (!read) return false
+
+  const changes = operations.map(({ op, outcome, returnedAt = Infinity }) => {
+    if (op.op === 'decrement') return -Number(op.value)
+    return op.op === 'increment' && outcome === 'ok' && returnedAt < read.calledAt ? Number(op.value) : 0
+  })
+  return Number(read.value) < sum(changes)
 }
 
 const findNegativeMerge: LimitResultFinder = ([clicked], trace) => {

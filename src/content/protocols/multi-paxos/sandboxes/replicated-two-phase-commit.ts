@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashDuring, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 import { ADDED_TRANSFER_AMOUNT } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {

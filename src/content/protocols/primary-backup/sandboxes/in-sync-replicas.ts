@@ -47,6 +47,7 @@ const lastReplica: Limit = {
   setUp: [cutOff('n1', 'c1', 'ctl'), click('Write'), succeeds('write')],
   steps: [crash('n1'), note('isrOffline'), heal],
   solution: [crash('n1'), heal],
+  shows: ({ nodes }) => nodes.some(({ state }) => state.id === 'n1' && state.up === 'down'),
   settleMs: 80,
   never: ['isrBypassed', 'isrElected'],
   answer: 'Only an in-sync replica may become the primary, so no write succeeds until {last} returns.',
