@@ -9,11 +9,12 @@ import { batchPanel, sweepTimeoutWidth } from './pages/batch.ts'
 import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
 import { comparePane } from './pages/compare.ts'
 import { aimAtCoordinator, result } from './pages/diagram-faults.ts'
+import { toolButton } from './pages/fault-toolbar.ts'
 import { answers, narration, question, skipQuestion } from './pages/narration.ts'
-import { applyFix, nextStop, pause, seek, seekToEnd, waitForPaint } from './pages/playback.ts'
+import { applyFix, nextStop, pause, play, seek, seekToEnd, waitForPaint } from './pages/playback.ts'
 import { goToNextSlide, openSpeaker } from './pages/presentation.ts'
 import { scanQrCode } from './pages/qr-reader.ts'
-import { killNode } from './pages/stage.ts'
+import { getCenter, killNode, node } from './pages/stage.ts'
 
 /** Takes the pictures of the README and of `docs`. They replace those in `docs/images` only with `UPDATE_GOLDEN=1`. */
 
@@ -44,19 +45,77 @@ const showPointer = (page: Page) =>
     addEventListener('pointermove', ({ x, y }) => Object.assign(style, { left: `${x}px`, top: `${y}px` }), true)
   })
 
+/** Collects screenshots as the frames of a GIF. */
+async function startAnimation(page: Page, size: { width: number; height: number }) {
+  const frames: { data: Uint8ClampedArray<ArrayBuffer>; delay: number }[] = []
+  await page.setViewportSize(size)
+
+  return {
+    async addFrame(durationMs: number) {
+      frames.push({ data: new Uint8ClampedArray(PNG.sync.read(await page.screenshot()).data), delay: durationMs })
+    },
+    save: async (name: string) => writeFileSync(getPath(`${name}.gif`), Buffer.from(await encode({ ...size, frames }))),
+  }
+}
+
 test.describe('takes a picture of @soak', () => {
   test.use({ viewport: { width: 1280, height: 760 } })
 
-  test('a dragged crash, as an animation', async ({ page }) => {
-    const size = { width: 1100, height: 680 }
-    const dragSteps = 16
-    const frames: { data: Uint8ClampedArray<ArrayBuffer>; delay: number }[] = []
-    const record = async (delay: number) => {
-      await waitForPaint(page)
-      frames.push({ data: new Uint8ClampedArray(PNG.sync.read(await page.screenshot()).data), delay })
+  test('a partition, a split brain and a lost write, as an animation', async ({ page }) => {
+    const frameMs = 120
+    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 900, height: 680 })
+
+    /** The page's clock advances by one frame at a time, however long a screenshot takes. */
+    async function playFrames(count: number) {
+      for (let frame = 0; frame < count; frame++) {
+        await page.clock.runFor(frameMs)
+        await addFrame(frameMs)
+      }
+    }
+    async function playToResult(kind: string, holdMs: number) {
+      while (!(await result(page, kind).isVisible())) await playFrames(1)
+      await playFrames(6)
+      await addFrame(holdMs)
     }
 
-    await page.setViewportSize(size)
+    await page.clock.install()
+    await openApp(page, 'algorithms/primary-backup/')
+    await pause(page)
+    await seek(page, 0.5)
+    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000))
+    await showPointer(page)
+    await play(page)
+    await playFrames(8)
+
+    await toolButton(page, 'Partition').click()
+    await playFrames(4)
+    const primary = await getCenter(node(page, 'S1'))
+    const top = await getCenter(node(page, 'S2'))
+    const bottom = await getCenter(node(page, 'S3'))
+    const x = (primary.x + top.x) / 2
+    await page.mouse.move(x, top.y - 60)
+    await page.mouse.down()
+    for (let step = 1; step <= 6; step++) {
+      await page.mouse.move(x, top.y - 60 + ((bottom.y - top.y + 120) * step) / 6)
+      await playFrames(1)
+    }
+    await page.mouse.up()
+    await page.mouse.move(-50, -50)
+    await playToResult('split-brain', 3500)
+
+    await toolButton(page, 'Heal').click()
+    await playToResult('lost-write', 6000)
+    await saveAnimation('split-brain')
+  })
+
+  test('a dragged crash, as an animation', async ({ page }) => {
+    const dragSteps = 16
+    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 1100, height: 680 })
+    const record = async (durationMs: number) => {
+      await waitForPaint(page)
+      await addFrame(durationMs)
+    }
+
     const { afterDecision: from, duringVotes: to } = await aimAtCoordinator(page, 'Kill')
     await showPointer(page)
     await page.mouse.click(from.x, from.y)
@@ -71,7 +130,7 @@ test.describe('takes a picture of @soak', () => {
     await expect(result(page, 'blocked')).toBeVisible()
     await record(5000)
 
-    writeFileSync(getPath('drag.gif'), Buffer.from(await encode({ ...size, frames })))
+    await saveAnimation('drag')
   })
 
   test('a sandbox', async ({ page }) => {
