@@ -57,7 +57,7 @@ test('begins with what can go wrong, even if no guarantee excludes it', async ()
   const { status, stdout } = await run(runExploreCommand, 'maekawa')
   expect([status, stdout]).toEqual([
     0,
-    expect.stringMatching(/^What can go wrong: blocked\.\nThe checked guarantees hold/),
+    expect.stringMatching(/^What can go wrong: blocked\.\nFirst case: The checked guarantees hold/),
   ])
 })
 
@@ -89,7 +89,7 @@ test('prints its first answer before it tries larger cases', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
   await runExploreCommand(['best-effort-broadcast'])
   expect(log.mock.calls).toEqual([
-    [expect.stringMatching(/^[^✓]*Larger cases follow below\./)],
+    [expect.stringMatching(/^First case: [^✓]*Larger cases follow below\..*Explored first:/s)],
     [expect.stringMatching(/Tried in all: the executions of \d+ small cases/)],
   ])
 })

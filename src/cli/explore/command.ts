@@ -7,7 +7,7 @@ import { listChecks } from '#runtime/explore/search/checks.ts'
 import { fitToRun, type Fit } from '#runtime/explore/cases/fit.ts'
 import { loadInquiry } from '#runtime/explore/cases/inquiry-loader.ts'
 import type { Inquiry } from '#runtime/explore/inquiry.ts'
-import { followPlan } from '#runtime/explore/plan.ts'
+import { followPlan, getFirstCaseLimit } from '#runtime/explore/plan.ts'
 import { NO_EVIDENCE } from '#runtime/explore/report/evidence.ts'
 import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
 import {
@@ -66,7 +66,8 @@ The search ends at the first violation of safety. Without one, changed code can 
   --rounds N      Stop each server after N rounds, if the algorithm has rounds.
   --check ID      Check only this property, even if the settings do not guarantee it. Can be repeated.
   --outcomes      Also list how the executions can end.
-  --max-states N  Give up at N states (default: ${DEFAULT_MAX_STATES}, which takes up to 1 GB of memory).
+  --max-states N  Give up at N states. With a bound, the default is ${DEFAULT_MAX_STATES}, which takes up to 1 GB of memory.
+                  Without one, each case has a lower limit.
   --svg FILE      Draw the counterexample as a space-time diagram.
   --json          Print one JSON object instead of text. Its counterexample is a scenario that sim replays.
 
@@ -209,7 +210,9 @@ async function printAnswer(inquiry: Inquiry, values: Options): Promise<ExitStatu
   return exitStatuses[report.outcome]
 }
 
-function findEndings({ first, maxStates }: Inquiry, { outcomes: listsOutcomes = false, from }: Options) {
+function findEndings(inquiry: Inquiry, { outcomes: listsOutcomes = false, from }: Options) {
+  const { first } = inquiry
+  const maxStates = getFirstCaseLimit(inquiry)
   // Some algorithms show that they can block only in their outcomes.
   const needsOutcomes = first !== undefined && (listsOutcomes || first.spec.blockedOutcome !== undefined)
   return {

@@ -102,8 +102,9 @@ function findShownCase({ cases, violation, blame }: Report): Searched | undefine
   return blame ? undefined : cases[0]
 }
 
-/** The other cases may have other bounds, so the first one's must not read as those of the whole search. */
-const showsFirstOfSeveral = ({ cases, violation }: Report): boolean => !violation && cases.length > 1
+/** Other cases, even those yet to come, may have other bounds. The first one's must not read as those of the whole search. */
+const showsFirstOfSeveral = ({ cases, violation, evidence }: Report): boolean =>
+  !violation && (cases.length > 1 || evidence.stage !== undefined)
 
 function listCaveats({ report: { conditions, warnings } }: Searched, whole: Report): readonly string[] {
   const prefix = showsFirstOfSeveral(whole) ? 'First case: ' : ''
@@ -198,7 +199,9 @@ function formatHeadlines(report: Report): readonly string[] {
     const { text, detail = '' } = describeChange(report, inquiry.protocol)
     return [`${text}. ${detail}`.trim(), ...violated]
   }
-  return [...(results ? [`${results}.`] : []), ...(counterexample ? violated : [formatNoViolation(report)])]
+
+  const prefix = report.evidence.stage ? 'First case: ' : ''
+  return [...(results ? [`${results}.`] : []), ...(counterexample ? violated : [prefix + formatNoViolation(report)])]
 }
 
 function formatViolated({ counterexample, caseIndex, run }: Violation, { cases }: Report): string {
@@ -218,7 +221,7 @@ function formatNoViolation({ outcome, whyIncomplete, cases, evidence, findings, 
   const text = `The checked guarantees hold in every execution within the bounds (${count}). ${larger}`
   if (findings.unchecked.length > 0) return `Partial answer. ${text}`
   if (results) return text
-  return evidence.stage ? `? No final answer yet. ${text}` : `✓ ${text}`
+  return evidence.stage ? `No final answer yet. ${text}` : `✓ ${text}`
 }
 
 function formatBounds(bounds: Bounds): string {

@@ -2,17 +2,20 @@
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { isFault } from '#core/engine/faults/interventions.ts'
+import { createRunPlan } from '#core/engine/plan.ts'
 import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { editCode, loadWithCode, type Replacement } from '#testing/changed-code.ts'
-import { describeOtherSize } from '#view-model/explore/effort.ts'
-import { describeAnswer } from '#view-model/explore/headline.ts'
-import { loadInquiry } from './cases/inquiry-loader.ts'
+import { describeOrigin, describeOtherSize } from '#view-model/explore/effort.ts'
+import { describeAnswer, describeChange } from '#view-model/explore/headline.ts'
+import { loadInquiry, loadSandboxInquiry } from './cases/inquiry-loader.ts'
 import type { Inquiry } from './inquiry.ts'
-import { completePlan } from './plan.ts'
+import { completePlan, getFirstCaseLimit } from './plan.ts'
 import { getAnswer } from './report/answer.ts'
 import type { StageName } from './report/evidence.ts'
+import type { Counterexample } from './report/guarantee-report.ts'
 import { findRunViolations } from './report/run-end.ts'
+import { Judge } from './search/judge.ts'
 import { generateVariedRuns } from './search/random-runs.ts'
 
 const HARMLESS: Replacement = ['n >= promised', 'promised <= n']
@@ -92,4 +95,38 @@ test.each([
   const inquiry = await loadChange(HARMLESS)
   const circumstances = { status, hasFirstAnswer: true, error: undefined, blocking: undefined }
   expect(describeAnswer(ask(inquiry, 'own-run'), inquiry.protocol, circumstances)).toEqual({ text })
+})
+
+const RETRY_AT_ONCE: Replacement = [
+  /refuse: \{ actions: 'onNack' \}/g,
+  "refuse: { target: 'preparing', reenter: true, actions: ['onNack', 'retryProposal'] }",
+]
+
+test('an infinite first case ends early, unless the user has set a limit, and the answer says so', async () => {
+  const { scenario, protocol } = await loadChange(RETRY_AT_ONCE)
+  const inquiry = { ...(await loadSandboxInquiry(scenario)), knownRuns: [], setups: [], maxStates: 2_000_000 }
+  expect(getFirstCaseLimit(inquiry)).toBe(250_000)
+  expect(getFirstCaseLimit({ ...inquiry, isBounded: true })).toBe(2_000_000)
+
+  const answer = ask({ ...inquiry, maxStates: 100 }, 'first-case')
+  expect(describeChange(answer, protocol).text).toBe('No violation found, but the search is incomplete')
+})
+
+test('a run in which changed code exchanges messages forever does not use up the budget of a search', async () => {
+  const inquiry = await loadChange([/onPrepare\(.*\{\n/, "$&this.send(from, { type: 'prepare', n })\n"])
+  const { runner } = new Judge(inquiry)
+
+  expect(runner.findViolations({ ...inquiry.scenario, endMs: 600_000 }, 'invariants')).toBeUndefined()
+  expect(runner.stepsUsed).toBeLessThan(11_000)
+})
+
+test('changed code is also tried with each on/off setting switched, and the answer names the setting', async () => {
+  const code = await editCode('raft', ['mayVote && isUpToDate', 'isUpToDate && mayVote'])
+  const { scenario, protocol } = await loadWithCode(await loadScenario('raft'), code)
+  const own = createRunPlan(scenario, protocol)
+  const { setups = [] } = await loadInquiry({ scenario, isBounded: false })
+
+  const switched = setups.findLast(({ knobs }) => knobs?.['preVote'] === !own.config['preVote'])
+  const found = { scenario: switched, source: 'random' } as Counterexample
+  expect(describeOrigin(found, own)).toMatch(/In this run, “Pre-?[vV]ote[^”]*” is on\./)
 })

@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { checkProgress } from '#runtime/fault-search/progress.ts'
 import { FUEL_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
@@ -58,6 +59,9 @@ const MODULE_SEARCH: RunLimits = { maxRuns: 200, maxSteps: 50_000, maxFuel: 30 *
 const FIRST_PROGRESS_RUNS = 25
 /** The search for a shorter counterexample than a run's takes about a second. */
 const STATES_TO_SHORTEN = 10_000
+const FIRST_CASE_STATES = 500_000
+/** A change can make a small case infinite, as a retry without a timer does. The largest finite one, Raft's, has 180,000. */
+const FIRST_CASE_STATES_OF_CHANGE = 250_000
 
 /** Yields the evidence so far whenever a stage begins or adds to it. The last has no `stage`. Deterministic. */
 export function* followPlan(inquiry: Inquiry, listener: PlanListener = {}): Generator<Evidence> {
@@ -110,13 +114,19 @@ function* searchFirstCase(context: Context, evidence: Evidence) {
   const { first, checks, judge, listener } = context
   if (!first || evidence.violations.some(({ source, blame }) => source === 'known' && blame === 'unsafe')) return
 
-  const { maxStates: limit = DEFAULT_MAX_STATES } = context
+  const limit = getFirstCaseLimit(context)
   const maxStates = isExplained(evidence) ? Math.min(limit, STATES_TO_SHORTEN) : limit
   const onViolation = listener.onViolation && ((early: GuaranteeReport) => listener.onViolation?.(judge.review(early)))
   const report = judge.review(checkGuarantees(first, { ...listener, onViolation, maxStates, checks }))
 
   const violations = evidence.violations.filter((run) => !isClearer(report.counterexample, run))
   yield { cases: [toCaseReport(first, report)], violations }
+}
+
+/** The first case leaves time for the later stages, unless the user has asked about that case alone. */
+export function getFirstCaseLimit({ maxStates = DEFAULT_MAX_STATES, isBounded, protocol }: Inquiry): number {
+  if (isBounded) return maxStates
+  return Math.min(maxStates, offers(protocol, 'original') ? FIRST_CASE_STATES_OF_CHANGE : FIRST_CASE_STATES)
 }
 
 /** A search's counterexample has no unnecessary step. But without a request, its servers disagree only about no-ops. */

@@ -5,6 +5,7 @@ import {
 } from '#core/checkers/checker-reducers.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
+import { createStepLimitError } from '#core/engine/run/budget.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -40,8 +41,11 @@ export class TrialRunner {
   stepsUsed = 0
   /** The first verdict of a check that could not read the program's data, and so cannot find violations. */
   undecided: Verdict | undefined
+  private readonly maxRunSteps: number
 
-  constructor(protocol: Protocol) {
+  /** A run that takes more than `maxRunSteps` counts as too large. */
+  constructor(protocol: Protocol, maxRunSteps = Infinity) {
+    this.maxRunSteps = maxRunSteps
     this.protocol = protocol
     this.suite = createCheckerReducers(protocol)
   }
@@ -98,6 +102,9 @@ export class TrialRunner {
     const finished = ignoreScenarioError(() => {
       const plan = createRunPlan(scenario, this.protocol)
       simulation = new Simulation(plan, options)
+      while (simulation.step(plan.endsAt)) {
+        if (simulation.steps > this.maxRunSteps) throw createStepLimitError(plan, this.maxRunSteps)
+      }
       simulation.runTo(plan.endsAt)
       return simulation
     })

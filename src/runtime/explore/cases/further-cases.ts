@@ -25,6 +25,8 @@ export interface CaseFamily {
 const MAX_STATES = 1_200_000
 /** The most that is spent on looking for a lost write once a guarantee is known to be violated. */
 const MAX_STATES_AFTER_VIOLATION = 300_000
+/** If a change has made the first case too large, the further ones will not finish either. */
+const MAX_STATES_AFTER_CUT_SHORT = 300_000
 const MAX_STATES_PER_CASE = 60_000
 /** For changed code, a case that begins in mid-run gets this many more. It is set up for a deep flaw, such as Raft's Figure 8. */
 const EXTRA_STATES_IN_MID_RUN = 140_000
@@ -51,7 +53,7 @@ export function* checkFurtherCases(
   review = (report: GuaranteeReport) => report,
 ): Generator<CaseReport> {
   const reports = [first]
-  let statesLeft = MAX_STATES
+  let statesLeft = isTooLargeForChange(first, families) ? MAX_STATES_AFTER_CUT_SHORT : MAX_STATES
 
   // The first search stopped when changed code got stuck. That code may also be unsafe, so search the case again.
   const repeatsFirst = first.counterexample?.blame === 'blocked'
@@ -74,6 +76,9 @@ export function* checkFurtherCases(
     yield toCaseReport(problem, report)
   }
 }
+
+const isTooLargeForChange = ({ isFinished, counterexample }: GuaranteeReport, families: readonly CaseFamily[]) =>
+  !isFinished && !counterexample && families.some(({ problem }) => offers(problem.protocol, 'original'))
 
 function isMidRunCaseOfChange(problem: Problem, families: readonly CaseFamily[]): boolean {
   const isChangedCode = offers(problem.protocol, 'original')

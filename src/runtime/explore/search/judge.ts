@@ -19,6 +19,8 @@ import { toRunViolations, type Blame, type Counterexample, type GuaranteeReport 
 type Subject = Pick<Inquiry, 'scenario' | 'protocol' | 'original' | 'first' | 'checks'>
 type Source = NonNullable<Counterexample['source']>
 
+/** A search checks its budget only between runs, and with changed code, the messages of one run can multiply without end. */
+const MAX_RUN_STEPS_OF_CHANGE = 10_000
 const SHRINK_STEPS = 80_000
 const SHRINK_FUEL = 3 * FUEL_PER_CPU_SECOND
 
@@ -32,7 +34,8 @@ export class Judge {
 
   constructor(subject: Subject) {
     this.subject = subject
-    this.runner = new TrialRunner(subject.protocol)
+    const maxRunSteps = offers(subject.protocol, 'original') ? MAX_RUN_STEPS_OF_CHANGE : Infinity
+    this.runner = new TrialRunner(subject.protocol, maxRunSteps)
   }
 
   /** Returns the first of the `suspects` that counts. Safety comes before progress, and a cause before its effects. */
