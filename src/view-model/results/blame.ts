@@ -7,7 +7,14 @@ import { findSmallestSubset } from '#lib/smallest-subset.ts'
 import type { Run } from '#runtime/run.ts'
 import { withoutEntries, type Comparison } from './finding/comparison.ts'
 import { observeRun, type Observation } from './finding/observed-run.ts'
-import { getLostWrites, getVerdict, getViolators, isUninterrupted, isViolatedAfter } from './finding/safety.ts'
+import {
+  getLostWrites,
+  getVerdict,
+  getViolators,
+  isUninterrupted,
+  isViolatedAfter,
+  toStaleRead,
+} from './finding/safety.ts'
 
 /** Finds the faults that some harm needs, by running again without the others. */
 
@@ -43,12 +50,13 @@ const getDeadline = ({ at }: Finding, { run, second }: Comparison): Micros =>
 const losesWrite = (side: Observation, { request }: Finding): boolean =>
   getLostWrites(side, side.to).some(({ op }) => op.id === request?.op.id)
 
-/** Returns true if another run loses the same write, or violates the same check at `nodes`. Throws `ScenarioError`. */
+/** Returns true if another run has the same lost write or stale read, or violates the check at `nodes`. Throws `ScenarioError`. */
 function hasHarm(source: Run, finding: Finding, nodes: readonly NodeId[], comparison: Comparison): boolean {
-  const { kind, check = '' } = finding
+  const { kind, what, check = '' } = finding
   const to = getDeadline(finding, comparison)
   const other = observeRun(source, to, to)
   if (kind === 'lost-write') return losesWrite(other, finding)
+  if ('staleRead' in what) return toStaleRead(what.staleRead.read, other) !== undefined
 
   const checkedAt = getCheckTime(finding)
   if (isUninterrupted(getVerdict(other, check, checkedAt), getVerdict(comparison.run, check, checkedAt))) return true

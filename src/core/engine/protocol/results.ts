@@ -175,10 +175,18 @@ export interface Statement extends Finding {
 export type Fact = CheckFact | LeaderFact | ReplicaFact | WorkFact | StateFact | ActionFact | { readonly is: 'own' }
 
 /** `checkedAt` is the time of the verdict. */
-export type CheckFact = { readonly check: string; readonly checkedAt: Micros } & (
-  | { readonly is: 'violation' | 'rivals' }
-  | { readonly is: 'lostWrites'; readonly writes: readonly OperationRecord[] }
-)
+export type CheckFact = { readonly check: string; readonly checkedAt: Micros } &
+  /** `staleRead` is set if the verdict itself describes an earlier violation. */
+  (
+    | { readonly is: 'violation' | 'rivals'; readonly staleRead?: StaleRead }
+    | { readonly is: 'lostWrites'; readonly writes: readonly OperationRecord[] }
+  )
+
+/** A read, and a request with newer data that had succeeded before the read began. */
+export interface StaleRead {
+  readonly read: OperationRecord
+  readonly missed: OperationRecord
+}
 
 type LeaderFact =
   /**

@@ -1,5 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
+import { findFalseClaims } from '../testing/claim-checks.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'
 
 const open = async (slug: string) => (await SandboxUser.open(slug)).wait(25)
@@ -75,4 +76,24 @@ test('a stale read in a partition has that name, although the checker has report
   user.wait(2).player.intervene({ do: 'op', client: 'c2', op: 'read', key: 'x' })
 
   expect(user.answer.results.at(-1)?.kind).toBe('stale-read')
+})
+
+test('a second stale read is a violation too, and is marked as itself', async () => {
+  const user = (await SandboxUser.open('quorums-3', { readQuorum: 1, writeQuorum: 1, repair: 'none' })).wait(25)
+  const { player } = user
+  function readStale(value: number) {
+    for (const to of ['n2', 'n3']) player.intervene({ do: 'slowLink', from: 'c1', to, delayMs: 400 })
+    user.wait(1).player.intervene({ do: 'op', client: 'c1', op: 'write', key: 'x', value })
+    user.wait(10).player.intervene({ do: 'op', client: 'c2', op: 'read', key: 'x' })
+    user.wait(50)
+  }
+
+  readStale(1)
+  player.intervene({ do: 'heal' })
+  user.wait(5)
+  readStale(2)
+
+  expect(getLastText(user)).toMatch(/^Violation: Ben’s read misses the acknowledged x = 2/)
+  expect(user.answer.results.at(-1)?.marks).toContainEqual(expect.objectContaining({ text: 'read x = 1' }))
+  expect(findFalseClaims(user)).toEqual([])
 })

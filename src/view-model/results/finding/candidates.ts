@@ -12,6 +12,7 @@ import { findMilestoneChanges } from './milestones.ts'
 import { findDivergence } from './replicas.ts'
 import { findRequestChanges } from './requests.ts'
 import { findLostWrites, findUnavailableWrites, findViolations } from './safety.ts'
+import { findLaterStaleRead } from './stale-reads.ts'
 import { findStateChanges } from './states.ts'
 import { findNoDifference } from './unchanged.ts'
 
@@ -20,6 +21,7 @@ import { findNoDifference } from './unchanged.ts'
 const finders = [
   findLostWrites,
   findViolations,
+  findLaterStaleRead,
   findUnavailableWrites,
   findTakeovers,
   findStepDown,

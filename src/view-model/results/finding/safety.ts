@@ -1,12 +1,13 @@
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { Finding } from '#core/engine/protocol/results.ts'
+import type { Finding, StaleRead } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '#view-model/narration/visible-state.ts'
 import { getResultKind } from '#view-model/narration/what-can-go-wrong.ts'
+import { findMissedRequest } from '../marks/operation-halves.ts'
 import { hasOtherOwnFault, type Comparison } from './comparison.ts'
 import { findFirstTime, type Observation } from './observed-run.ts'
 
@@ -24,6 +25,14 @@ export const getUnavailableWrites = ({ source, momentAt }: Observation, at: Micr
 /** Returns the event that has removed a lost write from the last running server, if any server stored it. */
 export const findLoss = ({ op }: OperationRecord, { source, momentAt }: Observation, at: Micros) =>
   source.writeStatusesAt(momentAt(at)).get(op.id)?.lostBy
+
+/** Returns the stale read that is the counterpart of `request` in a run, if it is one. */
+export function toStaleRead(request: OperationRecord, side: Observation): StaleRead | undefined {
+  const { operations } = side.worldAt(side.to)
+  const read = operations.find(({ op }) => op.id === request.op.id)
+  const missed = read && findMissedRequest(read, { plan: side.source.plan, operations })
+  return missed && { read, missed }
+}
 
 const getIds = (writes: readonly OperationRecord[]): ReadonlySet<string> => new Set(writes.map(({ op }) => op.id))
 

@@ -53,6 +53,26 @@ export function getOperationHalves(evidence: VerdictEvidence, history: History):
   return counterpart ? [counterpart, last] : [last]
 }
 
+/** Returns the last update, or else the last read, that shows a read to be stale without the help of a checker. */
+export function findMissedRequest(read: OperationRecord, history: History): OperationRecord | undefined {
+  const isRead = (record: OperationRecord) => getSemantics(record, history.plan) === 'read'
+  if (read.outcome !== 'ok' || !isRead(read)) return undefined
+
+  const ofKey = history.operations.filter(({ op }) => op.key === read.op.key)
+  const updates = ofKey.filter((other) => !isRead(other))
+  const describeMiss = chooseComparison(updates, history.plan)
+  return [updates, ofKey.filter(isRead)]
+    .map((records) => records.findLast((other) => precedes(other, read)))
+    .find((earlier) => earlier && describeMiss?.(read, earlier, history))
+}
+
+/** Any other update, such as a compare-and-set, could explain an old value or a missing element. */
+function chooseComparison(updates: readonly OperationRecord[], plan: RunPlan) {
+  const kinds = [...new Set(updates.map((update) => getSemantics(update, plan)))]
+  if (kinds.every((kind) => kind === 'write')) return describeStaleValue
+  return kinds.every((kind) => kind === 'append' || kind === 'add') ? describeMissedElement : undefined
+}
+
 const getSemantics = (record: OperationRecord, { protocol }: RunPlan) =>
   protocol.operations.find(({ op }) => op === record.op.op)?.semantics
 

@@ -13,14 +13,17 @@ import { formatResponseValue, isReadOnlyOp } from '#view-model/scene/text/reques
 import type { Context } from '../context.ts'
 import { hasWaitedForRepair } from '../finding/requests.ts'
 import { getVerdict } from '../finding/safety.ts'
+import { toStaleReadVerdict } from '../finding/stale-reads.ts'
 import { describeNoDifference } from './no-difference.ts'
 
 /** Says what has happened, without the reason. Each clause has no capital and no final period. */
 
 export type FactOf<Kind extends Fact['is']> = Extract<Fact, { readonly is: Kind }>
 
-export const getVerdictOf = ({ check, checkedAt }: CheckFact, { run }: Context): Verdict | undefined =>
-  getVerdict(run, check, checkedAt)
+export function getVerdictOf(what: CheckFact, { run, plan }: Context): Verdict | undefined {
+  const verdict = getVerdict(run, what.check, what.checkedAt)
+  return verdict && 'staleRead' in what ? toStaleReadVerdict(what.staleRead, verdict, plan) : verdict
+}
 
 export function nameAction({ isOtherEdit, isRepair }: Context): string {
   if (isOtherEdit) return 'this change'
