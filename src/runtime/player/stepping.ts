@@ -1,3 +1,4 @@
+import { offers } from '#core/engine/capabilities.ts'
 import { findEffectOfMove } from '#core/engine/network/scheduler-moves.ts'
 import { type Micros, type NodeId, msToMicros } from '#core/engine/protocol.ts'
 import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
@@ -9,18 +10,27 @@ export const isMomentAfter = (a: RunMoment, b: RunMoment): boolean => a.at > b.a
 
 export const laterMoment = (a: RunMoment, b: RunMoment): RunMoment => (isMomentAfter(a, b) ? a : b)
 
-/** The events to step to: all, non-routine ones, message deliveries and losses, or those of one node. */
-export type SteppingEventFilter = 'event' | 'significant' | 'message' | { readonly node: NodeId }
+/** The events to step to: all, non-routine ones, those without resends, message deliveries and losses, or those of one node. */
+export type SteppingEventFilter = 'event' | 'significant' | 'progress' | 'message' | { readonly node: NodeId }
 
-function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, { plan }: Timeline): boolean {
+function matchesFilter(event: TraceEvent, filter: SteppingEventFilter, timeline: Timeline): boolean {
+  const { plan } = timeline
   if (filter === 'event') return true
   if (filter === 'message') return event.kind === 'deliver' || event.kind === 'undelivered'
   if (typeof filter === 'object') {
     return event.kind === 'script' ? event.nodes.includes(filter.node) : event.node === filter.node
   }
 
+  if (filter === 'significant' && isResendOfModule(event, timeline)) return true
+
   const isClientState = event.kind === 'state' && plan.nodes.some(({ id, client }) => client && id === event.node)
   return isSignificantEvent(event) && !isClientState
+}
+
+/** A module's timeout has no note if it changes no field. Only the label of its message can say that it is routine. */
+function isResendOfModule(event: TraceEvent, { plan: { protocol }, trace }: Timeline): boolean {
+  if (event.kind !== 'send' || !offers(protocol, 'derivedDisplay')) return false
+  return trace[event.cause]?.kind === 'timer' && !protocol.label(event.message).routine
 }
 
 /** Returns the step that shows an event. The engine releases a message in one step, and delivers it in the next. */
@@ -76,9 +86,9 @@ export function findNextQuietMoment(timeline: Timeline, now: RunMoment): RunMome
   const { endsAt } = timeline.plan
   const quietUs = getQuietPeriodUs(timeline.plan)
 
-  let last = findNextEventMoment(timeline, now, 'significant')
+  let last = findNextEventMoment(timeline, now, 'progress')
   while (last && last.at + quietUs <= endsAt) {
-    const next = findNextEventMoment(timeline, last, 'significant')
+    const next = findNextEventMoment(timeline, last, 'progress')
     const until = last.at + quietUs
     const isFollowedByQuiet = next === undefined || next.at > until
     if (isFollowedByQuiet && !hasOpenRequest(timeline, until)) return last

@@ -5,6 +5,7 @@ import { withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { createPlayer } from '#runtime/player/player.ts'
+import { findNextEventMoment, findNextQuietMoment } from '#runtime/player/stepping.ts'
 import { Run } from '#runtime/run.ts'
 import { toOperationRequests } from '#runtime/traffic/operation-requests.ts'
 import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
@@ -12,6 +13,7 @@ import { findFalseClaims } from './testing/claim-checks.ts'
 import { formatMarks, getFirstMarks } from './testing/format-marks.ts'
 import { actAtRandom } from './testing/random-faults.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
+import { findViolationResult } from './violation-result.ts'
 import { listSteps } from './why/steps.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 1)
@@ -135,4 +137,43 @@ test('states look different without a view', async () => {
     ['held', 'filled'],
     ['wanted', 'dashed'],
   ])
+})
+
+/** Returns the steps of Why? for the violation at the playhead, which no comparison has blamed. */
+function explainViolation({ player }: SandboxUser): readonly string[] {
+  const result = findViolationResult(player.run(), player.getState().moment)
+  return listSteps(result!, player.run(), undefined).map(({ text }) => text)
+}
+
+test('Why? has the steps of both servers of a violation, and what they have sent each other', async () => {
+  const user = await open('ricart-agrawala', (text) => text.replace(/.*this.self < from\n/, ''))
+
+  expect(explainViolation(user.wait(3))).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/S1 .*receives REQUEST\(1\) from S2, then sends REPLY/),
+      expect.stringMatching(/S1 and S2 .* enters the state “held”/),
+    ]),
+  )
+})
+
+test('Why? has the fault long after a stall', async () => {
+  const user = (await open('token-ring')).wait(1).act({ do: 'crash', node: 'n1' })
+
+  expect(explainViolation(user.wait(30))).toEqual(['S1 crashes.', 'S2 and S3 are still waiting.'])
+})
+
+test('Next event stops at a timeout that only sends a message again, but the run still becomes quiet', async () => {
+  const { player } = await open('primary-backup', (text) => text.replace('every: 60', 'atMs: 0'))
+  const { timeline } = player.run()
+  timeline.advanceTo(50_000)
+
+  expect(findNextEventMoment(timeline, timeline.momentAt(50_000), 'significant')?.at).toBe(60_000)
+  expect(findNextQuietMoment(timeline, timeline.momentAt(0))).toBeDefined()
+})
+
+test('a timeout that is forced does not name a duration', async () => {
+  const user = (await open('primary-backup')).wait(0.1)
+  user.player.intervene({ do: 'timeout', node: 'c1', timer: 'request' })
+
+  expect(listCaptions(user.wait(1))).toContainEqual(expect.stringContaining('no response from S1 before the timeout'))
 })

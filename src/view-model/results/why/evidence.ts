@@ -18,6 +18,7 @@ import {
 } from './history.ts'
 import type { History, LostMessage, Note } from './history.ts'
 import { findStepDown, findTakeovers } from './leaders.ts'
+import { findStepsOfViolators, isOfModule } from './modules.ts'
 import { changesSubject, findNamedPremises, findPremises, getNotes, isRetry, pickDecision } from './premises.ts'
 
 /** Finds the events that show a result. The other steps are found by going back from these. */
@@ -38,11 +39,14 @@ export function findEvidence(result: Result, history: History): readonly TraceEv
   const work = findUnfinishedWork(result, shown, history)
   const lost = loss ? findLostCopies(loss, history) : findLostMessages(result, work, history)
 
-  const evidence = [...shown, ...takeovers, ...findLies(result, history), ...lost, ...findProgress(work, history)]
-  return evidence.length > 0 ? [...new Set(evidence)] : findViolatingStep(result, history)
+  const ofNodes = [...shown, ...findStepsOfViolators(result, history), ...takeovers, ...findLies(result, history)]
+  const evidence = [...new Set([...ofNodes, ...lost, ...findProgress(work, history)])]
+
+  const isEnough = isOfModule(history) ? evidence.some(({ at }) => at === result.since) : evidence.length > 0
+  return isEnough ? evidence : [...findViolatingStep(result, history), ...evidence]
 }
 
-/** Without other evidence, a violation is shown by what one of its nodes handles at that instant. */
+/** Without better evidence, a violation is shown by what one of its nodes handles at that instant. */
 function findViolatingStep({ kind, since, subject }: Result, history: History): readonly TraceEvent[] {
   const last = history.trace.findLast((event) => 'node' in event && subject.nodes.includes(event.node))
   if (kind !== 'violation' || last?.at !== since) return []

@@ -21,6 +21,7 @@ import {
   type LostMessage,
 } from './history.ts'
 import { listTakeovers } from './leaders.ts'
+import { findFaultsOfStall } from './modules.ts'
 import { getPath } from './premises.ts'
 
 /** Finds the faults and repairs that the blame or the trace connects to a result. */
@@ -47,6 +48,7 @@ export function findFaultsOfResult(result: Result, history: History): readonly T
     ...blamed,
     ...result.marks.flatMap((mark) => findFaultsOfMark(mark, history)),
     ...findDuplications(result, history),
+    ...findFaultsOfStall(result, history),
   ]
 }
 

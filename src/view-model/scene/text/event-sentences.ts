@@ -107,14 +107,22 @@ const engineNoteTemplates: Readonly<Record<string, string>> = {
 } satisfies Record<EngineNoteName, string>
 
 /** Returns the sentence for a note: an event with which a protocol or the engine explains a decision. */
-function narrateNote(event: TraceEventOf<'note'>, plan: RunPlan): string {
-  const isEngineNote = Object.hasOwn(engineNoteTemplates, event.note)
-  const template = (isEngineNote ? engineNoteTemplates : plan.protocol.noteTemplates)[event.note]
+function narrateNote(event: TraceEventOf<'note'>, context: NarrationContext): string {
+  const { plan } = context
+  const template = findTemplate(event, context)
   const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(template ?? event.note, event), plan))
   const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
   return isTimed && hasDrifted(event, plan)
     ? `${text} These times are from ${getNodeName(plan, event.node)}’s own clock.`
     : text
+}
+
+/** A timer that is forced to fire has not run for its duration, so the sentence names none. */
+function findTemplate({ note, cause }: TraceEventOf<'note'>, { plan, trace }: NarrationContext): string | undefined {
+  const template = (Object.hasOwn(engineNoteTemplates, note) ? engineNoteTemplates : plan.protocol.noteTemplates)[note]
+  const trigger = trace[cause]
+  const isForced = trigger?.kind === 'timer' && trigger.forced
+  return isForced ? template?.replaceAll(/\bwithin \{\w+\} ms\b/g, 'before the timeout') : template
 }
 
 /** Returns true if the node's clock may have drifted by now. A selector such as `@leader` may match any node. */
@@ -172,7 +180,7 @@ export function narrateEvent(event: TraceEvent, context: NarrationContext): stri
     case 'return':
       return narrateResponse(event, plan, trace)
     case 'note':
-      return narrateNote(event, plan)
+      return narrateNote(event, context)
     case 'state':
       if (event.machine !== undefined)
         return `${name(event.node)} starts the state machine “${formatStateName(event.machine, plan)}”.`
