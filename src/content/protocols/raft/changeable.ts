@@ -87,6 +87,12 @@ function describeCommit(before: State, { commitIndex, log: entries, currentTerm,
 
 const formatVote = ({ self, votedFor }: State) => (votedFor === self ? 'itself' : votedFor)
 
+/** The election restriction compares this with the end of the candidate's log. */
+function describeVoterLog({ self, votedFor, log: entries }: State): string {
+  const last = votedFor === self ? undefined : getEntry(entries, entries.length)
+  return last ? ` (its own log ends with entry ${entries.length} from term ${last.term})` : ''
+}
+
 const countVotes = ({ votes }: State): number => votes.filter(Boolean).length
 
 const facts: readonly Fact<State>[] = [
@@ -105,7 +111,7 @@ const facts: readonly Fact<State>[] = [
     if (votedFor === null) return !entered && `moves to term ${currentTerm}`
 
     const vote = `records a vote for ${formatVote(after)}`
-    return entered ? vote : `${vote} in term ${currentTerm}`
+    return (entered ? vote : `${vote} in term ${currentTerm}`) + describeVoterLog(after)
   },
   (before, after) => describeLogChange(before.log, after.log),
   describeCommit,
