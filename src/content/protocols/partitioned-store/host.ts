@@ -228,17 +228,17 @@ class Host extends Executor {
   }
 
   private explainEpoch({ epoch, hosts: { length: hosts } }: Membership) {
-    if (isDiskRestart(this.cluster)) this.explainRestart({ hosts, epoch })
+    if (isDiskRestart(this.cluster)) this.explainRestart(hosts, epoch)
     else if (!this.isMember()) this.note('isTakenIn', { hosts, epoch })
     else if (hosts === 1) this.note('goesOnAlone', { epoch })
     else this.note('goesOn', { hosts, epoch })
   }
 
-  private explainRestart(values: { hosts: number; epoch: number }) {
+  private explainRestart(hosts: number, epoch: number) {
     const { savedIn = {}, catalog } = this.cluster
     const unsaved = catalog.homes.length - Object.keys(savedIn).length
-    if (unsaved === 0) this.note('startsFromDisks', values)
-    else if (unsaved === catalog.homes.length) this.note('startsEmpty', values, 'surprising')
+    if (unsaved === 0) this.note('startsFromDisks', { hosts, epoch })
+    else if (unsaved === catalog.homes.length) this.note('startsEmpty', {}, 'surprising')
     else this.note('startsPartlyEmpty', { shards: countWithNoun(unsaved, 'shard') }, 'surprising')
   }
 

@@ -58,8 +58,7 @@ export const results: ResultRules<State, Config> = {
       case 'rejected':
         return reviewMissingQuorum(finding, context)
       case 'violation':
-        // The checker's account of the same read also says what is not guaranteed.
-        return findStaleRead(context)?.at === finding.at ? { kind: 'violation' } : undefined
+        return reviewViolation(finding, context)
       case 'diverged':
         // If quorums overlap, it is normal that some replicas have an old value.
         return getSizes(context).overlaps ? null : undefined
@@ -184,6 +183,12 @@ function findMissedRequest(read: OperationRecord, context: Context): OperationRe
   const earlier = operations.filter((other) => other.outcome === 'ok' && getKey(other) === getKey(read))
   const latest = [earlier.findLast(({ op }) => op.op !== 'read'), earlier.findLast(({ op }) => op.op === 'read')]
   return latest.find(hasNewerVersion)
+}
+
+/** One read gets one result. The checker's own account leads, because it also says what is not guaranteed. */
+function reviewViolation({ at, what }: Finding, context: Context): Revision | undefined {
+  if (findStaleRead(context)?.at !== at) return undefined
+  return 'staleRead' in what ? null : { kind: 'violation' }
 }
 
 /** Finds a read that small quorums let miss a write. The checker reports only the first one, which may need no fault. */

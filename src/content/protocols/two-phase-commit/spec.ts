@@ -115,7 +115,7 @@ export const spec = defineSpec({
   sentences: {
     // Coordinator
     asks: '{node} starts transaction T{txn} to transfer {amount} and sends Prepare to {payer} and {payee}.',
-    commits: '{node} has received a yes vote from every participant, so it commits T{txn}.',
+    commits: '{node} has received yes votes from {votes} of {votes} participants, so it commits T{txn}.',
     abortsRefused: '{bank} votes no, so {node} aborts T{txn}.',
     abortsUnanswered: '{node} times out waiting for {banks} to vote, so it aborts T{txn}.',
     presumesAbort: '{node} has no commit record for T{txn}, so it sends Abort to {bank} (presumed abort).',
@@ -141,7 +141,7 @@ export const spec = defineSpec({
     stillOwes: '{node} restarts and finds its yes vote for T{txn} on disk, so it asks for the decision.',
 
     // Three-phase commit: coordinator
-    preCommits: '{node} has received a yes vote from every participant, so it sends PRE-COMMIT for T{txn}.',
+    preCommits: '{node} has received yes votes from {votes} of {votes} participants, so it sends PRE-COMMIT for T{txn}.',
     commitsAcked: '{node} has received an ACK from every participant, so it commits T{txn}.',
     commitsUnacked: '{node} times out waiting for an ACK from {banks}. It assumes a crash and commits T{txn}.',
     commitsOnMajority:

@@ -94,7 +94,7 @@ describe('the steps of Why?', () => {
         "S2 now takes 160 ms longer than usual to handle each event.",
         "Ana makes a request: transfer 5.",
         "S2 handles the “Prepare” message from S1, 299 ms after it was sent.",
-        "S1 has received a yes vote from every participant, so it commits T2.",
+        "S1 has received yes votes from 2 of 2 participants, so it commits T2.",
         "Ana gets an OK for “transfer 5”.",
         "Ana’s “transfer 5” succeeds 173 ms later than without this fault, because S2 is slow.",
       ]
