@@ -65,10 +65,10 @@ function KnobMenu({ setting, serverCount }: { setting: FeaturedKnob; serverCount
     if (!knob.isFixed) return changeProtocolSetting(workspace.player, { do: 'set', knob: name, value })
     await queueRestart(workspace, async (current) => {
       const { restartWithKnob, skipToOpening } = await import('./knob-restart.ts')
-      const problem = await restartWithKnob(current, opener, name, value)
+      const { shown, problem } = await restartWithKnob(current, opener, name, value)
       if (problem) useUiStore.getState().showToast({ text: problem })
       else skipToOpening(current)
-      return current
+      return shown
     })
   }
   return (

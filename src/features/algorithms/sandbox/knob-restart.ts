@@ -14,27 +14,29 @@ import { findSandboxForSetting } from './matching-sandbox.ts'
 
 /**
  * Sets a knob that cannot change during a run. That restarts the run, or opens another algorithm's sandbox. If the
- * value does not fit the cluster, returns the reason.
+ * value does not fit the cluster, returns the reason as `problem`.
  */
 export async function restartWithKnob(
   workspace: Workspace,
   opener: WorkspaceOpener,
   knob: string,
   value: unknown,
-): Promise<string | undefined> {
+): Promise<{ readonly shown: Workspace; readonly problem?: string | undefined }> {
   const { plan } = workspace.player.run()
-  if (value === plan.config[knob]) return undefined
+  if (value === plan.config[knob]) return { shown: workspace }
   const withValue = (scenario: Scenario) => setInitialKnob(scenario, plan.protocol, knob, value)
   const slug = await findSandboxForSetting(plan, knob, value)
   if (slug === plan.scenario.sandbox) {
     const problem = tryChangeRunSetup(workspace.player, withValue)
-    return problem && describeSetupError(problem, plan.protocol, knob)
+    return { shown: workspace, problem: problem && describeSetupError(problem, plan.protocol, knob) }
   }
   if (slug === undefined) {
     const custom = { ...toCustomScenario(getEditableScenario(workspace)), title: plan.protocol.title }
-    await replaceWorkspaceUndoably(opener, workspace, () => createCustomWorkspace(withValue(custom), workspace))
-  } else navigate(`/algorithms/${slug}/`)
-  return undefined
+    const load = () => createCustomWorkspace(withValue(custom), workspace)
+    return { shown: await replaceWorkspaceUndoably(opener, workspace, load) }
+  }
+  navigate(`/algorithms/${slug}/`)
+  return { shown: workspace }
 }
 
 /** Moves a run that has just restarted to the time at which its sandbox opens. */

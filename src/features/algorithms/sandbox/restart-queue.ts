@@ -1,4 +1,5 @@
 import type { Player } from '#runtime/player/player.ts'
+import { deferActionsUntil } from '#ui/state/actions/replacement.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 
 /** For each player with a restart in progress, the workspace that is shown after its last queued restart. */
@@ -7,13 +8,16 @@ const queues = new WeakMap<Player, Promise<Workspace>>()
 /**
  * Runs the restarts of a sandbox in the order in which the user chose them. Each has to load something while the old
  * run's controls are still shown. `restart` gets the workspace that the previous one left, and returns the one it leaves.
+ * The user's other actions wait for the restarts that were chosen before them.
  */
 export async function queueRestart(
   workspace: Workspace,
   restart: (current: Workspace) => Promise<Workspace>,
 ): Promise<void> {
   const { player } = workspace
-  const result = queues.get(player)?.then(restart) ?? restart(workspace)
+  const restartShown = (current: Workspace) =>
+    current.player === player ? restart(current) : deferActions(current, restart(current))
+  const result = deferActions(workspace, queues.get(player)?.then(restartShown) ?? restart(workspace))
   const queue = result.catch(() => workspace)
   queues.set(player, queue)
 
@@ -22,4 +26,10 @@ export async function queueRestart(
   } finally {
     if (queues.get(player) === queue) queues.delete(player)
   }
+}
+
+async function deferActions({ player }: Workspace, restart: Promise<Workspace>): Promise<Workspace> {
+  const replacement = restart.then((shown) => shown.player)
+  await deferActionsUntil(player, replacement)
+  return restart
 }

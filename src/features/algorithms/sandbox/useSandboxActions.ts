@@ -14,7 +14,6 @@ import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces
 import { ProtocolError } from '#core/engine/protocol/error.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
-import { trackSettingChanges } from '#ui/state/actions/settings.ts'
 import { describeOpenDraft } from '#features/teach/pause-points/store.ts'
 
 export const formatClusterSize = (servers: number, counted: AlgorithmSandbox['counted']): string =>
@@ -28,7 +27,6 @@ async function replaceSandbox(
   text?: string,
 ): Promise<Workspace> {
   const { showToast } = useUiStore.getState()
-  const repeatSettingChanges = trackSettingChanges(current.player)
   const previous = text
     ? await (await import('#features/share/link/sandbox-page.ts')).getSandboxPage(current)
     : undefined
@@ -50,7 +48,6 @@ async function replaceSandbox(
   const onShow = (next: Workspace) => {
     shown = next
     if (text) showToast({ text, ...(previous && { undo: () => navigate(previous.href) }) })
-    repeatSettingChanges(next.player)
   }
 
   // Back returns to the old run, so no notice has to offer it.

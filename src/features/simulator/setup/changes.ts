@@ -102,18 +102,21 @@ const isSameCluster = (a: RunPlan, b: RunPlan): boolean =>
   a.nodes.length === b.nodes.length &&
   a.nodes.every(({ id, at }, i) => hasSameJsonText([id, at], [b.nodes[i]?.id, b.nodes[i]?.at]))
 
-/** Opens the workspace that `load` returns, with a toast whose Undo button returns to `previous`. */
+/** Opens what `load` returns, with a toast whose Undo button returns to `previous`. Returns the shown workspace. */
 export async function replaceWorkspaceUndoably(
   opener: WorkspaceOpener,
   previous: Workspace,
   load: () => Promise<Workspace>,
-): Promise<void> {
+): Promise<Workspace> {
+  let shown = previous
   const undo = () => void opener.workspace(() => Promise.resolve(previous))
-  const onShow = ({ origin }: Workspace) => {
+  const onShow = (next: Workspace) => {
+    shown = next
     // If `previous` has unsaved changes, the autosave's notice already offers the way back.
-    if (!hasUnsavedChanges(previous)) useUiStore.getState().showToast({ text: `Opened “${origin.title}”.`, undo })
+    if (!hasUnsavedChanges(previous)) useUiStore.getState().showToast({ text: `Opened “${next.origin.title}”.`, undo })
   }
   await opener.workspace(load, { onShow })
+  return shown
 }
 
 /** Opens the protocol `id`. A sandbox becomes that protocol's sandbox, and a scenario keeps its cluster. */

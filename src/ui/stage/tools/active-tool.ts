@@ -1,5 +1,6 @@
 import type { Player } from '#runtime/player/player.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { deferIfReplacing } from '#ui/state/actions/replacement.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
 import { selectTool, clearTool } from '#ui/state/actions/overlays.ts'
@@ -15,6 +16,8 @@ import { getToolWorld } from '#runtime/player/edit-rules.ts'
 
 /** Whether the run was playing when the user picked a fault tool. If so, playback resumes after its use. */
 let wasPlaying = false
+/** The tool that the user has picked, and has neither used nor put down. */
+let picked: FaultTool | undefined
 
 /** Activates the tool and pauses the run, or deactivates the tool if it is already active. */
 export function toggleFaultTool(player: Player, tool: FaultTool): void {
@@ -27,9 +30,16 @@ export function toggleFaultTool(player: Player, tool: FaultTool): void {
   if (tool === 'drop' && !hasArrows) pauseWithMessageInFlight(player)
   else player.pause()
   selectTool(tool)
+
+  // A new run's stage starts without a tool.
+  picked = tool
+  deferIfReplacing(player, (next) => {
+    if (picked === tool && !useUiStore.getState().tool) toggleFaultTool(next, tool)
+  })
 }
 
 export function deactivateFaultTool(player: Player): void {
+  picked = undefined
   if (!useUiStore.getState().tool) return
   clearTool()
   if (wasPlaying) player.play()

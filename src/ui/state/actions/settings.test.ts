@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '../workspace.ts'
-import { changeProtocolSetting, trackSettingChanges } from './settings.ts'
+import { changeProtocolSetting } from './settings.ts'
 
 async function changeDuringRun(knob: string, value: number) {
   const { player } = await openPresetScenario('C8')
@@ -19,15 +19,4 @@ test('a setting that is changed during a run applies from that moment', async ()
 
 test('a setting that nodes read at their start applies from the start, and the playhead stays', async () => {
   expect(await changeDuringRun('scrubEveryMs', 250)).toEqual({ at: 500_000, initial: 250, changes: [] })
-})
-
-test('only a setting that is chosen after Reset carries over to the new run', async () => {
-  const { player } = await openPresetScenario('C8')
-  changeProtocolSetting(player, { do: 'set', knob: 'readQuorum', value: 3 })
-  const repeatChanges = trackSettingChanges(player)
-  changeProtocolSetting(player, { do: 'set', knob: 'writeQuorum', value: 3 })
-
-  const next = await openPresetScenario('C8')
-  repeatChanges(next.player)
-  expect(next.player.world().config).toMatchObject({ readQuorum: 2, writeQuorum: 3 })
 })

@@ -16,8 +16,8 @@ export function RestartKnobRow({ name, knob }: { name: string; knob: ProtocolKno
   const [error, setError] = useState<string>()
   const current = usePlayerSelector((player) => player.run().plan.config[name])
   const restartWith = (value: unknown) =>
-    queueRestart(workspace, async (shown) => {
-      const problem = await restartWithKnob(shown, opener, name, value)
+    queueRestart(workspace, async (before) => {
+      const { shown, problem } = await restartWithKnob(before, opener, name, value)
       setError(problem)
       if (!problem) setDraft(undefined)
       return shown
