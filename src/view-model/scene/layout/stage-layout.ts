@@ -15,7 +15,7 @@ import {
   type PlacedNode,
 } from './nodes/reserved-space.ts'
 import { getMaxNodeRadius, type StageViewport } from './stage-sizes.ts'
-import { buildPartitionShapes, type PartitionSideArea } from './partition/shapes.ts'
+import { buildPartitionShapes, withNeutralAreas, type PartitionSideArea } from './partition/shapes.ts'
 
 export interface StageLayout {
   readonly box: StageViewport
@@ -76,8 +76,9 @@ export function applyPartitionToLayout(
 ): StageLayout {
   const { positions, box, sizes } = layout
   const placed = toPlacedNodes(nodes, positions)
-  const { areas, cracks } =
+  const shapes =
     (along && layOutDrawnPartition(along, placed, sides, box, sizes)) ?? buildPartitionShapes(placed, sides, box, sizes)
+  const { areas, cracks } = withNeutralAreas(shapes, placed, sides, sizes)
   const slots = [...layout.slots].map(
     ([id, nodeSlots]) => [id, clipStoredItemsAtPartition(nodeSlots, cracks, sizes)] as const,
   )

@@ -1,6 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stubLayoutNodes, parseNodeGroups } from '../../testing/world-builders.ts'
+import { lerpPoint } from '../geometry.ts'
+import { simplifyStroke, splitNodesByLine } from './drawn-line.ts'
+import { findBridges } from './neutral.ts'
 import { findPartitionCrossing } from './zigzag.ts'
 import { layOutSmallCluster, applyPartitionToLayout } from '../stage-layout.ts'
 import { usesRingLayout } from '../ring/threshold.ts'
@@ -80,4 +83,22 @@ test('draws a circle around each node if no straight line separates the sides', 
 test('gives a node on no side a neutral area', () => {
   const { after } = layOut(3, 1, [['n1'], ['n2', 'n3']])
   expect(after.areas.at(-1)?.side).toBeUndefined()
+})
+
+test('beside a drawn line, the area of a node on no side reaches the crack, and its links cross it on bridges', () => {
+  const { nodes, before } = layOut(3, 1, [])
+  const at = (id: string) => before.positions.get(id)!
+  const y = (at('n1').y + at('n2').y) / 2
+  const along = simplifyStroke(
+    [0, laptop.width].map((x) => ({ x, y })),
+    laptop,
+  )
+  const sides = splitNodesByLine(along, before.positions, laptop).map((side) => side.filter((id) => id !== 'c1'))
+  const { areas, cracks } = applyPartitionToLayout(before, nodes, sides, along)
+
+  expect(areas.map(({ side }) => side)).toEqual([0, 1, undefined])
+  expect(areas[2]!.outline.some((point) => findPartitionCrossing(at('c1'), point, cracks) !== undefined)).toBe(true)
+
+  const hasBridge = (id: string) => findBridges((part) => lerpPoint(at('c1'), at(id), part), cracks).length > 0
+  expect(['n1', 'n2'].filter(hasBridge)).toHaveLength(1)
 })

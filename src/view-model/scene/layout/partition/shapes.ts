@@ -1,5 +1,6 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { getZigzagAmplitude, buildZigzag, projectOntoLine, type PartitionZigzagLine } from './zigzag.ts'
+import { getIslandRadius, getNeutralOutline } from './neutral.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { distance, lerpPoint, rectAround, type Point, type Rect } from '../geometry.ts'
 import type { PlacedNode } from '../nodes/reserved-space.ts'
@@ -34,20 +35,19 @@ export function buildPartitionShapes(
 ): PartitionShapes {
   const groups = sides.map((side) => nodes.filter(({ id }) => side.includes(id))).filter((group) => group.length > 0)
   if (groups.length < 2) return NO_PARTITION
-  const islands = (members: readonly PlacedNode[], side?: number): readonly PartitionSideArea[] =>
+  const islands = (members: readonly PlacedNode[], side: number): readonly PartitionSideArea[] =>
     members.map((node) => {
-      const isIsolated = side !== undefined && members.length === 1
+      const isIsolated = members.length === 1
       return { side, outline: getIslandOutline(node, sizes, isIsolated), isIsolated }
     })
   const others = nodes.filter((node) => !groups.some((group) => group.includes(node)))
-  const neutral = islands(others)
 
   // A line that touches a node is the last resort.
   const extended = withNeutralNodes(groups, others)
   const findWith = (mustClearNodes: boolean) =>
     findBorders(extended, sizes, mustClearNodes) ?? findBorders(groups, sizes, mustClearNodes)
   const borders = findWith(true) ?? findWith(false)
-  if (!borders) return { areas: [...groups.flatMap((group, side) => islands(group, side)), ...neutral], cracks: [] }
+  if (!borders) return { areas: groups.flatMap((group, side) => islands(group, side)), cracks: [] }
 
   const stage = rectAround(
     { x: box.width / 2, y: box.height / 2 },
@@ -56,12 +56,25 @@ export function buildPartitionShapes(
   )
   const polygons = groups.map((_, side) => getSidePolygon(side, borders, stage))
   return {
-    areas: [
-      ...polygons.map((polygon, side) => ({ side, outline: polygon.flatMap((edge) => getEdgePoints(edge, sizes)) })),
-      ...neutral,
-    ],
+    areas: polygons.map((polygon, side) => ({ side, outline: polygon.flatMap((edge) => getEdgePoints(edge, sizes)) })),
     cracks: borders.flatMap((border) => buildBorderCrack(border, polygons.flat(), sizes)),
   }
+}
+
+/** Adds an area for each node that is on no side, so that it is not drawn as part of one. */
+export function withNeutralAreas(
+  { areas, cracks }: PartitionShapes,
+  nodes: readonly PlacedNode[],
+  sides: readonly (readonly NodeId[])[],
+  sizes: StageElementSizes,
+): PartitionShapes {
+  if (areas.length === 0) return NO_PARTITION
+
+  const sided = nodes.filter(({ id }) => sides.some((side) => side.includes(id)))
+  const neutral = nodes
+    .filter((node) => !sided.includes(node))
+    .map((node) => ({ side: undefined, outline: getNeutralOutline(node, sided, cracks, sizes) }))
+  return { areas: [...areas, ...neutral], cracks }
 }
 
 /** Adds each node that is on no side of a partition to its nearest server's side, for drawing the border. */
@@ -180,8 +193,9 @@ function buildBorderCrack(
 
 const ISLAND_VERTICES = 24
 
-function getIslandOutline({ x, y, client }: PlacedNode, sizes: StageElementSizes, isJagged: boolean): readonly Point[] {
-  const innerRadius = (client ? sizes.client * 1.2 : sizes.radius) + 14 * sizes.unit
+function getIslandOutline(node: PlacedNode, sizes: StageElementSizes, isJagged: boolean): readonly Point[] {
+  const { x, y } = node
+  const innerRadius = getIslandRadius(node, sizes)
   return Array.from({ length: ISLAND_VERTICES }, (_, i) => {
     const radius = innerRadius + (isJagged && i % 2 === 0 ? 9 * sizes.unit : 0)
     const angle = (2 * Math.PI * i) / ISLAND_VERTICES
