@@ -8,15 +8,24 @@ export const durabilityLabels = {
   outOfReach: 'unavailable',
   /** The write is readable, but one more fault could lose it. */
   atRisk: 'at risk',
+  /** Only one running server stores the write, but the disk of a crashed server has it too. */
+  underReplicated: 'under-replicated',
   kept: 'preserved',
 } as const
 
 export type DurabilityStatus = keyof typeof durabilityLabels
 
+interface StoredWrite {
+  readonly status: DurabilityStatus | 'none' | 'overwritten'
+  readonly copies: number
+  readonly isOnCrashedDisk?: true
+  readonly threat?: string
+}
+
 /** Returns the status to display, or undefined if the write was never acknowledged or was overwritten. */
-export function getDurabilityStatus(
-  write: { readonly status: DurabilityStatus | 'none' | 'overwritten'; readonly copies: number } | undefined,
-): DurabilityStatus | undefined {
+export function getDurabilityStatus(write: StoredWrite | undefined): DurabilityStatus | undefined {
   if (write === undefined || write.status === 'none' || write.status === 'overwritten') return undefined
-  return write.status === 'atRisk' && write.copies === 0 ? 'outOfReach' : write.status
+  if (write.status !== 'atRisk') return write.status
+  if (write.copies === 0) return 'outOfReach'
+  return write.isOnCrashedDisk && !write.threat ? 'underReplicated' : 'atRisk'
 }

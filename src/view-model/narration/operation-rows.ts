@@ -38,6 +38,7 @@ export interface OperationTableRow {
 export const acknowledgedWriteOutcomes = {
   lost: `OK, then ${durabilityLabels.lost}`,
   atRisk: `OK, ${durabilityLabels.atRisk}`,
+  underReplicated: `OK, ${durabilityLabels.underReplicated}`,
   outOfReach: `OK, ${durabilityLabels.outOfReach}`,
 }
 
@@ -138,7 +139,7 @@ function describeAcknowledgedWrite(durability: WriteDurability): RowOutcome {
     return { outcome: 'acknowledged', outcomeText: acknowledgedWriteOutcomes.lost, risk: 'lost', ...since }
   }
 
-  if (status === 'atRisk' || status === 'outOfReach')
+  if (status !== undefined && status !== 'kept')
     return { outcome: 'acknowledged', outcomeText: acknowledgedWriteOutcomes[status], risk: 'atRisk' }
   return { outcome: 'acknowledged', outcomeText: 'OK' }
 }

@@ -186,7 +186,7 @@ function findMissedRequest(read: OperationRecord, context: Context): OperationRe
 }
 
 /** One read gets one result. The checker's own account leads, because it also says what is not guaranteed. */
-function reviewViolation({ at, what }: Finding, context: Context): Revision | undefined {
+function reviewViolation({ at, what }: Finding, context: Context): Revision | null | undefined {
   if (findStaleRead(context)?.at !== at) return undefined
   return 'staleRead' in what ? null : { kind: 'violation' }
 }

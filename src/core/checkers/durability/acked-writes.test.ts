@@ -53,7 +53,7 @@ describe('acked-writes-survive', () => {
     const atEnd = run.inputWithRecovery(5000, 'n1', ['w1', 'w2'])
     expect(run.verdict(CHECK, atEnd)).toMatchObject({
       holds: true,
-      why: 'No acknowledged write is lost (2 checked). 1 write is unavailable until the servers that store it are running again. 1 write is at risk: it is stored on only one running server.',
+      why: 'No acknowledged write is lost (2 checked). 1 write is unavailable until the servers that store it are running again. 1 write is under-replicated: it is stored on one running server, and on the disk of a crashed server.',
     })
     expect(run.metric('ackedLost', atEnd)).toBe(0)
   })

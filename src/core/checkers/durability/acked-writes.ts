@@ -55,6 +55,11 @@ const listWithStatus = (durability: DurabilityByWrite, status: DurabilityStatus)
 const countAcked = (durability: DurabilityByWrite): number =>
   listWrites(durability, ({ status }) => status !== 'none').length
 
+const SCARCE_COPIES = [
+  ['atRisk', 'only one running server'],
+  ['underReplicated', 'one running server, and on the disk of a crashed server'],
+] as const
+
 function noLossFinding(input: CheckerInput, durability: DurabilityByWrite): CheckerFinding {
   const replaced = listWrites(durability, ({ status, copies }) => status === 'overwritten' && copies === 0)
   const replacedNote = replaced.length > 0 ? `, ${replaced.length} replaced by later writes` : ''
@@ -66,13 +71,16 @@ function noLossFinding(input: CheckerInput, durability: DurabilityByWrite): Chec
     sentences.push(`${countWithNoun(outOfReach.length, 'write')} ${isOrAre(outOfReach)} ${labels.outOfReach} ${until}.`)
   }
 
-  const singleCopy = listWithStatus(durability, 'atRisk')
-  if (singleCopy.length > 0) {
-    const reason = `${singleCopy.length === 1 ? 'it' : 'each'} is stored on only one running server`
-    sentences.push(`${countWithNoun(singleCopy.length, 'write')} ${isOrAre(singleCopy)} ${labels.atRisk}: ${reason}.`)
+  const operations = [...outOfReach]
+  for (const [status, place] of SCARCE_COPIES) {
+    const writes = listWithStatus(durability, status)
+    if (writes.length === 0) continue
+
+    const reason = `${writes.length === 1 ? 'it' : 'each'} is stored on ${place}`
+    sentences.push(`${countWithNoun(writes.length, 'write')} ${isOrAre(writes)} ${labels[status]}: ${reason}.`)
+    operations.push(...writes)
   }
 
-  const operations = [...outOfReach, ...singleCopy]
   return {
     holds: true,
     at: input.endsAt,

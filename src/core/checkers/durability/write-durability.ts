@@ -20,17 +20,19 @@ export interface WriteDurability {
   readonly liveOn: readonly NodeId[]
   /** Servers that have the write only on a crashed disk or as a rolled-back copy. */
   readonly inactiveOn: readonly NodeId[]
+  /** Set if a crashed server has the write on its disk, and has not rolled it back. */
+  readonly isOnCrashedDisk?: true
   /** Set if some server once had the write and none has it now. */
   readonly isGone?: true
   /**
    * The status of the write.
    * - `none`: never acknowledged, so nothing is guaranteed.
-   * - `atRisk`: one more fault may lose it. With no live copy it is out of reach: on a crashed server or in flight.
+   * - `atRisk`: at most one running server stores it, or it has a `threat`. `getDurabilityStatus` tells the cases apart.
    * - `lost`: all copies were discarded, or none reappears in the simulated recovery after the end of the run.
    * - `overwritten`: replaced by a later write to the same register, which is not a loss. A write that vanished with
    * its server, or before the later write arrived, counts as `lost`.
    */
-  readonly status: 'none' | 'overwritten' | Exclude<DurabilityStatus, 'outOfReach'>
+  readonly status: 'none' | 'overwritten' | Exclude<DurabilityStatus, 'outOfReach' | 'underReplicated'>
   /** For a lost write, the event that removed it from the last running server. Unset if none ever stored it. */
   readonly lostBy?: StoredWritesChangeStep['event']
   /** The time from which the write counts as lost, because it could no longer reappear. */
@@ -133,6 +135,7 @@ function assessWrite(record: OperationRecord, kind: OpSemantics, facts: Durabili
     liveOn: live,
     inactiveOn,
     status,
+    ...(mayReturn && { isOnCrashedDisk: true }),
     ...(isGone && { isGone }),
     ...(isOutOfReach && { isOutOfReach }),
   }

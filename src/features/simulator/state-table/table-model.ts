@@ -20,7 +20,7 @@ import {
 } from '#view-model/scene/protocol-view-cache.ts'
 import { getNodesWithHiddenState, withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
 import type { LabelLook, LossMark } from '#view-model/scene/highlight.ts'
-import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
+import type { DurabilityStatus } from '#lib/durability-status.ts'
 import { compareNatural } from '#ui/browser/natural-sort.ts'
 
 /** A state table as it is displayed: with node names, and without hidden nodes. */
@@ -52,7 +52,7 @@ export interface RowLoss extends Pick<LossMark, 'status'> {
 
 export interface StateTableCellModel extends StateTableCell {
   /** Set for a log entry whose acknowledged write is at risk or lost. */
-  readonly risk?: 'atRisk' | 'lost'
+  readonly risk?: DurabilityStatus
 }
 
 export interface StateTableSource {
@@ -64,7 +64,7 @@ export interface StateTableSource {
   readonly spoilers: ReadonlySet<NodeId>
   readonly selected: NodeId | undefined
   /** Called only for a log, because it is slow. */
-  readonly getRisks?: () => AckedWriteRiskByOp
+  readonly getRisks?: () => ReadonlyMap<string, DurabilityStatus>
 }
 
 export function buildStateTableModels(source: StateTableSource): readonly StateTableModel[] {
@@ -172,7 +172,11 @@ const formatCell = (
 })
 
 /** Returns the entries of a server's log that the graph would mark as at risk or lost, by their index. */
-function getRisksByIndex(protocol: Protocol, state: NodeState, risks: AckedWriteRiskByOp | undefined) {
+function getRisksByIndex(
+  protocol: Protocol,
+  state: NodeState,
+  risks: ReadonlyMap<string, DurabilityStatus> | undefined,
+) {
   if (!risks || risks.size === 0) return undefined
   const log = getCachedNodeCollections(protocol, state).find(({ as }) => as === 'row')
   return new Map(log?.items.map(({ at, op = '' }) => [String(at), risks.get(op)]))

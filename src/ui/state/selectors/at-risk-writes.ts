@@ -1,4 +1,5 @@
 import type { RunMoment } from '#core/engine/timeline.ts'
+import { getDurabilityStatus, type DurabilityStatus } from '#lib/durability-status.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import type { Run } from '#runtime/run.ts'
@@ -10,6 +11,18 @@ export function getLostOrAtRiskWrites(run: Run, moment: RunMoment): AckedWriteRi
     if (status === 'atRisk' || status === 'lost') risks.set(op, status)
   }
   return risks
+}
+
+/** Returns the status to display for each write that the figure marks. Empty while that would spoil a quiz question. */
+export function getMarkedWriteStatuses(player: Player): ReadonlyMap<string, DurabilityStatus> {
+  const statuses = new Map<string, DurabilityStatus>()
+  if (isOutcomeHidden(player)) return statuses
+
+  for (const [op, write] of player.run().writeStatusesAt(player.getState().moment)) {
+    const status = getDurabilityStatus(write)
+    if (status !== undefined && status !== 'kept') statuses.set(op, status)
+  }
+  return statuses
 }
 
 /** Caches which acknowledged writes are lost or could be lost. Empty while that would spoil a quiz question. */

@@ -1,3 +1,4 @@
+import { getDurabilityStatus } from '#lib/durability-status.ts'
 import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import { findClosestMatch } from '#lib/closest-match.ts'
 import { msToMicros, type Value } from '#core/engine/protocol.ts'
@@ -45,7 +46,7 @@ const currentMetrics = {
     return leader === undefined || other !== undefined ? null : getNodeName(snapshot.run.plan, leader)
   },
   atRisk: ({ run, moment }) =>
-    [...run.writeStatusesAt(moment).values()].filter(({ status }) => status === 'atRisk').length,
+    [...run.writeStatusesAt(moment).values()].filter((write) => getDurabilityStatus(write) === 'atRisk').length,
   acts: (snapshot) => getEdits(snapshot).length,
   act(snapshot) {
     const interventions = getEdits(snapshot).flatMap(getEditInterventions)

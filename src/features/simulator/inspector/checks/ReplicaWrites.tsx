@@ -82,14 +82,14 @@ function SpanCell({
       </span>
     )
   }
-  const isBad = status === 'atRisk' || status === 'lost'
+  const isBad = status !== 'kept' && status !== 'none' && status !== 'overwritten'
   const label =
     state === 'out'
       ? `${replica.name} still stores ${text} but does not use it`
       : replica.isDown
         ? `${replica.name} has ${text} on disk`
         : isBad
-          ? `${replica.name} has ${text}, which was acknowledged but is ${durabilityLabels.atRisk}`
+          ? `${replica.name} has ${text}, which was acknowledged but is ${durabilityLabels[status]}`
           : `${replica.name} has ${text}`
   return (
     <button

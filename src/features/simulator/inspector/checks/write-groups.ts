@@ -1,3 +1,4 @@
+import { getDurabilityStatus, type DurabilityStatus } from '#lib/durability-status.ts'
 import { countWithNoun } from '#lib/format-text.ts'
 import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -18,7 +19,7 @@ export interface WriteGroup {
   readonly op: string
   readonly ops: readonly string[]
   readonly text: string
-  readonly status: WriteDurability['status']
+  readonly status: DurabilityStatus | WriteDurability['status']
 }
 
 export interface ReplicaWriteStatesRow {
@@ -89,7 +90,8 @@ function groupWrites(player: Player, servers: readonly NodeState[], isSharded: b
     if (!durability || durability.liveOn.length + durability.inactiveOn.length === 0) continue
 
     // Hide the at-risk status while a question is pending, because it could reveal the answer.
-    const status = durability.status === 'atRisk' && isPausedAtQuestion(player) ? 'kept' : durability.status
+    const isHidden = durability.status === 'atRisk' && isPausedAtQuestion(player)
+    const status = isHidden ? 'kept' : (getDurabilityStatus(durability) ?? durability.status)
     const states = getCopyStates(op.id, durability, logs)
 
     // Writes to different shards have no common order, so a span need not be consecutive.
