@@ -2,7 +2,7 @@ import { use, useEffect, useReducer, useRef, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import type { Capability } from '#core/engine/capabilities.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
+import { subscribeThrottled, type subscribeWithStage } from './scheduling/throttled-subscription.ts'
 import type { Player, PlayerState } from '#runtime/player/player.ts'
 import type { Workspace } from './workspace.ts'
 import { runOffers } from './selectors/capabilities.ts'
@@ -40,8 +40,11 @@ export function usePreviewState(): PlayerState {
   return usePlayerState()
 }
 
-/** Returns `selector(player)` and re-renders when its JSON changes. Throttled during playback. */
-export function usePlayerSelector<View>(selector: (player: Player) => View): View {
+/** Returns `selector(player)` and re-renders when its JSON changes. By default, throttled during playback. */
+export function usePlayerSelector<View>(
+  selector: (player: Player) => View,
+  subscribe: typeof subscribeWithStage = subscribeThrottled,
+): View {
   const player = usePlayer()
   const [, render] = useReducer((count: number) => count + 1, 0)
   const renderedJson = useRef('')
@@ -61,8 +64,8 @@ export function usePlayerSelector<View>(selector: (player: Player) => View): Vie
   useEffect(() => {
     // The player may have moved since the render: React can delay the commit of a lazily loaded view.
     poll()?.()
-    return subscribeThrottled(player, poll, flushSync)
-  }, [player, poll])
+    return subscribe(player, poll, flushSync)
+  }, [player, poll, subscribe])
 
   return view
 }

@@ -4,6 +4,7 @@ import type { Player } from '#runtime/player/player.ts'
 import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
 import { FigureLayer } from '#ui/stage/draw/annotations/figure-layer.ts'
 import { CachedSvgElement } from '#ui/stage/draw/svg/cached-element.ts'
+import { subscribeWithStage } from '#ui/state/scheduling/throttled-subscription.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
 import { buildStateGraphs, toFigure } from './graph-model.ts'
@@ -28,6 +29,7 @@ export function StateGraphsView(props: { definition: StateTableDefinition; selec
   const { definition, selected } = props
   const graphs = usePlayerSelector(
     useMemo(() => createStateGraphSelector(definition, selected), [definition, selected]),
+    subscribeWithStage,
   )
   return (
     <>

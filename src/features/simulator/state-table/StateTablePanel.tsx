@@ -5,6 +5,7 @@ import { useIsTableInFigure, useMinFontPx } from '#ui/state/selectors/layout.ts'
 import { setLogInTable } from '#ui/state/actions/figure.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useHighlight } from '#ui/state/useHighlight.ts'
+import { subscribeWithStage } from '#ui/state/scheduling/throttled-subscription.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { LogFigure } from './LogFigure.tsx'
 import { createStateTableSelector } from './selector.ts'
@@ -58,6 +59,7 @@ function useTables(definition: StateTableDefinition | undefined, canReplaceLogs:
   const selected = useUiStore(({ selection }) => (selection?.kind === 'node' ? selection.id : undefined))
   const { tables } = usePlayerSelector(
     useMemo(() => createStateTableSelector(definition, selected), [definition, selected]),
+    subscribeWithStage,
   )
   const player = usePlayer()
   const highlight = useHighlight(player)

@@ -6,7 +6,8 @@ import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
 /** Interval between updates during playback. Users cannot read faster than this. */
 const POLL_INTERVAL_MS = 400
 /** A new caption is shown in the frame of its event, at most this often, unless the cluster is too large to afford that. */
-const NEW_CAPTION = { intervalMs: 100, maxNodes: 16 }
+const NEW_CAPTION_INTERVAL_MS = 100
+const MAX_NODES_FOR_EACH_FRAME = 16
 const FRAME_BUDGET_MS = 0.3
 /** Interval between updates while the user drags a fault. The last step of a drag always gets one. */
 const PREVIEW_INTERVAL_MS = 150
@@ -32,6 +33,19 @@ export function subscribeThrottled(player: Player, poll: Poll, flush: Flush = (r
   }
 }
 
+export const canFollowEachFrame = (player: Player): boolean =>
+  player.run().plan.nodes.length <= MAX_NODES_FOR_EACH_FRAME
+
+/** Like `subscribeThrottled`, but also polls in each frame of a small cluster's playback, so that the view agrees with the stage. */
+export function subscribeWithStage(player: Player, poll: Poll, flush: Flush): () => void {
+  const follow = () => {
+    const render = player.getState().status === 'playing' && canFollowEachFrame(player) && poll()
+    if (render) flush(render)
+  }
+  const cleanups = [subscribeThrottled(player, poll, flush), player.onFrame(() => queueMicrotask(follow))]
+  return () => cleanups.forEach((cleanup) => cleanup())
+}
+
 const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
   const polls = new Map<Poll, Flush>()
   let tasks: (() => void)[] = []
@@ -39,7 +53,7 @@ const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
   let shown = { atMs: -Infinity, eventCount: 0 }
   const hasNewCaption = (nowMs: number): boolean => {
     const { plan, timeline } = player.run()
-    if (nowMs - shown.atMs < NEW_CAPTION.intervalMs || plan.nodes.length > NEW_CAPTION.maxNodes) return false
+    if (nowMs - shown.atMs < NEW_CAPTION_INTERVAL_MS || !canFollowEachFrame(player)) return false
     const eventCount = timeline.traceCount(player.getState().moment)
     const isKey = ({ id }: TraceEvent) => player.playback().keyEvents.some(({ event }) => event.id === id)
     const hasCaption = (event: TraceEvent) => isCaptionWorthy(event) || isKey(event)
