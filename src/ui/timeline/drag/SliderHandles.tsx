@@ -46,13 +46,19 @@ export function SliderHandles() {
   const coords = { scale, left: 0, right: width, height, repeatLabelX: 0, lanes: [], laneSpacing: 0, firstLaneY: 0 }
   return (
     <div ref={surface} className="slider-handles">
-      {getNearest(faults, MAX_TICKS, player).map(({ key, place }) => (
-        <span key={key} className="slider-tick" style={{ left: place.at * scale }} />
-      ))}
+      <svg className="slider-ticks" aria-hidden="true">
+        {getNearest(faults, MAX_TICKS, player).map(({ key, place }) => {
+          const offset = handles.find(({ fault }) => fault.key === key)?.offset ?? 0
+          return <path key={key} className="slider-tick" d={getTickPath(place.at * scale, offset)} />
+        })}
+      </svg>
       {width > 0 && <FaultHandles {...{ handles, surface, coords }} onTap={({ place }) => player.seek(place.at)} />}
     </div>
   )
 }
+
+/** A tick leads from below a fault's handle, which may have made room for others, to the fault's time on the track. */
+const getTickPath = (x: number, offset: number): string => `M${x + offset},0 L${x},5 V8`
 
 function getPlayedFaults(player: Player): readonly MovableFault[] {
   const { at } = getFurthestPlayedMoment(player)
