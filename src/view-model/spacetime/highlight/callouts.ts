@@ -96,7 +96,11 @@ function describeMessage(diagram: PlacedDiagram, mark: MessageMark): Callout {
   const { model, coords } = diagram
   const callout = { color: getMessageColor(mark), text: formatMessageMark(mark), hasRing: false }
   const tip = locateMessage(diagram, mark).at(-1)
-  if (tip && tip.x >= coords.repeatLabelX) return { ...callout, ...tip }
+  if (tip && tip.x >= coords.repeatLabelX) {
+    // Only an arrow that reaches a lane shows its receiver.
+    const text = mark.fate === 'sent' ? mark.text : `${mark.text} to ${getNodeName(model.plan, mark.to)}`
+    return { ...callout, ...tip, text: formatMessageMark({ ...mark, text }) }
+  }
 
   const route = [mark.from, mark.to].map((node) => getNodeName(model.plan, node)).join(' → ')
   return { ...callout, ...(tip ?? locateOnlyEnd(diagram, mark)), text: `${route}: ${callout.text}` }

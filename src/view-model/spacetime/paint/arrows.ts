@@ -10,7 +10,7 @@ import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
 import { undeliveredGlyphs, pauseGlyph } from '#view-model/drawing/glyphs.ts'
 import type { HighlightLayout } from '../highlight/layout.ts'
 import { slantLabel, type LabelPlacer } from './label-placer.ts'
-import { getThreadColor, labelColumnArrows, type ArrowShape } from './columns.ts'
+import { formatMissedReceiver, getThreadColor, labelColumnArrows, type ArrowShape } from './columns.ts'
 import type { DiagramPalette } from './palette.ts'
 import { circle, rectToPolygon, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
 import {
@@ -247,16 +247,21 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
     const from = points[0]
     const to = points[1]
     if (!from || !to) continue
-    const text = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
+    const receiver = formatMissedReceiver(arrow, plan)
+    const withReceiver = (label: string) => `${label} ${receiver}`.trim()
+    const text = withReceiver(formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id)))
     const { from: sender, type } = arrow.messageId
     // Where a color tells the types apart, one label for each is enough.
-    const broadcast = colorsByType ? type : `${sender} ${arrow.sentAt} ${text}`
+    const broadcast = colorsByType ? withReceiver(type) : `${sender} ${arrow.sentAt} ${text}`
     if (broadcasts.has(broadcast)) continue
     // Try the middle of each gap between lanes that the arrow has crossed.
     const rise = Math.abs(to.y - from.y)
+    const gaps = Math.round(rise / coords.laneSpacing)
+    // A dropped message may end before the middle of the first gap.
+    const gapHeight = receiver && gaps <= 1 ? rise : coords.laneSpacing
     const crossings = (coords.isFigure ? [0.5, 0.34, 0.66] : [0.5]).flatMap((part) =>
-      Array.from({ length: Math.round(rise / coords.laneSpacing) }, (_, gap) =>
-        lerpPoint(from, to, ((gap + part) * coords.laneSpacing) / rise),
+      Array.from({ length: receiver && rise > 0 ? Math.max(1, gaps) : gaps }, (_, gap) =>
+        lerpPoint(from, to, ((gap + part) * gapHeight) / rise),
       ),
     )
     const style = { fontSize, color: isRoutine ? palette.muted : color, weight: 600, halo: palette.bg } as const
@@ -270,7 +275,7 @@ function labelArrows(input: PaintInput, labels: LabelPlacer, shapes: readonly Ar
     const slanted = coords.isFigure
       ? crossings.flatMap((at) => slantLabel(text, { ...style, box: palette.bg }, from, to, at, textWidth))
       : []
-    if (place(text) || labels.placeBest(slanted, 1) || place(getIdLabel(plan.protocol, 'messages', type)))
+    if (place(text) || labels.placeBest(slanted, 1) || place(withReceiver(getIdLabel(plan.protocol, 'messages', type))))
       broadcasts.add(broadcast)
   }
 }

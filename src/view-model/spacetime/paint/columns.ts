@@ -1,3 +1,4 @@
+import type { RunPlan } from '#core/engine/plan.ts'
 import { groupBy } from '#lib/lists.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { clamp, lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
@@ -346,6 +347,10 @@ interface LabeledArrow extends ArrowShape {
   readonly isLie: boolean
 }
 
+/** Returns `to S2` for a message that was dropped or lost on the way, because its arrow does not reach that lane. */
+export const formatMissedReceiver = ({ end, messageId }: MessageArrow, plan: RunPlan): string =>
+  end?.outcome === 'dropped' || end?.outcome === 'lost' ? `to ${getNodeName(plan, messageId.to)}` : ''
+
 function describeArrow(
   { model, coords, cone, textWidth }: PaintInput,
   shape: ArrowShape,
@@ -359,6 +364,9 @@ function describeArrow(
   const { column } = message.from
   const full = formatMessageLabel(plan.protocol, arrow.message, (id) => getNodeName(plan, id))
   const name = getIdLabel(plan.protocol, 'messages', arrow.messageId.type)
+  const receiver = formatMissedReceiver(arrow, plan)
+  if (receiver)
+    return [{ ...shape, column, text: `${full} ${receiver}`, shortText: receiver, subject: `${arrow.id}`, isLie }]
   if (model.options.isStepwise) {
     const { from, sentAt, copy } = arrow.messageId
     const text = copy > 0 ? `${full}, duplicate` : full

@@ -48,6 +48,21 @@ test('a mark names its node, even if the node has no lane', async () => {
   expect(plates.map(({ text }) => text)).toEqual(['S1: chose X', 'Ben: chose X', 'S3 → Ben: response blocked'])
 })
 
+test('a dropped arrow names its receiver, with and without a mark', async () => {
+  const opening = (await loadScenario('paxos')).script
+  const send = (await markPaxos([], opening)).model.trace.find(
+    (event) => event.kind === 'send' && event.messageId.to === 'n3',
+  )
+  if (send?.kind !== 'send') throw new Error('The opening sends no message to S3.')
+
+  const { from, to } = send.messageId
+  const at = Math.round((send.at + send.arrivesAt) / 2)
+  const script = [...opening, { atMs: at / 1000, do: 'drop', from, to } as const]
+  const mark = { is: 'message', from, to, text: 'Prepare', fate: 'dropped', send: send.id, since: at } as const
+  expect(toSvg(await markPaxos([], script))).toContain('to S3<')
+  expect(listPlates(await markPaxos([mark], script)).map(({ text }) => text)).toEqual(['Prepare to S3 dropped'])
+})
+
 test.each([
   ['S1: x = 1 lost', [loss('1')], 'x = 1'],
   ['S1: x = 1 unavailable', [loss('1', 'unavailable')], undefined],
