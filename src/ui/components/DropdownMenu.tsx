@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { useEffect, useRef, type ReactNode } from 'react'
 import {
   Header,
   Menu,
@@ -19,22 +19,43 @@ interface PopoverMenuProps extends MenuProps {
   readonly children: ReactNode
 }
 
-/** The open menu of a `MenuButton`. A new `label` replaces the list, and focuses its first item. */
-export const PopoverMenu = ({ label, placement = 'bottom end', button, onClose, children }: PopoverMenuProps) => (
-  <Popover
-    aria-label={label}
-    triggerRef={button}
-    isOpen
-    onOpenChange={(isOpen) => !isOpen && onClose()}
-    placement={placement}
-    className={menuPopoverClassName}
-  >
-    {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
-    <Menu key={label} aria-label={label} autoFocus="first" onClose={onClose} className="outline-none">
-      {children}
-    </Menu>
-  </Popover>
-)
+/**
+ * The open menu of a `MenuButton`. A new `label` replaces the list, and focuses its first item. The menu is not modal,
+ * so a click on another control both closes it and has its usual effect.
+ */
+export function PopoverMenu({ label, placement = 'bottom end', button, onClose, children }: PopoverMenuProps) {
+  const popover = useRef<HTMLElement>(null)
+
+  useEffect(() => {
+    const closeIfOutside = ({ target }: Event) => {
+      if (![popover, button].some(({ current }) => current?.contains(target as Node))) onClose()
+    }
+    document.addEventListener('pointerdown', closeIfOutside, true)
+    return () => document.removeEventListener('pointerdown', closeIfOutside, true)
+  }, [button, onClose])
+
+  return (
+    <Popover
+      ref={popover}
+      triggerRef={button}
+      isOpen
+      isNonModal
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      // The button closes the menu itself.
+      shouldCloseOnInteractOutside={(element) => !button.current?.contains(element)}
+      placement={placement}
+      className={menuPopoverClassName}
+    >
+      {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the popover places and styles it */}
+      <div role="dialog" aria-label={label}>
+        {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- opening a menu should move the focus into it */}
+        <Menu key={label} aria-label={label} autoFocus="first" onClose={onClose} className="outline-none">
+          {children}
+        </Menu>
+      </div>
+    </Popover>
+  )
+}
 
 interface DropdownMenuGroupProps extends MenuSectionProps<object> {
   readonly title: string

@@ -36,7 +36,7 @@ export function MenuButton<Props extends object = object>({ Menu, menuProps, ...
         onPointerEnter={Menu.load}
         onFocus={Menu.load}
         onKeyDown={openByKey}
-        onClick={() => setOpen(true)}
+        onClick={() => setOpen(!isOpen)}
       />
       {isOpen && <Menu {...(menuProps as Props)} button={button} onClose={() => setOpen(false)} />}
     </>
