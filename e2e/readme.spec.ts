@@ -4,6 +4,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
+import { nextEvent, play, seekToStart, stepUntil } from './pages/playback.ts'
 import { chooseAction, drag, getCenter, node, nodeCircle } from './pages/stage.ts'
 
 /** Follows each row of the README's table to the letter. */
@@ -14,6 +15,12 @@ const rows = [...readme.matchAll(/^\| `\/(\S+)` +\| (.+?) +\| (.+?) +\|$/gm)]
 async function clickServer(page: Page, name: string): Promise<void> {
   const { x, y } = await getCenter(nodeCircle(page, name))
   await page.mouse.click(x, y)
+}
+
+/** Pauses early in the run, at the same moment however long the page has been playing. */
+async function pauseAtFixedMoment(page: Page): Promise<void> {
+  await seekToStart(page)
+  await nextEvent(page, 2)
 }
 
 const instructions: Readonly<Record<string, (page: Page) => Promise<void>>> = {
@@ -27,7 +34,7 @@ const instructions: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
 
   async 'Wait for a leader. Click it, and choose **Kill**'(page) {
-    await expect(node(page, 'S2')).toContainText(/leader/i)
+    await stepUntil(page, async () => /leader/i.test((await node(page, 'S2').textContent()) ?? ''))
     await clickServer(page, 'S2')
     await chooseAction(page, /^Kill$/)
   },
@@ -52,7 +59,9 @@ for (const [instruction, follow] of Object.entries(instructions)) {
     const [, path, , result] = rows.find((row) => row[2] === instruction)!
 
     await openApp(page, path)
+    await pauseAtFixedMoment(page)
     await follow(page)
+    await play(page)
     await expect(page.locator('.caption-text[data-result]')).toContainText(`${result}:`)
   })
 }

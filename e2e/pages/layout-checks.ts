@@ -8,11 +8,31 @@ export async function findAxeViolations(page: Page, scope = 'html', rules?: stri
   // axe is 500 kB, so inject it only once per page load.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
   const options: axe.RunOptions = { resultTypes: ['violations'], ...(rules && { runOnly: rules }) }
-  const results = await page.evaluate(
-    ([selector, runOptions]) => (window as unknown as { axe: typeof axe }).axe.run(selector, runOptions),
-    [scope, options] as const,
-  )
-  return results.violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join('\n')}`)
+  return page.evaluate(runAxe, [scope, options] as const)
+}
+
+/**
+ * Runs in the page. axe reads an element's name and its text at different times, and a playing run can change both in
+ * between. So the rule that compares them does not count for an element that changed during the check.
+ */
+async function runAxe([scope, options]: readonly [string, axe.RunOptions]): Promise<readonly string[]> {
+  const changes: MutationRecord[] = []
+  const observer = new MutationObserver((records) => changes.push(...records))
+  const attributeFilter = ['aria-label', 'aria-hidden', 'visibility']
+  observer.observe(document, { subtree: true, childList: true, characterData: true, attributeFilter })
+  const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(scope, {
+    ...options,
+    elementRef: true,
+  })
+  changes.push(...observer.takeRecords())
+  observer.disconnect()
+
+  const hasChanged = ({ element }: axe.NodeResult) =>
+    element !== undefined && (!element.isConnected || changes.some(({ target }) => element.contains(target)))
+  return violations.flatMap(({ id, nodes }) => {
+    const failed = id === 'label-content-name-mismatch' ? nodes.filter((node) => !hasChanged(node)) : nodes
+    return failed.length > 0 ? `${id}: ${failed.map(({ html }) => html).join('\n')}` : []
+  })
 }
 
 /** Asserts that the page does not overflow the viewport and that touch targets are at least 44 px. */
