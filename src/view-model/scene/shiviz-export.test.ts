@@ -25,8 +25,8 @@ test('writes a header regex that parses every event', () => {
 
 test("merges the sender's vector clock as of the send when a message is delivered", () => {
   const clocksOf = (event: string) => events.filter((entry) => entry.event === event).map(({ clock }) => clock)
-  expect(clocksOf('2 ms: S1 sends ok to Ana.')).toEqual([{ S1: 6, Ana: 4 }])
-  expect(clocksOf('4 ms: Ana receives ok from S1.')).toEqual([{ Ana: 5, S1: 6 }])
+  expect(clocksOf('2 ms: S1 sends “ok” to Ana.')).toEqual([{ S1: 6, Ana: 4 }])
+  expect(clocksOf('4 ms: Ana receives “ok” from S1.')).toEqual([{ Ana: 5, S1: 6 }])
 })
 
 test('logs an applied intervention on its node, and omits one that did not apply', () => {

@@ -57,7 +57,7 @@ test('a crash while sending is offered with messages in flight, and is described
   expect(trace.filter(({ at }) => at === 15_000).map((event) => narrateEvent(event, { plan, trace }))).toEqual(
     expect.arrayContaining([
       'S1 crashes while sending. Its messages in flight are lost, except those to S3.',
-      'S1 crashed while sending, so S2 does not get x.',
+      'S1 crashed while sending, so S2 does not get “x”.',
     ]),
   )
 })

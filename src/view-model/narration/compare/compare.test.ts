@@ -59,7 +59,7 @@ describe('getTraceDivergenceAt', () => {
     const b = simulate(fixed)
     const divergence = getTraceDivergenceAt(firstDifference(a, b), viewed(a), viewed(b))!
     // Ana's first write reaches S1, which responds immediately in only one run.
-    expect(divergence.a.first?.text).toBe('S1 sends ok to Ana.')
+    expect(divergence.a.first?.text).toBe('S1 sends “ok” to Ana.')
     expect(divergence.a.first?.at).toBe(divergence.at)
     expect(divergence.a.notable?.text).toMatch(/^Ana gets an OK for x = 2/)
     expect(divergence.b.notable?.text).not.toBe(divergence.a.notable?.text)

@@ -214,7 +214,8 @@ function narrateMessage(
 ): string {
   const from = getNodeName(plan, event.messageId.from)
   const to = getNodeName(plan, event.messageId.to)
-  const message = formatMessageText(event.message, plan)
+  // A label need not be a noun: `not leader`.
+  const message = `“${formatMessageText(event.message, plan)}”`
   if (event.kind === 'send') return `${from} sends ${message} to ${to}.`
   if (event.kind === 'deliver') return `${to} receives ${message} from ${from}.`
   switch (event.why) {
