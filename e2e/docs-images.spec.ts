@@ -51,7 +51,7 @@ async function startAnimation(page: Page, size: { width: number; height: number 
   await page.setViewportSize(size)
 
   return {
-    async addFrame(durationMs: number) {
+    addFrame: async (durationMs: number) => {
       frames.push({ data: new Uint8ClampedArray(PNG.sync.read(await page.screenshot()).data), delay: durationMs })
     },
     save: async (name: string) => writeFileSync(getPath(`${name}.gif`), Buffer.from(await encode({ ...size, frames }))),

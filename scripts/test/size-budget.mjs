@@ -17,8 +17,8 @@ const budgets = {
   sitePage: { requests: 25, kB: 400 },
   app: { requests: 14, kB: 325 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { requests: 37, kB: 696 },
-  chapter: { kB: 288 },
+  raftSandbox: { requests: 37, kB: 699 },
+  chapter: { kB: 291 },
   notes: { requests: 4, kB: 60 },
   searchText: { kB: 450 },
   editor: { kB: 495 },

@@ -141,7 +141,8 @@ export const spec = defineSpec({
     stillOwes: '{node} restarts and finds its yes vote for T{txn} on disk, so it asks for the decision.',
 
     // Three-phase commit: coordinator
-    preCommits: '{node} has received yes votes from {votes} of {votes} participants, so it sends PRE-COMMIT for T{txn}.',
+    preCommits:
+      '{node} has received yes votes from {votes} of {votes} participants, so it sends PRE-COMMIT for T{txn}.',
     commitsAcked: '{node} has received an ACK from every participant, so it commits T{txn}.',
     commitsUnacked: '{node} times out waiting for an ACK from {banks}. It assumes a crash and commits T{txn}.',
     commitsOnMajority:

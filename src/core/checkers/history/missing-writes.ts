@@ -61,7 +61,9 @@ function forgetForeignValues(call: HistoryCall, model: HistoryModelName, isWritt
 
 function indexWrites({ calls, initial }: OperationHistory): IsWritten {
   const toId = (key: string, value: Value) => toJsonWithEdn([key, value])
-  const initialValues = new Set(initial === 'any' ? [] : valueAsList(initial.value).map((value) => toJsonWithEdn(value)))
+  const initialValues = new Set(
+    initial === 'any' ? [] : valueAsList(initial.value).map((value) => toJsonWithEdn(value)),
+  )
 
   const firstStarts = new Map<string, number>()
   for (const call of calls) {

@@ -23,12 +23,12 @@ export function splitRowLabel(line: NotationLine): { readonly row: NotationLine;
 export function parseServerDetails(line: NotationLine): ServerDetails {
   const items = splitRowLabel(line).details.toLowerCase().split(/[,;]/)
 
-  let details: ServerDetails = {}
+  const details: ServerDetails = {}
   for (const item of items.map((text) => text.trim()).filter(Boolean)) {
     const detail = parseDetail(line, item)
     if (Object.keys(detail).some((key) => key in details))
       throw new NotationError(line.number, 'duplicate', 'A server has one role and one term.', `Remove '${item}'.`)
-    details = { ...details, ...detail }
+    Object.assign(details, detail)
   }
   return details
 }

@@ -158,7 +158,7 @@ const itemStateLabels: Readonly<Record<Exclude<StoredItemCell['state'], 'plain'>
   uncertain: 'in doubt',
   out: 'inactive',
   empty: 'missing',
-  risk: 'only copy',
+  risk: 'only live copy',
   lost: `acknowledged but ${durabilityLabels.lost}`,
 }
 
