@@ -24,6 +24,12 @@ describe('after all hosts crash', () => {
     expect(['n1', 'n2'].map((id) => run.rows(id, 'seat'))).toEqual(['1·Dev', '1·Dev'])
   })
 
+  test('an empty database starts in a higher epoch, so it ignores the messages of the old one', () => {
+    const run = afterOutage({}, { script: [...crashAndRestart(200, 'n2', 250), ...outage] })
+    expect(run.server('n1', 1499).cluster.epoch).toBeGreaterThan(2)
+    expect(run.server('n1').cluster.epoch).toBeGreaterThan(run.server('n1', 1499).cluster.epoch)
+  })
+
   test('a shard that is on no disk starts empty, beside those that are restored', () => {
     const script: Intervention[] = [{ atMs: 1450, do: 'wipe', node: 'n2' }, ...outage]
     const run = afterOutage({ commandLog: 'sync', kSafety: 0, partitions: 2 }, { script })
@@ -55,6 +61,18 @@ describe('after all hosts crash', () => {
     const run = afterOutage({ commandLog: 'sync' }, { script: outage.slice(0, -1) })
     expect(run.states()).toEqual(['joining', 'down'])
   })
+})
+
+test('a late join request does not leave a host restarting a database that is still running', () => {
+  const run = runVoltTestScenario({
+    script: [
+      { atMs: 0, do: 'hold', from: 'n2', to: 'n1', type: 'join', nth: 1, forMs: 2900 },
+      ...crashAndRestart(200, 'n2', 250),
+      ...crashAndRestart(3000, 'n1', 3050),
+    ],
+    endMs: 6000,
+  })
+  expect(run.server('n1').proposal).toBeNull()
 })
 
 test('a synchronous command log delays the response until all replicas have flushed', () => {

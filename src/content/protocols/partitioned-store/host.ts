@@ -134,6 +134,11 @@ class Host extends Executor {
 
   onHeartbeat({ from, message: { cluster, next, standings } }: On<'heartbeat'>) {
     this.lastContactAt = { ...this.lastContactAt, [from]: this.now }
+    // Old join requests have made one host restart the database although the other is still in a cluster.
+    if (isDiskRestart(cluster) && cluster.epoch > this.cluster.epoch) return
+    if (isDiskRestart(this.cluster) && !isDiskRestart(cluster) && !cluster.hosts.includes(this.id))
+      return this.rejoinWithNewId()
+
     if (cluster.epoch > this.cluster.epoch) this.catchUp(cluster)
     if (next !== null && this.isRunningIn(cluster)) this.mergeProposal(from, next)
     if (this.isRunningIn(cluster) && this.isMember())
@@ -351,11 +356,16 @@ class Host extends Executor {
     const savedIn: Record<number, number> = {}
     for (const [partition, epoch] of disks.flatMap((disk) => Object.entries(disk.savedIn)))
       savedIn[Number(partition)] = Math.max(savedIn[Number(partition)] ?? 0, epoch)
-    const lastEpoch = Math.max(1, ...disks.map(({ epoch }) => epoch))
+    const lastEpoch = disks.length > 0 ? Math.max(...disks.map(({ epoch }) => epoch)) : this.getUnusedEpoch()
 
     this.adoptCluster({ epoch: lastEpoch, hosts: [], catalog: this.disk?.catalog ?? this.createCatalog(), savedIn })
     this.resetContactTimes(this.members)
     this.propose(joins.map(({ host }) => host))
+  }
+
+  /** Without a disk, the last epoch is forgotten. Messages of it may still be in flight, so the clock gives a higher one. */
+  private getUnusedEpoch() {
+    return Math.ceil(this.now / (this.config.heartbeatMs * 1000)) + 1
   }
 
   private createUnsavedPartitions() {
