@@ -5,7 +5,6 @@ import {
 } from '#core/checkers/checker-reducers.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
 import type { Protocol } from '#core/engine/protocol.ts'
-import { createStepLimitError } from '#core/engine/run/budget.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import { createRunPlan } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -43,7 +42,7 @@ export class TrialRunner {
   undecided: Verdict | undefined
   private readonly maxRunSteps: number
 
-  /** A run that takes more than `maxRunSteps` counts as too large. */
+  /** A run that takes more than `maxRunSteps` counts as too large, unless it has violated an invariant by then. */
   constructor(protocol: Protocol, maxRunSteps = Infinity) {
     this.maxRunSteps = maxRunSteps
     this.protocol = protocol
@@ -71,7 +70,10 @@ export class TrialRunner {
     const simulation = this.simulate(scenario, { reducers: isCheap ? suite.invariantReducers : suite.reducers })
     if (!simulation) return undefined
     if (!isCheap) this.stepsUsed += simulation.steps
-    return this.listViolations(simulation, suite, isSelected)
+    if (!this.isCutOff(simulation)) return this.listViolations(simulation, suite, isSelected)
+
+    const early = this.listViolations(simulation, suite, (id) => isSelected(id) && this.isInvariant(id))
+    return early.length > 0 ? early : undefined
   }
 
   /** Returns the violations so far in a simulation that has the reducers of `suite`. */
@@ -88,12 +90,17 @@ export class TrialRunner {
   /** Returns the run's trace, or `undefined` if the scenario is invalid or too large. */
   recordTrace(scenario: Scenario): readonly TraceEvent[] | undefined {
     const trace: TraceEvent[] = []
-    return this.simulate(scenario, { trace }) && trace
+    const simulation = this.simulate(scenario, { trace })
+    return simulation && !this.isCutOff(simulation) ? trace : undefined
   }
 
   /** Adds the cost of one run, including one that was simulated elsewhere. */
   addSteps(steps: number): void {
     this.stepsUsed += steps + RUN_OVERHEAD_STEPS
+  }
+
+  private isCutOff({ steps }: Simulation): boolean {
+    return steps > this.maxRunSteps
   }
 
   private simulate(scenario: Scenario, options: ConstructorParameters<typeof Simulation>[1]): Simulation | undefined {
@@ -103,7 +110,7 @@ export class TrialRunner {
       const plan = createRunPlan(scenario, this.protocol)
       simulation = new Simulation(plan, options)
       while (simulation.step(plan.endsAt)) {
-        if (simulation.steps > this.maxRunSteps) throw createStepLimitError(plan, this.maxRunSteps)
+        if (this.isCutOff(simulation)) return simulation
       }
       simulation.runTo(plan.endsAt)
       return simulation
