@@ -108,8 +108,12 @@ function applyRaftAction(
 
 const select = ({ view }: EditContext, selected: string): WorksheetEdit => ({ view: { ...view, selected } })
 
-const setLog = ({ text, parsed, server }: EditContext, log: RaftLogTerms): WorksheetEdit =>
-  editServer(text, parsed, server, { ...server, log })
+/** A server that stores an entry has reached that entry's term. */
+function setLog({ text, parsed, server }: EditContext, log: RaftLogTerms): WorksheetEdit {
+  const { currentTerm } = server
+  const raised = currentTerm !== undefined && { currentTerm: Math.max(currentTerm, ...log) }
+  return editServer(text, parsed, server, { ...server, log, ...raised })
+}
 
 const toggleDown = ({ text, parsed, server }: EditContext): WorksheetEdit =>
   editServer(text, parsed, server, { ...server, isDown: !server.isDown })

@@ -45,7 +45,7 @@ function explainClusterSize(parsed: RaftCase): WorksheetAnswer {
       : `The rows are taken as the whole cluster. If it has more servers, write a line such as 'servers ${Math.max(5, size + 1 + (size % 2))}'.`
   const hasDetails = parsed.servers.some(({ role, currentTerm }) => role !== undefined || currentTerm !== undefined)
   const details = hasDetails
-    ? ` The answers do not use the roles, and take from the current terms only that no term is above ${getRaftTermLimit(parsed)}. A candidate is assumed to retry until its term is the highest.`
+    ? ` The answers do not use the roles, or which server is in which term. They assume that no term is above ${getRaftTermLimit(parsed)}, and that a candidate retries until its term is the highest.`
     : ''
   return {
     statement: `The answers assume a cluster of ${countWithNoun(size, 'server')}`,
