@@ -66,7 +66,7 @@ function ScriptPanel() {
     <>
       {script.length === 0 && (
         <p className="text-14 text-muted">
-          No faults yet. When you drop a message, cut a link or crash a server, the fault is listed here.
+          No faults yet. When you drop a message, cut a link or kill a server, the fault is listed here.
         </p>
       )}
       <ScriptList />
