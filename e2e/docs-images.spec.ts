@@ -63,7 +63,7 @@ test.describe('takes a picture of @soak', () => {
 
   test('a partition, a split brain and a lost write, as an animation', async ({ page }) => {
     const frameMs = 120
-    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 900, height: 680 })
+    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 960, height: 800 })
 
     /** The page's clock advances by one frame at a time, however long a screenshot takes. */
     async function playFrames(count: number) {
@@ -100,7 +100,7 @@ test.describe('takes a picture of @soak', () => {
       await playFrames(1)
     }
     await page.mouse.up()
-    await page.mouse.move(-50, -50)
+    await toolButton(page, 'Partition').hover()
     await playToResult('split-brain', 3500)
 
     await toolButton(page, 'Heal').click()
