@@ -5,7 +5,7 @@ export const MAX_TERM = 1e15
 
 const ROLES = ['leader', 'follower', 'candidate']
 
-/** What a row's label says about its server, apart from the name. */
+/** The role and the term in a row's label. */
 export interface ServerDetails {
   readonly role?: string
   readonly currentTerm?: number
