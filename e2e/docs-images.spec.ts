@@ -63,7 +63,7 @@ test.describe('takes a picture of @soak', () => {
 
   test('a partition, a split brain and a lost write, as an animation', async ({ page }) => {
     const frameMs = 120
-    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 960, height: 800 })
+    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 900, height: 680 })
 
     /** The page's clock advances by one frame at a time, however long a screenshot takes. */
     async function playFrames(count: number) {
@@ -184,8 +184,7 @@ test.describe('takes a picture of @soak', () => {
     await seek(page, 0.46)
     await killNode(page, 'S2')
     await seekToEnd(page)
-    await narration(page).getByRole('button', { name: 'Just show me' }).click()
-    await expect(narration(page)).toContainText('Without this change')
+    await expect(result(page, 'failover')).toBeVisible()
     await save('own-fault', page)
   })
 
