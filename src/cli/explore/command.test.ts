@@ -89,7 +89,7 @@ test('prints its first answer before it tries larger cases', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
   await runExploreCommand(['best-effort-broadcast'])
   expect(log.mock.calls).toEqual([
-    [expect.stringMatching(/^First case: [^✓]*Larger cases follow below\..*Explored first:/s)],
+    [expect.stringMatching(/^What can go wrong: .*\nFirst case: [^✓]*Larger cases follow below\..*Explored first:/s)],
     [expect.stringMatching(/Tried in all: the executions of \d+ small cases/)],
   ])
 })
