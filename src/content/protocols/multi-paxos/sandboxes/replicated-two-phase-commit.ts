@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
 import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
 import { ADDED_TRANSFER_AMOUNT } from '#content/sandbox-kit/fault-traffic.ts'
 
 export const algorithm: Algorithm = {
@@ -38,10 +38,10 @@ function createTransfer(count: number, { config }: WorldSnapshot, value: number)
 
 const noMajority: Limit = {
   title: 'A group loses its majority',
-  text: 'Set up kills S2. Kill S1 while the votes are in flight to it. Are the locks released?',
-  setUp: [crash('n2'), click('Transfer')],
-  steps: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), note('inquires')],
-  shows: ({ nodes }) => nodes.slice(0, 2).every(({ state }) => state.up === 'down'),
+  text: 'After Set up, kill S1 and S2 while the votes are in flight. Are the locks released?',
+  setUp: [click('Transfer')],
+  steps: [...repeat(2, crash(oneOf('n1', 'n2'))), note('inquires')],
+  solution: [crashDuring({ type: 'vote', to: 'n1' }, 'n1'), crash('n2')],
   settleMs: 300,
   never: ['unlocks'],
   answer:
