@@ -24,7 +24,7 @@ describe('replicas-converge', () => {
   it('does not count a paused server as running', () => {
     const run = runWithLogs(['w1'], ['w1'], [])
     run.applyEvent(20, 'n3', 'pause', { up: 'paused' })
-    expect(getVerdict(run)).toMatchObject({ holds: true, why: expect.stringContaining('2 running servers') })
+    expect(getVerdict(run)).toMatchObject({ holds: true, why: expect.stringContaining('Both running servers') })
   })
 
   it('reports which server lacks which write', () => {
