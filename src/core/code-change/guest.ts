@@ -209,9 +209,13 @@ export class Guest {
     const message = `${sanitizeProgramOutput(error)
       .replace(/^TypeError: /, '')
       .replace(/\.$/, '')}.`
+
+    // For an error in a field's initializer, the stack has no line, or that of an earlier field.
+    const fieldLine = this.#findFieldLine(classes, fields)
+    const isAtField = fieldLine !== undefined && this.#source.fields?.some((field) => field.line === line)
     return [
       isMutation ? `${message} ${MUTATION_REMEDY}` : message,
-      this.toLine(line) ?? this.#findFieldLine(classes, fields),
+      isAtField ? fieldLine : (this.toLine(line) ?? fieldLine),
     ]
   }
 

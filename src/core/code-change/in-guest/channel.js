@@ -29,7 +29,7 @@ export function read(id, prototype) {
   return Object.freeze(object)
 }
 
-export const isPlainObject = (object) => [Object.prototype, null].includes(Object.getPrototypeOf(object))
+export const isPlainObject = (object) => (Object.getPrototypeOf(object) ?? Object.prototype) === Object.prototype
 
 /** An object of the host returns as its id, because servers and invariants compare objects with `===`. */
 export function encode(value, depth) {

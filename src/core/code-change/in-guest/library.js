@@ -2,7 +2,7 @@
 import { listWaitingServers, testServers } from '#core/protocol-kit/server-conditions.ts'
 import { defineSpec, message } from '#core/protocol-kit/spec.ts'
 import { INPUT, output, read } from './channel.js'
-import { freezeTopLevel } from './constants.js'
+import { freezeConstant, freezeTopLevel } from './constants.js'
 import { machines, setupMachine, TrackedNode } from './nodes.js'
 
 const functions = []
@@ -39,6 +39,9 @@ export const library = {
     const indexes = (choice?.machines ?? [choice]).map((machine) => machines.indexOf(machine))
     if (indexes.includes(-1) || (choice.machines && typeof choice.select !== 'function'))
       throw new TypeError('The second argument must be a machine from `createMachine`, or `{ machines, select }`')
+
+    // Node.js reads the options now, and the host reads them at the end of the module.
+    freezeConstant(options)
 
     const select = choice.select && wrapFunction(choice.select, (boot) => choice.machines.indexOf(choice.select(boot)))
     return { spec, machines: indexes, select, options }

@@ -1,6 +1,6 @@
 // This folder runs inside QuickJS, with a user's code. It is not trusted: the host checks everything that it returns.
 import { channel, encode, outputs } from './channel.js'
-import { assertVariablesUnchanged, watchVariable } from './constants.js'
+import { assertVariablesUnchanged, restrictSearching, watchVariable } from './constants.js'
 import { replaceGlobals, restrictLocales, restrictSorting } from './globals.js'
 import { finishModule, library, moduleCalls } from './library.js'
 import { describeBoot, nodeCalls, setupMachine, TrackedNode } from './nodes.js'
@@ -31,6 +31,7 @@ function beginModule() {
   delete globalThis.setup
   globalThis.$watchVariable = watchVariable
   restrictLocales()
+  restrictSearching()
   restrictSorting()
   return library
 }

@@ -19,6 +19,7 @@ const spec = defineSpec({
 class Server extends ProtocolNode {
   self = this.boot.self
   count = 0
+  items = shared.list
   // member
   greet() { this.send('n1', { type: 'ping' }) }
   receive() {
@@ -80,6 +81,7 @@ test.each<[Slot, string, RegExp]>([
   ['action', 'this.cuont = 1', /at n1.*no field or method `cuont`/],
   ['action', 'shared.list.push(1)', /cannot be changed in place/],
   ['action', 'if (this.count === shared) return', /Compare values/],
+  ['action', 'Array.of(shared.list).includes(this.items)', /Compare values/],
   ['action', 'shared.set.add(1)', /outside the class/],
   ['action', 'globalThis.leader = 1', /cannot be changed in place/],
   ['action', "this.send('n9', { type: 'ping' })", /no node 'n9'/],
@@ -205,4 +207,10 @@ test.each([
 ])('Explore checks a module’s own invariant with the id %s', async (id, condition, outcome) => {
   const scenario = await withModule(fill('option', `invariants: [always('${id}', 'A', ([n1]) => ${condition})]`))
   expect(explore(await loadProtocolFor(scenario), scenario)).toMatchObject({ outcome })
+})
+
+test('the options of a protocol cannot be changed after `defineProtocol`', async () => {
+  const text = fill('option', 'invariants: shared.list')
+  const error = await catchError(`${text}\nshared.list.push(always('a', 'A', () => false))`)
+  expect(error.message).toMatch(/cannot be changed in place/)
 })
