@@ -90,3 +90,15 @@ test('a call that waits at a slow server is not called undelivered', async () =>
   const user = (await SandboxUser.open('load-balancing-3', { balance: 'turns' })).wait(10)
   expect(getLastText(user.act({ do: 'slow', node: 'n2', delayMs: 150 }))).toMatch(/^Delayed: .* times out/)
 })
+
+test('a crash that stops every new write is not tolerated because one write had already passed', async () => {
+  const user = await open('chain-replication')
+  user.act({ do: 'crash', node: 'm' }).wait(2.3).act({ do: 'crash', node: 'n2' })
+  expect(getLastText(user)).toMatch(/^Blocked: .* S2 has crashed/)
+})
+
+test('NTP does not tolerate a slow link if the sample that its filter keeps has taken that link', async () => {
+  const user = (await SandboxUser.open('ntp')).wait(1)
+  user.act({ do: 'slowLink', from: 'n1', to: 'n2', delayMs: 200, oneWay: true })
+  expect(getLastText(user)).toMatch(/^Different result: S2’s estimate shifts by −100 ms/)
+})

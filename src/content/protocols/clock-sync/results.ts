@@ -269,7 +269,10 @@ function findExchange(context: Context): OwnFinding | undefined {
   if (found || !sample) return found
   if (isClockFault(context)) return findChangedClock(sample, context)
   if (isRepair) return toFinding('recovered', sample, () => describeRecovery(sample, context))
-  return findAsymmetry(sample, context) ?? toFinding('tolerated', sample, () => describeSample(sample, context))
+
+  // The filter may keep the sample of an exchange that was under way, and whose response already took the slow link.
+  const asymmetry = findAsymmetry(findUsedSample(sample, context), context)
+  return asymmetry ?? toFinding('tolerated', sample, () => describeSample(sample, context))
 }
 
 function findIgnoredCopy(context: Context): OwnFinding | undefined {
@@ -377,14 +380,34 @@ function describeRecovery(sample: Note, context: Context): string {
   return `${context.names(sample.node)} gets a sample from the time server again, and ${correction}`
 }
 
-/** Finds the error that a link adds to an estimate if it is slower in one direction. */
-function findAsymmetry(sample: Note, context: Context): OwnFinding | undefined {
-  const { run, action, names, config } = context
-  if (action.do !== 'slowLink' || findInStep(sample, context, ...KEEPING_NOTES)) return undefined
+/** Returns the last sample between the action and `latest` that the client's filter has accepted. */
+const findUsedSample = (latest: Note, context: Context): Note | undefined =>
+  context.run
+    .notes(...SAMPLE_NOTES)
+    .filter(({ id, node }) => node === latest.node && id <= latest.id)
+    .findLast((sample) => !findInStep(sample, context, ...KEEPING_NOTES))
 
-  const getDelay = (from: NodeId, to: NodeId) =>
-    run.worldAt(sample.at).links.find((link) => link.from === from && link.to === to)?.slowUs ?? 0
-  const extra = getDelay(sample.node, getServer(context)) - getDelay(getServer(context), sample.node)
+/** Returns how much more the link has added to a sample's request than to its response, or 0 if both precede the action. */
+function getExtraDelay({ node: client, cause, values }: Note, context: Context): number {
+  const { run } = context
+  const response = run.eventAt(cause)
+  if (response?.kind !== 'deliver' || response.messageId.sentAt < context.from) return 0
+
+  const server = getServer(context)
+  const request = run
+    .notes('requests')
+    .find((note) => note.node === client && note.values['origin'] === values['origin'])
+  const getDelay = (from: NodeId, to: NodeId, sentAt: number) =>
+    run.worldAt(sentAt).links.find((link) => link.from === from && link.to === to)?.slowUs ?? 0
+  return getDelay(client, server, request?.at ?? context.from - 1) - getDelay(server, client, response.messageId.sentAt)
+}
+
+/** Finds the error that a link adds to an estimate if it is slower in one direction. */
+function findAsymmetry(sample: Note | undefined, context: Context): OwnFinding | undefined {
+  const { action, names, config } = context
+  if (action.do !== 'slowLink' || !sample) return undefined
+
+  const extra = getExtraDelay(sample, context)
   const { min1, min2 } = getMinDelaysMs(config)
   const usesHalf = min1 === min2 && (config.algorithm === 'ntp' || config.rules['half-round-trip'])
   if (extra === 0 || !usesHalf) return undefined

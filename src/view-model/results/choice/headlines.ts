@@ -69,10 +69,14 @@ function withLastingHarm(own: readonly Candidate[], found: readonly Candidate[],
   // Work that was blocked anyway may now be stopped by the action.
   const isByAction = !context.isRepair && getStoppedMessages(harm.undelivered, context).length > 0
   if (isByAction && last.what.is === 'futile') return own
-  if (isByAction && last.kind === 'unchanged') return [{ ...harm, isAnyway: true }]
+  if (isByAction && (last.kind === 'unchanged' || isEarlierSuccess(last, context))) return [{ ...harm, isAnyway: true }]
 
   return withAside(own, { is: 'lasting', other: harm }, harm.since)
 }
+
+/** A request that was under way may have passed the place of the fault already, so its success shows little. */
+const isEarlierSuccess = ({ kind, request }: Candidate, { from }: Context): boolean =>
+  kind === 'tolerated' && request !== undefined && request.calledAt < from
 
 function findLastingHarm(ofAction: readonly Candidate[], found: readonly Candidate[], context: Context) {
   const withoutFaults = compareWithoutFaults(context)
