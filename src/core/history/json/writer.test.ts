@@ -54,6 +54,7 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
       // These models reject values of other types.
       const kinds: Partial<Record<string, Partial<Record<string, Value>>>> = {
         set: { read: [sample.output] },
+        multiset: { read: [sample.output] },
         broadcast: { read: [sample.output] },
         counter: { add: durationMs, read: durationMs },
         kv: { write: String(sample.input), read: String(sample.output) },
@@ -99,7 +100,10 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
     })
   })
 
-describe('JSON export round-trips', () => {
+/** These seeds have a generate whose result is null, and a read of a multiset. */
+const PINNED_RUNS = [{ seed: 1_798_600_726 }, { seed: 1_799_000_030, numRuns: 50 }]
+
+describe.each(process.env['PROPERTY_SEED'] ? [{}] : PINNED_RUNS)('JSON export round-trips, run %#', (parameters) => {
   test.each([true, false])('with timestamps: %s', (isTimed) => {
     fc.assert(
       fc.property(
@@ -112,8 +116,7 @@ describe('JSON export round-trips', () => {
           ])
         },
       ),
-      // This seed has a generate whose result is null.
-      process.env['PROPERTY_SEED'] ? {} : { seed: 1_798_600_726 },
+      parameters,
     )
   })
 })
