@@ -8,6 +8,12 @@ function getKind(value: unknown): string {
 
 const isPlainValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
 
+/** An item such as `['word', 2]` has a meaning for each position. */
+function isTuple(list: readonly unknown[], path: readonly string[]): boolean {
+  const isItem = /^\d+$/.test(path.at(-1) ?? '')
+  return isItem && new Set(list.map(getKind)).size > 1
+}
+
 /**
  * Returns why `altered` lacks the fields and types of `real`, or undefined if it has them. Handlers, checkers and views
  * rely on the declared type of a message, and `real` is the only description of that type in a run.
@@ -39,6 +45,8 @@ export function whyMalformed({ optionalFields = [] }: Protocol, real: Message, a
 
   function compareLists(before: readonly unknown[], after: readonly unknown[], path: readonly string[]) {
     if (before.length === 0 && after.length > 0) return `“${path.join('.')}” must stay empty`
+    if (after.length !== before.length && isTuple(before, path))
+      return `“${path.join('.')}” must have ${before.length} items`
 
     const problems = after.map((item, i) => {
       const compareWith = (model: unknown) => compare(model, item, [...path, `${i}`])

@@ -126,6 +126,7 @@ const regressions: readonly [protocolId: string, scenarioId: string, name: strin
   ['raft', 'F16', 'message appendEntriesReply.index = 1.5'],
   ['viewstamped-replication', 'F18', 'message doViewChange.log.length = 1000000000'],
   ['partitioned-store', 'J4', 'field run.call = null'],
+  ['mapreduce', 'K13', 'field commit.pairs[] = []'],
   ['quorum', 'A13', 'field put.why = "?"'],
   ['sharding', 'K3', 'field map.previous.placement = "?"'],
 ]
