@@ -30,7 +30,7 @@ export const sandbox: AlgorithmSandbox = {
   keyEvents: ['localTimed', 'sendsTimed', 'receivesTimed', 'sendsTimed', 'receivesTimed'],
   tasks: [
     {
-      text: 'The cut has an orphan message. Drag its handles until it is consistent.',
+      text: 'When the cut has an orphan message, drag its handles until it is consistent.',
       steps: [],
       selection: { is: 'consistentCut', events: ['c', 'e', 'g'] },
       answer: 'A cut is consistent if it contains the send of every receipt in it.',
