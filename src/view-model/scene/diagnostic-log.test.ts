@@ -13,7 +13,7 @@ const log = new MergedDiagnosticLog(timeline)
 const linesBy = (order: LogSortOrder, atMs = scenario.endMs) => log.linesAt(timeline.momentAt(atMs * 1000), order)
 const textsBy = (order: LogSortOrder) => linesBy(order).map((line) => formatDiagnosticLogLine(line, { plan, trace }))
 
-const takeover = '2 of 3 servers voted for S2, so it applies its log (6 entries) and becomes the primary of term 2.'
+const takeover = 'S2 received 2 of 3 votes, so it applies its log (6 entries) and becomes the primary of term 2.'
 const lastResponse = 'S1 responds to Ana’s request “ana = 6”: ok.'
 
 describe('merged log of three servers during a failover', () => {

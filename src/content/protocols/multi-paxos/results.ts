@@ -185,7 +185,7 @@ function describeMultiPaxos(context: Context): LeaderAlgorithm<State> {
     describeElection(id, at) {
       const election = getNotesUntil(at, context, 'becameLeader').findLast(({ node }) => node === id)
       const { count, members, ballot } = election?.values ?? {}
-      return election && `${count} of ${members} acceptors promised ${names(id)}’s ballot ${ballot}`
+      return election && `${names(id)} received ${count} of ${members} promises for ballot ${ballot}`
     },
 
     describeCatchUp(nodes, at) {

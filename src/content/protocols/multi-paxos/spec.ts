@@ -187,7 +187,7 @@ export const spec = defineSpec({
     promisesAndReports: '{node} promises ballot {ballot} to {from} and reports its values for {slots}.',
     rejects: '{node} has promised ballot {promised}, so it rejects ballot {ballot} from {from}.',
     becameLeader:
-      '{count} of {members} acceptors have promised ballot {ballot}, so {node} is the leader. The next command gets slot {slot}.',
+      '{node} has {count} of {members} promises for ballot {ballot}, so it is the leader. The next command gets slot {slot}.',
     stepsDown: '{node} learns of the higher ballot {higher} from {from} and gives up ballot {ballot}.',
     ignoresAccepted: 'Phase 1 reported values for {slots}, but {node} ignores them.',
     leavesGaps: 'Phase 1 reported no value for {slots}, and {node} proposes none.',

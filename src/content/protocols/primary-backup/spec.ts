@@ -251,7 +251,7 @@ export const spec = defineSpec({
       '{node} is also running a pre-vote and comes first in the member list, so it rejects {candidate}’s pre-vote.',
     standsBack: '{candidate} is also running a pre-vote and takes priority, so {node} withdraws.',
     elected:
-      '{votes} of {members} servers voted for {node}, so it applies its log ({entries}) and becomes the primary of term {epoch}.',
+      '{node} received {votes} of {members} votes, so it applies its log ({entries}) and becomes the primary of term {epoch}.',
     promoted: 'An operator promotes {node}. It applies its log ({entries}) and becomes the primary of term {epoch}.',
     tookOver:
       '{node} has received no heartbeat from {leader} for {silentMs} ms. No majority is required, so it promotes itself to primary for term {epoch}.',

@@ -264,7 +264,7 @@ function describeRaft(context: Context): LeaderAlgorithm<State> {
     describeElection(id, at) {
       const election = getNotesUntil(at, context, 'becameLeader').findLast(({ node }) => node === id)
       const { granted, size, term } = election?.values ?? {}
-      return election && `${granted} of ${size} servers voted for ${names(id)} in term ${term}`
+      return election && `${names(id)} received ${granted} of ${size} votes in term ${term}`
     },
 
     describeSetback: ({ since, until }) => describeSplitVote(since, until, context),

@@ -58,7 +58,7 @@ describe('the steps of Why?', () => {
         "S2 crashes.",
         "S3 has had no heartbeat for 79 ms, so it starts an election for term 2.",
         "Each of S4 and S5 votes for S3 in term 2: it has no record of another vote, and S3’s log is at least as up to date as its own.",
-        "3 of 5 servers voted for S3, so it becomes the leader of term 2.",
+        "S3 received 3 of 5 votes, so it becomes the leader of term 2.",
       ]
     `)
   })

@@ -48,7 +48,7 @@ export interface LeaderAlgorithm<S> extends MessageReasons {
   servesClients?(server: NodeState<S>): boolean
   /** Recognizes the message of a request, if the protocol has its own client. */
   carries?(message: Message, request: OperationRecord): boolean
-  /** Returns how `leader` has become the leader at `at`: `3 of 5 servers voted for S3`. */
+  /** Returns how `leader` has become the leader at `at`: `S3 received 3 of 5 votes`. */
   describeElection(leader: NodeId, at: Micros): string | undefined
   /** Returns why a server has given up on `leader`, if missing signals are not the reason. */
   describeSuspicion?(timeout: Note, leader: NodeId): string | undefined

@@ -169,7 +169,7 @@ function describePrimaryBackup(context: Context): LeaderAlgorithm<State> {
 
     describeElection(id, at) {
       const { votes, members } = getNotesUntil(at, context, 'elected').find((note) => note.at === at)?.values ?? {}
-      return votes === undefined ? undefined : `${votes} of ${members} servers elected ${names(id)}`
+      return votes === undefined ? undefined : `${names(id)} received ${votes} of ${members} votes`
     },
 
     describeCatchUp(nodes, at) {

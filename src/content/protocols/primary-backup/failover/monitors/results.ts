@@ -205,7 +205,7 @@ function explainFailover({ fact, at, nodes, what }: Statement, context: Context)
   if (what.is !== 'takeover') return because(fact, cause)
 
   const { votes, monitors } = selection.values
-  const election = `${votes} of ${monitors} monitors voted for ${names(selection.node)}’s failover`
+  const election = `${names(selection.node)} received ${votes} of ${monitors} votes for the failover`
   const hasRival = !nodes.includes(what.former) && getPrimaries(at, context).some(({ id }) => id === what.former)
   return {
     text: because(fact, cause ? `${cause}, and ${election}` : election),
