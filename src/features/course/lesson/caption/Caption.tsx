@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { PlayerStatus } from '#runtime/player/player.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
+import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
@@ -52,13 +53,7 @@ function NarrationCaption() {
   const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
   const isPresenting = useUiStore((ui) => ui.isPresenting)
 
-  if (goal && at <= startsAt) {
-    return (
-      <CaptionBox tone="plain" heading="Your turn" text={goal} action={<BigPlayButton />}>
-        <GoalStatusBar />
-      </CaptionBox>
-    )
-  }
+  if (goal && at <= startsAt) return <GoalCaption text={goal} />
 
   // In a presentation, the button must match what the next clicker press does.
   const offersFix = tone === 'broken' && !isPresenting && !goal

@@ -16,6 +16,7 @@ import { useAdHocFeedback } from '../ad-hoc-question.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
+import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { getCaptionPlan } from './caption-edit.ts'
 import { buildNarration, toHeadline } from './headline.ts'
@@ -123,7 +124,7 @@ export function ReachedCaption() {
 
   const run = workspace.player.run()
   const explained = findExplainedEdit(run, run.plan.endsAt)
-  return explained ? <ReachedResult {...{ explained, say }} /> : <ReachedBox heading="Your turn" text={say} />
+  return explained ? <ReachedResult {...{ explained, say }} /> : <GoalCaption text={say} />
 }
 
 function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: string }) {
@@ -131,7 +132,7 @@ function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: stri
   const { answer, isStale } = useFaultAnswer(explained)
   const result = isStale ? undefined : answer?.results.at(-1)
   // A goal may measure something that results ignore.
-  if (!result || MILD_KINDS.has(result.kind)) return <ReachedBox heading="Your turn" text={say} />
+  if (!result || MILD_KINDS.has(result.kind)) return <GoalCaption text={say} />
   return (
     <ReachedBox
       heading="Result of this run"

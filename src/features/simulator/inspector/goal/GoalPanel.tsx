@@ -1,8 +1,10 @@
+import { useState, type ReactNode } from 'react'
 import { getInterventionName } from '#core/checkers/learner-edits.ts'
 import { getMaxSettingChanges, getPermission } from '#core/checkers/learner-goal.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
 import { getCurrentGoal } from '#features/course/lesson/goal/current-goal.ts'
+import { useIsGoalInCaption } from '#features/course/lesson/goal/GoalCaption.tsx'
 import { describeGoalStatus } from '#features/course/lesson/goal/GoalStatusBar.tsx'
 import { useGoalStatus } from '#features/course/lesson/goal/useGoalStatus.ts'
 import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
@@ -25,8 +27,7 @@ export function GoalPanel() {
   const isOver = !task.isExercise && (isAttempt ? status.state === 'reached' : status.kind === 'solution')
   const isAllowedSetting = (name: string) => !goal.settings || Object.hasOwn(goal.settings, name)
   return (
-    <TitledSection title="Your turn">
-      <p className="font-semibold">{say}</p>
+    <GoalSection text={say}>
       <p className="mt-1 text-14 text-muted">
         {describeGoalLimits({ goal, authored }, workspace.protocol)}
         {goal.may && goal.faultsMax !== 0 && ' Ending your own fault does not count as a fault.'}
@@ -44,7 +45,22 @@ export function GoalPanel() {
         )}
         {isOver && <RunContinueLink className="my-2" />}
       </div>
-    </TitledSection>
+    </GoalSection>
+  )
+}
+
+/** States the goal, unless the caption beside the panel does. That never changes under the pointer, where controls would move. */
+function GoalSection({ text, children }: { text: string; children: ReactNode }) {
+  const isInCaption = useIsGoalInCaption()
+  const [wasInCaption, setWasInCaption] = useState<boolean>()
+  const isHidden = wasInCaption ?? isInCaption
+  return (
+    <div onPointerEnter={() => setWasInCaption(isInCaption)} onPointerLeave={() => setWasInCaption(undefined)}>
+      <TitledSection title="Your turn">
+        <p className={`font-semibold ${isHidden ? 'laptop:hidden' : ''}`}>{text}</p>
+        {children}
+      </TitledSection>
+    </div>
   )
 }
 

@@ -1,0 +1,20 @@
+import { useLayoutEffect } from 'react'
+import { create } from 'zustand'
+import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
+import { CaptionBox } from '../caption/CaptionBox.tsx'
+import { GoalStatusBar } from './GoalStatusBar.tsx'
+
+export const useIsGoalInCaption = create<boolean>()(() => false)
+
+/** The goal as the caption. While it is shown, the side panel does not repeat it. */
+export function GoalCaption({ text }: { text: string }) {
+  useLayoutEffect(() => {
+    useIsGoalInCaption.setState(true)
+    return () => useIsGoalInCaption.setState(false)
+  }, [])
+  return (
+    <CaptionBox tone="plain" heading="Your turn" text={text} action={<BigPlayButton />}>
+      <GoalStatusBar />
+    </CaptionBox>
+  )
+}
