@@ -2,10 +2,14 @@ import { showOpenError } from '#features/share/link/link-checks.ts'
 import { findPracticeLinkPage, parsePageUrl } from '#ui/browser/page-url.ts'
 import { navigate } from '#ui/state/navigation.ts'
 import { isAbortError, runLongTask } from '#ui/state/scheduling/long-task.ts'
+import { deferActionsUntil } from '#ui/state/actions/replacement.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
+import type { OpenOptions, Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
 import { beginNavigation } from './history.ts'
 import { getWorkspace } from './workspace-store.ts'
+
+const untilAborted = (work: Promise<unknown>, signal?: AbortSignal): Promise<unknown> =>
+  Promise.race([work, new Promise((resolve) => signal?.addEventListener('abort', resolve))])
 
 /**
  * Downloads the simulator for the first run after pages without one. Stops waiting if `signal` aborts, and rejects with
@@ -13,8 +17,7 @@ import { getWorkspace } from './workspace-store.ts'
  */
 export async function loadSimulator(signal?: AbortSignal): Promise<void> {
   const downloads = Promise.all([import('../run/Simulator.tsx'), import('../run/pages/scenario.tsx')])
-  const aborted = new Promise((resolve) => signal?.addEventListener('abort', resolve))
-  await runLongTask('Loading the simulator', () => Promise.race([downloads, aborted]))
+  await runLongTask('Loading the simulator', () => untilAborted(downloads, signal))
 }
 
 /** Opens the run at `url`, after loading the code that does so. */
@@ -23,20 +26,30 @@ export async function openOwnRun(url: URL): Promise<Workspace> {
   return openWorkspaceFromUrl(url)
 }
 
+async function loadAndShow(load: () => Promise<Workspace>, options: OpenOptions, signal: AbortSignal): Promise<void> {
+  try {
+    if (!getWorkspace()) await loadSimulator(signal)
+    if (signal.aborted) return
+
+    const [workspace, { showWorkspace }] = await Promise.all([load(), import('./workspace-switch.ts')])
+    await showWorkspace(workspace, options, signal)
+  } catch (error) {
+    if (!isAbortError(error)) await showOpenError(error)
+  }
+}
+
 /** Opens a link, file or scenario in place of the open workspace. It asks before losing work. */
 export const opener: WorkspaceOpener = {
   async workspace(load, options = {}) {
     const signal = beginNavigation()
     useUiStore.getState().longTask?.cancel()
-    try {
-      if (!getWorkspace()) await loadSimulator(signal)
-      if (signal.aborted) return
 
-      const [workspace, { showWorkspace }] = await Promise.all([load(), import('./workspace-switch.ts')])
-      await showWorkspace(workspace, options, signal)
-    } catch (error) {
-      if (!isAbortError(error)) await showOpenError(error)
-    }
+    const current = getWorkspace()
+    const opening = loadAndShow(load, options, signal)
+    if (!current) return opening
+
+    const shown = untilAborted(opening, signal).then(() => (getWorkspace() ?? current).player)
+    await Promise.all([opening, deferActionsUntil(current.player, shown)])
   },
 
   page: (page, parentPage) => opener.workspace(async () => ({ ...(await openOwnRun(parsePageUrl(page))), parentPage })),

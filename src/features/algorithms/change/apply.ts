@@ -16,6 +16,7 @@ import { closeCodeEditor } from '#ui/state/code-editor.ts'
 import { isAbortError } from '#ui/state/scheduling/long-task.ts'
 import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
 import { simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import { deferActionsDuring } from '#ui/state/actions/replacement.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
 import { findOwnRun } from '#features/simulator/explore/witness-runs.ts'
@@ -50,7 +51,10 @@ async function simulateWithCode(plan: RunPlan, text: string): Promise<Run> {
  * Plays the user's run again with `text` as the algorithm's code, as one undo step, and explores a change. If the code or
  * the run fails, it rejects and leaves the run as it was.
  */
-export async function applyCode({ player, origin }: Workspace, text: string): Promise<void> {
+export const applyCode = (workspace: Workspace, text: string): Promise<void> =>
+  deferActionsDuring(workspace.player, rerunWithCode(workspace, text))
+
+async function rerunWithCode({ player, origin }: Workspace, text: string): Promise<void> {
   // A counterexample on screen is about the previous code.
   const own = findOwnRun(player)
   const { plan } = own?.run ?? player.run()

@@ -7,7 +7,7 @@ import { recordClick, recordRestart } from '#runtime/tasks/attribution.ts'
 import { createRequestEntries, createRestartedScenario } from '#runtime/tasks/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { tryEdit } from '#ui/state/actions/interventions.ts'
-import { deferActionsDuring, deferIfReplacing } from '#ui/state/actions/replacement.ts'
+import { deferActionsDuring, deferForSameAlgorithm } from '#ui/state/actions/replacement.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
@@ -52,7 +52,7 @@ async function restartWithRequest(player: Player, request: SandboxRequest): Prom
 
 /** Sends a request at the playhead. The graph and the caption show it, so there is a toast only if it must wait. */
 export function sendSandboxRequest(player: Player, request: SandboxRequest): void {
-  if (deferIfReplacing(player, (next) => sendSandboxRequest(next, request))) return
+  if (deferForSameAlgorithm(player, (next) => sendSandboxRequest(next, request))) return
 
   const hasFaults = getAddedInterventions(player.run().plan).some(
     (entry) => !['op', 'set', 'byzantine', 'send'].includes(entry.do),

@@ -1,5 +1,5 @@
 import type { Player } from '#runtime/player/player.ts'
-import { deferActionsUntil } from '#ui/state/actions/replacement.ts'
+import { deferActionsUntil, deferIfReplacing, showRefusal } from '#ui/state/actions/replacement.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 
 /** For each player with a restart in progress, the workspace that is shown after its last queued restart. */
@@ -15,6 +15,9 @@ export async function queueRestart(
   restart: (current: Workspace) => Promise<Workspace>,
 ): Promise<void> {
   const { player } = workspace
+  const retry = (next: Player) => (next === player ? void queueRestart(workspace, restart) : showRefusal())
+  if (!queues.has(player) && deferIfReplacing(player, retry)) return
+
   const restartShown = (current: Workspace) =>
     current.player === player ? restart(current) : deferActions(current, restart(current))
   const result = deferActions(workspace, queues.get(player)?.then(restartShown) ?? restart(workspace))

@@ -14,7 +14,7 @@ import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
 import { countServers } from '#runtime/tasks/steps.ts'
 import { toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
 import { playAfterNextEdit } from '#ui/state/actions/interventions.ts'
-import { deferActionsDuring, deferIfReplacing } from '#ui/state/actions/replacement.ts'
+import { deferActionsDuring, deferForSameAlgorithm } from '#ui/state/actions/replacement.ts'
 import type { FaultTool } from '#ui/state/stage-targets.ts'
 import { cancelInteraction } from '#ui/state/actions/overlays.ts'
 import { useUiStore, type MenuAnchor } from '#ui/state/ui-store.ts'
@@ -52,7 +52,7 @@ function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Mi
 
 /** Restarts the run with the task's settings and actions, and plays it from just before the first action. */
 export async function showTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): Promise<void> {
-  if (deferIfReplacing(player, (next) => void showTask(next, sandbox, task))) return
+  if (deferForSameAlgorithm(player, (next) => void showTask(next, sandbox, task))) return
   await deferActionsDuring(player, playDemonstration(player, sandbox, task))
 }
 
@@ -76,7 +76,7 @@ async function playDemonstration(player: Player, sandbox: AlgorithmSandbox, task
 
 /** Restarts the run with the task's settings, and pauses where the user has to act. A menu opens at `anchor`. */
 export async function setUpTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, anchor: MenuAnchor) {
-  if (deferIfReplacing(player, (next) => void setUpTask(next, sandbox, task, anchor))) return
+  if (deferForSameAlgorithm(player, (next) => void setUpTask(next, sandbox, task, anchor))) return
   await deferActionsDuring(player, handOverTask(player, sandbox, task, anchor))
 }
 

@@ -31,7 +31,7 @@ import { loadSandboxesOfProtocol } from '#ui/state/sandbox-loader.ts'
 import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import { toSandboxSetup } from '#content/sandbox-registry.ts'
 
-type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
+export type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
 
 /** Restarts the shown run with a changed scenario, as one undo step. If the result is invalid, returns the error instead. */
 export function tryChangeRunSetup(player: Player, update: SetupUpdate): ScenarioError | undefined {

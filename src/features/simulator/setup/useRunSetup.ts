@@ -1,10 +1,18 @@
 import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { deferForSameAlgorithm } from '#ui/state/actions/replacement.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
-import { changeRunSetup, createCustomWorkspace, replaceWorkspaceUndoably, openWithProtocol } from './changes.ts'
+import {
+  changeRunSetup,
+  createCustomWorkspace,
+  replaceWorkspaceUndoably,
+  openWithProtocol,
+  type SetupUpdate,
+} from './changes.ts'
 
 /** Returns the shown run's plan. `change` edits its scenario, and `replace` opens another scenario in its place. */
 export function useRunSetup() {
@@ -13,7 +21,7 @@ export function useRunSetup() {
   usePlayerState()
   return {
     plan: workspace.player.run().plan,
-    change: (update: Parameters<typeof changeRunSetup>[1]) => changeRunSetup(workspace.player, update),
+    change: (update: SetupUpdate) => changeWhenLoaded(workspace.player, update),
     switchProtocol: (id: string) =>
       void replaceWorkspaceUndoably(opener, workspace, () => openWithProtocol(workspace, id)),
     replace: (create: (current: Workspace) => Scenario | Promise<Scenario>) =>
@@ -21,6 +29,11 @@ export function useRunSetup() {
         createCustomWorkspace(await create(workspace), workspace),
       ),
   }
+}
+
+function changeWhenLoaded(player: Player, update: SetupUpdate): void {
+  if (deferForSameAlgorithm(player, (next) => changeWhenLoaded(next, update))) return
+  changeRunSetup(player, update)
 }
 
 /** Returns the node that is selected in the graph, or else the first server. */

@@ -7,7 +7,7 @@ import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
 import { getPausePointsForExport } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
 import { plural } from '#lib/format-text.ts'
-import { deferIfReplacing } from './replacement.ts'
+import { deferIfReplacing, refuseIfReplacing } from './replacement.ts'
 import { openTraitorTab, replayWithTraitor } from './traitor.ts'
 import { useUiStore } from '../ui-store.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
@@ -29,6 +29,7 @@ export function tryEdit(edit: () => void): boolean {
 
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
 export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
+  if (interventions.some(namesMessage) && refuseIfReplacing(player)) return
   if (deferIfReplacing(player, (next) => applyUserInterventions(next, ...interventions))) return
   if (player.world().isManual && interventions.every(isReleaseOrTimeout))
     return void import('./manual-delivery.ts').then(({ applyManualDeliveries }) =>
@@ -46,6 +47,8 @@ export function applyUserInterventions(player: Player, ...interventions: readonl
     void import('./traffic.ts').then(({ followWithTraffic }) => followWithTraffic(player))
   announceEdit(player, previousRun, runCount, interventions)
 }
+
+const namesMessage = (entry: UntimedIntervention): boolean => 'sentAtMs' in entry
 
 /** Applies actions that an open goal reads as a change to the script. Returns false if they are simply added. */
 function applyAsReplacement(player: Player, interventions: readonly UntimedIntervention[]): boolean {

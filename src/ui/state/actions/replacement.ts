@@ -1,29 +1,56 @@
 import type { Player } from '#runtime/player/player.ts'
+import { useUiStore } from '../ui-store.ts'
 
 /** A run's controls stay on screen while its replacement loads. What the user does with them is meant for the new run. */
 
 type UserAction = (player: Player) => void
 
-const waitingActions = new WeakMap<Player, UserAction[]>()
+/** The actions that wait for each replacement in progress, from the first to start to the last. */
+const waitingActions = new WeakMap<Player, UserAction[][]>()
 
 /** Returns true if the run is being replaced. `action` then waits, and gets the player of the new run. */
 export function deferIfReplacing(player: Player, action: UserAction): boolean {
-  const actions = waitingActions.get(player)
+  const actions = waitingActions.get(player)?.at(-1)
   actions?.push(action)
   return actions !== undefined
+}
+
+/** Like `deferIfReplacing`, but refuses the action if the new run is that of another algorithm. */
+export const deferForSameAlgorithm = (player: Player, action: UserAction): boolean =>
+  deferIfReplacing(player, (next) => (hasSameAlgorithm(player, next) ? action(next) : showRefusal()))
+
+/** Like `deferIfReplacing`, for an action that names a message or an event of the old run. */
+export const refuseIfReplacing = (player: Player): boolean => deferIfReplacing(player, showRefusal)
+
+export const showRefusal = (): void =>
+  useUiStore.getState().showToast({ text: 'Your action was not applied, because another run was loading.' })
+
+function hasSameAlgorithm(player: Player, next: Player): boolean {
+  const [before, after] = [player.run().plan, next.run().plan]
+  return before.protocol.id === after.protocol.id && before.scenario.sandbox === after.scenario.sandbox
 }
 
 /** Defers the user's actions until `replacement` gives the player that is shown next. If it fails, the old run gets them. */
 export async function deferActionsUntil(player: Player, replacement: Promise<Player>): Promise<void> {
   const actions: UserAction[] = []
-  waitingActions.set(player, actions)
+  const pending = waitingActions.get(player) ?? []
+  pending.push(actions)
+  waitingActions.set(player, pending)
 
   let shown = player
   try {
     shown = await replacement
   } finally {
-    if (waitingActions.get(player) === actions) waitingActions.delete(player)
-    for (const action of actions) action(shown)
+    const index = pending.indexOf(actions)
+    const earlier = pending[index - 1]
+    pending.splice(index, 1)
+
+    const release = (next: Player) => {
+      for (const action of actions) action(next === player ? shown : next)
+    }
+    // One replacement may be a step of another, whose actions came first.
+    if (earlier) earlier.push(release)
+    else release(shown)
   }
 }
 

@@ -2,14 +2,14 @@ import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/s
 import type { Player } from '#runtime/player/player.ts'
 import { applyUserInterventions, tryEdit, warnIfEditInvalidatesLesson } from './interventions.ts'
 import { getEditRules } from '#runtime/player/edit-rules.ts'
-import { deferIfReplacing } from './replacement.ts'
+import { deferForSameAlgorithm } from './replacement.ts'
 
 /**
  * Changes a protocol setting. At time 0, for a goal, or if nodes read the setting at their start, this adds a run that
  * has it from the start. Otherwise it schedules the change in this run.
  */
 export function changeProtocolSetting(player: Player, setting: SettingChange): void {
-  if (deferIfReplacing(player, (next) => changeProtocolSetting(next, setting))) return
+  if (deferForSameAlgorithm(player, (next) => changeProtocolSetting(next, setting))) return
 
   const before = player.run()
   const { scenario, authored, protocol } = before.plan

@@ -14,6 +14,7 @@ import { announceEdit, playAfterNextEdit, tryEdit } from '#ui/state/actions/inte
 import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
 import { runOrRetryAsLongTask, tryWithin } from '#ui/state/scheduling/time-slicing.ts'
 import { clearSelection, clearTool } from '#ui/state/actions/overlays.ts'
+import { refuseIfReplacing } from '#ui/state/actions/replacement.ts'
 import { useDragStore } from './store.ts'
 import { toPagePx } from '#ui/browser/page-scale.ts'
 
@@ -209,6 +210,8 @@ export function startMove(player: Player, fault: MovableFault): FaultMove {
 
 /** Puts the fault at `place`. If the scenario does not allow that, says why and returns false. */
 export function commitMove(player: Player, move: FaultMove, place: Placement): boolean {
+  if (refuseIfReplacing(player)) return false
+
   const { run } = getShownRunEntry(move.start)
   const isDone = tryEdit(() => {
     const entries = move.commit(place)

@@ -1,0 +1,95 @@
+// @module-tag slow
+import { afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { loadCode } from '#content/changeable-registry.ts'
+import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
+import { applyCode } from '#features/algorithms/change/apply.ts'
+import { sendSandboxRequest } from '#features/algorithms/sandbox/requests.ts'
+import { queueRestart } from '#features/algorithms/sandbox/restart-queue.ts'
+import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
+import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
+import { useUiStore } from '#ui/state/ui-store.ts'
+import { openPresetScenario, type Workspace, type WorkspaceOpener } from '#ui/state/workspace.ts'
+import { setWorkspace, useWorkspaceStore } from './workspace-store.ts'
+
+// The real switch needs a document.
+vi.mock(import('./workspace-switch.ts'), () => ({
+  showWorkspace: (workspace: Workspace) => Promise.resolve(setWorkspace(workspace)),
+}))
+
+let opener: WorkspaceOpener
+
+beforeAll(async () => {
+  vi.stubGlobal('location', new URL('http://localhost/'))
+  opener = (await import('./workspace-opener.ts')).opener
+})
+
+afterEach(() => {
+  vi.unstubAllGlobals()
+  useWorkspaceStore.setState({ workspace: null })
+  useUiStore.setState(useUiStore.getInitialState())
+})
+
+const listEdits = ({ player }: Workspace) => getAddedInterventions(player.run().plan).map((entry) => entry.do)
+const kill = ({ player }: Workspace) => applyUserInterventions(player, { do: 'crash', node: 'n1' })
+const show = (next: Workspace) => opener.workspace(() => Promise.resolve(next))
+
+async function openPair() {
+  const [old, next] = await Promise.all([openPresetScenario('quorums'), openPresetScenario('raft')])
+  setWorkspace(old)
+  return { old, next }
+}
+
+test('a fault goes to the algorithm that was chosen last, even if an earlier one never loads', async () => {
+  const { old, next } = await openPair()
+  void opener.workspace(() => new Promise(() => undefined))
+  await vi.dynamicImportSettled()
+  kill(old)
+  await show(next)
+
+  expect(listEdits(old)).toEqual([])
+  expect(listEdits(next)).toContain('crash')
+})
+
+const { requests } = await loadAlgorithmSandbox('quorums')
+const drop = { do: 'drop', from: 'n1', to: 'n2', type: 'write', sentAtMs: 1 } as const
+
+test.each<[string, (old: Workspace) => void]>([
+  ['request', ({ player }) => sendSandboxRequest(player, requests[0]!)],
+  ['setting', ({ player }) => changeProtocolSetting(player, { do: 'set', knob: 'writeQuorum', value: 1 })],
+  ['restart', (old) => void queueRestart(old, () => Promise.resolve(old))],
+  ['dropped message', ({ player }) => applyUserInterventions(player, drop)],
+])('a %s of the previous algorithm is refused', async (_, act) => {
+  const { old, next } = await openPair()
+  const opening = show(next)
+  act(old)
+  await opening
+
+  expect(useUiStore.getState().toast?.text).toContain('not applied')
+  expect([old, next].flatMap(listEdits)).toEqual([])
+})
+
+test('actions keep their order if a restart calls the opener', async () => {
+  const { old, next } = await openPair()
+  const restart = queueRestart(old, async () => {
+    await Promise.resolve()
+    const opening = show(next)
+    applyUserInterventions(old.player, { do: 'restart', node: 'n1' })
+    await opening
+    return next
+  })
+  kill(old)
+  await restart
+
+  expect(listEdits(next).filter((kind) => kind !== 'op')).toEqual(['crash', 'restart'])
+})
+
+test('a fault goes to the run of the code that is loading', async () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  const workspace = await openPresetScenario('raft')
+  const applying = applyCode(workspace, await loadCode({ protocol: workspace.protocol.id }))
+  kill(workspace)
+  await applying
+
+  expect(listEdits(workspace)).toContain('crash')
+})
