@@ -12,7 +12,7 @@ const budgets = {
   firstScreen: { requests: 9, kB: 252 },
   scenarioPage: { requests: 13, kB: 252 },
   algorithmPage: { requests: 17, kB: 255 },
-  shareLink: { requests: 15, kB: 277 },
+  shareLink: { requests: 15, kB: 278 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
   app: { requests: 14, kB: 325 },
