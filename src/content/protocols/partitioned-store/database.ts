@@ -10,6 +10,8 @@ export type HostId = string
 
 export const createHostId = (node: NodeId, startedAt: number): HostId => `${node}#${startedAt}`
 
+export const getStartTime = (host: HostId): number => Number(host.slice(host.indexOf('#') + 1))
+
 export const toNodeId = (host: HostId): NodeId => host.slice(0, host.indexOf('#'))
 
 export interface Catalog {

@@ -70,6 +70,7 @@ defineFaultToleranceTests('acknowledged writes survive a power outage', {
   regressionSeeds: {
     1798331779: 'n3 rejoined a cluster that lacked its shard, and discarded the last copy',
     1798543343: 'the same, with four hosts',
+    1799001736: 'a heartbeat from before the outage made n1 abandon the restart, so n2 shut down',
   },
   assertRun({ world }) {
     const hosts = world.nodes.filter(({ client }) => !client).map(({ state }) => state as NodeState<State>)

@@ -1,6 +1,6 @@
 import { bootNode, countWithNoun, setup, type Micros, type NodeId, type NodeState, type StateOf } from '#kit'
 import { areSameHosts, assignPartitions, coversAllPartitions, createHostId, createReplica } from './database.ts'
-import { filterPartitions, formatHosts, isSurvivingSideOfSplit, toNodeId } from './database.ts'
+import { filterPartitions, formatHosts, getStartTime, isSurvivingSideOfSplit, toNodeId } from './database.ts'
 import type { Catalog, HostId, Membership } from './database.ts'
 import { Executor, getHostedPartitions, getProgress, isPartitionLeader } from './execution.ts'
 import { spec, type Message, type On } from './spec.ts'
@@ -132,7 +132,16 @@ class Host extends Executor {
     return this.getPeers().includes(from)
   }
 
+  /** Returns true if `hosts` has an older id of `node` than the one under which it has asked to join. */
+  private isFromBeforeJoin(node: NodeId, hosts: readonly HostId[]) {
+    const sender = hosts.find((id) => toNodeId(id) === node)
+    const joining = this.proposal?.find((id) => toNodeId(id) === node)
+    return sender !== undefined && joining !== undefined && getStartTime(sender) < getStartTime(joining)
+  }
+
   onHeartbeat({ from, message: { cluster, next, standings } }: On<'heartbeat'>) {
+    if (isDiskRestart(this.cluster) && this.isFromBeforeJoin(from, next ?? cluster.hosts)) return
+
     this.lastContactAt = { ...this.lastContactAt, [from]: this.now }
     // Old join requests have made one host restart the database although the other is still in a cluster.
     if (isDiskRestart(cluster) && cluster.epoch > this.cluster.epoch) return
