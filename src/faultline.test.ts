@@ -74,7 +74,7 @@ describe('simulate', () => {
   test('reports a violation with the state of each server', () => {
     const { verdicts } = simulate(nobodyIsDone, { nodes: 2, script: [{ atMs: 0, do: 'crash', node: 'n2' }] })
     expect(verdicts).toMatchObject([
-      { holds: false, why: expect.stringContaining('n1 is in the state “done”, n2 has crashed') },
+      { holds: false, why: expect.stringContaining('n1 was in the state “done”, n2 had crashed') },
     ])
   })
 
@@ -85,9 +85,9 @@ describe('simulate', () => {
       definition: { invariants: [always('mine', 'Mine', holds)] },
     })
 
-    const n1 = 'n1 is in the state “idle” (term = Infinity, limits = {max: 2, owners: ["a"]})'
+    const n1 = 'n1 was in the state “idle” (term = Infinity, limits = {max: 2, owners: ["a"]})'
     const explain = (nodes: number) => simulate(protocol, { nodes }).verdicts[0]?.why
-    expect(explain(2)).toContain(`${n1}, n2 is in the state “idle”.`)
+    expect(explain(2)).toContain(`${n1}, n2 was in the state “idle”.`)
     expect(explain(9)).toContain(`${n1}, and 8 other servers are not listed.`)
   })
 

@@ -49,7 +49,7 @@ export const createAlways = <State>(
 
     const involved = servers.filter((server) => server.id === node || server.id === rival)
     const listed = rival === undefined ? servers : involved
-    const why = `“${title}” does not hold after a step of ${node}: ${describeServers(listed, node, reads)}.`
+    const why = `“${title}” did not hold after a step of ${node}: ${describeServers(listed, node, reads)}.`
     return { state: servers, violation: { why, nodes: involved.map((server) => server.id) } }
   },
 })
@@ -134,8 +134,8 @@ function describeServers(servers: readonly NodeState[], node: NodeId, reads: rea
 }
 
 function describeState({ id, up, leaf }: NodeState): string {
-  if (up === 'down') return `${id} has crashed`
-  return leaf.path === '' ? `${id} is up` : `${id} is in the state “${leaf.path}”`
+  if (up === 'down') return `${id} had crashed`
+  return leaf.path === '' ? `${id} was up` : `${id} was in the state “${leaf.path}”`
 }
 
 function describeFields({ id, up, context }: NodeState, reads: readonly FieldRead[]): string {

@@ -35,6 +35,9 @@ export interface RunListEntry {
   readonly frontier: RunMoment
 }
 
+/** The title of a run that Explore has found. */
+export const WITNESS_TITLE = 'explored'
+
 export type RunListEntryMetadata = Pick<RunListEntry, 'kind' | 'title' | 'isOriginal' | 'source'>
 
 export interface UndoablePlayerState {

@@ -120,7 +120,7 @@ test.each([
   [{ knobs: { readQuorum: 2, writeQuorum: 2, repair: 'none' } }, '2 + 2 ≤ 5, so a read can miss the last write.'],
   [{ knobs: { withoutQuorum: 'answer' } }, '3 + 3 > 5, but a request can succeed without a quorum.'],
   [{ rulesOff: ['count-replicas-once'] }, '3 + 3 > 5, but a replica can be counted twice.'],
-  [{ script: [crashAt(150, 'n1'), partitionNetworkAt(150, 'n1 n2', 'n3 n4 n5')] }, '3 acks, 2 of 3 left, split 2 + 1.'],
+  [{ script: [crashAt(150, 'n1'), partitionNetworkAt(150, 'n1 n2', 'n3 n4 n5')] }, '3 acks, 2 of 3 up, split 2 + 1.'],
 ])('the quorums with %j say “%s”', async (patch, sentence) => {
   expect(await describeAt('quorums', 200, patch)).toContain(sentence)
 })
@@ -148,11 +148,11 @@ test('shows the voter that two requesters share', async () => {
 })
 
 test('shows that a group has lost its leader', async () => {
-  expect(await describeAt('I15', 200)).toContain('no leader, 2 of 3 left. G2: B = 1000, locked by T1.')
+  expect(await describeAt('I15', 200)).toContain('no leader, 2 of 3 up. G2: B = 1000, locked by T1.')
 })
 
 test('shows the one shard that has no replica left', { tags: 'slow' }, async () => {
-  expect((await describeAt('A8', 2500))?.match(/Shard \d, 0 of 3 left/g)).toEqual(['Shard 2, 0 of 3 left'])
+  expect((await describeAt('A8', 2500))?.match(/Shard \d, 0 of 3 up/g)).toEqual(['Shard 2, 0 of 3 up'])
 })
 
 test.each([

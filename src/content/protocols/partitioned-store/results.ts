@@ -333,7 +333,7 @@ function explainNoCluster(statement: Statement, context: Context) {
 
   return because(
     fact,
-    `it reaches only ${context.names(...receivers)}, which ${plural(receivers.length, 'has', 'have')} left the cluster`,
+    `it reaches only ${context.names(...receivers)}, which ${plural(receivers.length, 'is', 'are')} outside the cluster`,
   )
 }
 

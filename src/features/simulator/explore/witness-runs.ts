@@ -7,7 +7,7 @@ import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts
 import { STEP_PLAYBACK_SECONDS, type Witness } from '#runtime/explore/report/witness.ts'
 import { addRunToSession, showRunWithNewSetup } from '#runtime/player/edits.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
+import { getShownRunEntry, WITNESS_TITLE, type RunListEntry } from '#runtime/player/run-list.ts'
 import { seekToTime } from '#runtime/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
 import { cancelInteraction } from '#ui/state/actions/overlays.ts'
@@ -62,8 +62,6 @@ export function isPlayingStep(player: Player, step: RunMoment): boolean {
 }
 
 const toRunTime = ({ pace }: RunPlan, playbackSeconds: number): Micros => msToMicros(pace * playbackSeconds)
-
-const WITNESS_TITLE = 'explored'
 
 /** After a reload, only the title marks a witness. */
 const isWitnessEntry = ({ run, title }: RunListEntry): boolean =>

@@ -7,6 +7,7 @@ import {
   isUneditedRun,
   type UserScriptEdit,
 } from '#core/engine/scenario/user-edits.ts'
+import { getShownRunEntry, WITNESS_TITLE } from '#runtime/player/run-list.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
@@ -103,10 +104,11 @@ function useResultCaptionModel(explained: ExplainedEdit) {
 const findEdit = (workspace: Workspace, { index }: ExplainedEdit): UserScriptEdit | undefined =>
   getUserScriptEdits(getCaptionPlan(workspace))[index]
 
-/** Returns true if the edit came with the scenario or with a shared link. */
+/** Returns true if the edit came with the scenario or a shared link, or is in a run that Explore has found. */
 function isPrepared({ intervention, isRemoved }: UserScriptEdit, { player, sharedScript }: Workspace): boolean {
   const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
-  return isAuthored || sharedScript?.includes(intervention) === true
+  const isExplored = getShownRunEntry(player.session()).title === WITNESS_TITLE
+  return isAuthored || isExplored || sharedScript?.includes(intervention) === true
 }
 
 const getEditIcon = (edit: UserScriptEdit | undefined) =>

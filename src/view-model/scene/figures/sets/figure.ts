@@ -48,7 +48,7 @@ function listFaults(set: OutlinedSet, data: SetsFigureData): readonly string[] {
   const left = countLeft(set, data)
   const sides = countBySide(set, data)
   return [
-    ...(left < members.length ? [`${left} of ${members.length} left`] : []),
+    ...(left < members.length ? [`${left} of ${members.length} up`] : []),
     ...(sides.length > 1 ? [`split ${sides.join(' + ')}`] : []),
   ]
 }
