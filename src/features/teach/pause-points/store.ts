@@ -21,6 +21,8 @@ interface StopEditorState {
 /** The store of unsaved pause points. It is global so that they survive playback and switching tabs. */
 const useStopEditor = create<StopEditorState>()(() => ({ drafts: new Map(), focusRequest: null }))
 
+const DRAFT_WARNING = 'A pause point is still open in Setup. Add or save it there to include your text.'
+
 const NO_DRAFTS: readonly PausePointDraft[] = []
 const selectDrafts = ({ drafts }: StopEditorState, player: Player) => drafts.get(player) ?? NO_DRAFTS
 
@@ -40,6 +42,9 @@ function setDrafts(player: Player, next: readonly PausePointDraft[]): void {
   if (next.length > 0) drafts.set(player, next)
   else drafts.delete(player)
   useStopEditor.setState({ drafts })
+
+  const { notice, setNotice } = useUiStore.getState()
+  if (notice?.text === DRAFT_WARNING && !describeOpenDraft(player)) setNotice(null)
 }
 
 export function usePausePointDrafts(): readonly PausePointDraft[] {
@@ -126,5 +131,5 @@ export function annotateRunOrToast(player: Player, annotations: RunAnnotations, 
 /** Returns a warning if a form has text that is not a part of the run yet. */
 export function describeOpenDraft(player: Player): string | undefined {
   const hasText = getPausePointDrafts(player).some(({ say, ask }) => say !== '' || ask !== '')
-  return hasText ? 'A pause point is still open in Setup. Add or save it there to include your text.' : undefined
+  return hasText ? DRAFT_WARNING : undefined
 }

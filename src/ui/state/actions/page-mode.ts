@@ -28,11 +28,12 @@ export const clearMissedGestures = (): void => useUiStore.setState({ missedGestu
 
 /** Forgets what belonged to the previous run. `isWelcome` starts the introduction. */
 export const resetForWorkspace = ({ isWelcome }: { readonly isWelcome?: boolean | undefined }): void =>
-  useUiStore.setState({
+  useUiStore.setState(({ toast }) => ({
+    toast: toast?.undo === true ? null : toast,
     selection: null,
     pseudocodeNode: undefined,
     menu: null,
     notice: null,
     graphMainFor: null,
     onboardingStep: isWelcome ? 'stage' : null,
-  })
+  }))
