@@ -103,20 +103,23 @@ const history = (isTimed: boolean): fc.Arbitrary<OperationHistory> =>
 /** These seeds have a generate whose result is null, and a read of a multiset. */
 const PINNED_RUNS = [{ seed: 1_798_600_726 }, { seed: 1_799_000_030, numRuns: 50 }]
 
-describe.each(process.env['PROPERTY_SEED'] ? [{}] : PINNED_RUNS)('JSON export round-trips, run %#', (parameters) => {
-  test.each([true, false])('with timestamps: %s', (isTimed) => {
-    fc.assert(
-      fc.property(
-        history(isTimed).filter(({ calls }) => isTimed || calls.length > 0),
-        fc.string(),
-        (original, id) => {
-          const histories = readHistories(formatHistoryAsJson(original, id), 'mine.jsonl')
-          expect(histories.map((imported) => ({ ...imported, notes: undefined }))).toEqual([
-            { id, history: original, assumed: {} },
-          ])
-        },
-      ),
-      parameters,
-    )
-  })
-})
+describe.each<object>(process.env['PROPERTY_SEED'] ? [{}] : PINNED_RUNS)(
+  'JSON export round-trips, run %#',
+  (parameters) => {
+    test.each([true, false])('with timestamps: %s', (isTimed) => {
+      fc.assert(
+        fc.property(
+          history(isTimed).filter(({ calls }) => isTimed || calls.length > 0),
+          fc.string(),
+          (original, id) => {
+            const histories = readHistories(formatHistoryAsJson(original, id), 'mine.jsonl')
+            expect(histories.map((imported) => ({ ...imported, notes: undefined }))).toEqual([
+              { id, history: original, assumed: {} },
+            ])
+          },
+        ),
+        parameters,
+      )
+    })
+  },
+)

@@ -26,7 +26,8 @@ export const showRefusal = (): void =>
   useUiStore.getState().showToast({ text: 'Your action was not applied, because another run was loading.' })
 
 function hasSameAlgorithm(player: Player, next: Player): boolean {
-  const [before, after] = [player.run().plan, next.run().plan]
+  const before = player.run().plan
+  const after = next.run().plan
   return before.protocol.id === after.protocol.id && before.scenario.sandbox === after.scenario.sandbox
 }
 
