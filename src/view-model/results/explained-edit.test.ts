@@ -20,3 +20,13 @@ test('a drop whose message is no longer sent is neither explained nor said to ha
   const { player, edit } = user
   expect(describeEditWithDuration(edit, player.run(), player.getState().moment)).toMatch(/^“Drop .* matches no message/)
 })
+
+test('a partition that is placed before a restart gets the result', async () => {
+  const { player } = await SandboxUser.open('two-phase-commit')
+  const run = player.run().edit([
+    { atMs: 100, do: 'crash', node: 'n3' },
+    { atMs: 200, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
+    { atMs: 300, do: 'restart', node: 'n3' },
+  ])
+  expect(findExplainedEdit(run, Infinity, 200_000)).toEqual({ index: 1, lastIndex: 2 })
+})

@@ -28,9 +28,13 @@ function missesItsMessage({ plan, timeline }: Run, fault: Intervention): boolean
   })
 }
 
+/** The repair of a node ends no fault of the network. */
+const mayRepair = (entry: Intervention, fault: Intervention): boolean =>
+  !isFault(entry) && ('node' in fault || !('node' in entry))
+
 /**
  * Returns the edit whose result is shown at the time `at`. That is the last fault or repair, unless the user has just
- * put a fault at `placedAt`, and only more faults follow it. The result of those would not show what it has caused.
+ * put a fault at `placedAt`, and nothing repairs it. The result of a later action would not show what it has caused.
  * A sandbox skips a fault that misses its message. A scenario has stakes, so it also explains its other edits.
  */
 export function findExplainedEdit(run: Run, at: Micros, placedAt?: Micros, plan = run.plan): ExplainedEdit | undefined {
@@ -45,8 +49,9 @@ export function findExplainedEdit(run: Run, at: Micros, placedAt?: Micros, plan 
   if (!last) return undefined
 
   const position = actions.findLastIndex(({ intervention }) => msToMicros(intervention.atMs) === placedAt)
-  const hasOnlyFaults = actions.slice(position).every(({ intervention }) => isFault(intervention))
-  const placed = position >= 0 && (hasOnlyFaults || isScenario) ? actions[position] : undefined
+  const [first, ...later] = actions.slice(position).map(({ intervention }) => intervention)
+  const isUnrepaired = first && isFault(first) && !later.some((entry) => mayRepair(entry, first))
+  const placed = position >= 0 && (isUnrepaired || isScenario) ? actions[position] : undefined
   return { index: (placed ?? last).index, lastIndex: (scripted.at(-1) ?? last).index }
 }
 
