@@ -12,10 +12,19 @@ export function isSteppedTo(player: Player, since: Micros): boolean {
   return status === 'paused' && at === moment.at && at > since && !getPlacedFault(player.session())
 }
 
-/** Returns true if the user has sent a request or changed a setting after the time `since`. */
-export function hasActedSince(player: Player, since: Micros): boolean {
+/**
+ * Returns true if the user has sent a request or changed a setting after the time `since`. A request that is queued behind the
+ * request `blockedId` has not been sent yet.
+ */
+export function hasActedSince(player: Player, since: Micros, blockedId?: string): boolean {
   const log = getTrafficLog(player)
+  const blocked = player
+    .world()
+    .operations.find(({ op, returnedAt }) => op.id === blockedId && returnedAt === undefined)
+
   return getAddedInterventions(player.run().plan).some((entry) => {
+    if (blocked && entry.do === 'op' && entry.client === blocked.client) return false
+
     const at = msToMicros(entry.atMs)
     return at > since && at <= player.getState().at && log.getOrigin(entry) === undefined
   })

@@ -14,3 +14,13 @@ test('the time of an earlier result is its own, and does not read as the faultâ€
   expect(since).toBeGreaterThan(edit.intervention.atMs * 1000)
   expect(heading).toContain(`Earlier result, at ${formatTime(since, player.run().plan)}.`)
 })
+
+test('a request that is queued behind a blocked one leaves the result in the headline', { tags: 'slow' }, async () => {
+  const user = (await SandboxUser.open('raft')).wait(20)
+  for (const node of user.servers.slice(2)) user.act({ do: 'crash', node })
+  user.wait(5).player.intervene({ do: 'op', op: 'write', key: 'x', value: 9, client: 'c1' })
+  const { player, edit, answer } = user.wait(1)
+
+  const { result } = buildResultCaption(player, edit, answer, { isFromLink: false, isPresenting: false })
+  expect(result).toEqual({ kind: 'blocked', line: 'text' })
+})

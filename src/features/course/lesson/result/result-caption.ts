@@ -116,7 +116,7 @@ function isPausedAt(player: Player, { intervention }: UserScriptEdit): boolean {
 function hasMovedOn(player: Player, result: Result, answer: FaultAnswer | undefined): boolean {
   if (isPlayheadAtEnd(player.session())) return false
   if (isSteppedTo(player, result.at)) return true
-  if (result === answer?.results.at(-1) && hasActedSince(player, result.at)) return true
+  if (result === answer?.results.at(-1) && hasActedSince(player, result.at, result.subject.request)) return true
 
   const { at, status } = player.getState()
   if (at <= result.until) return false
