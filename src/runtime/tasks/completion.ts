@@ -1,5 +1,6 @@
 import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
 import type { Verdict } from '#core/checkers/verdict.ts'
+import { isFault } from '#core/engine/faults/interventions.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
@@ -79,6 +80,7 @@ function judgeAttempt(task: SandboxTask, attempt: TaskAttempt, shown: ShownRun):
   const candidate = { ...shown, task, steps, firstAction: attempt[0], lastAction: attempt.at(-1) ?? shown.setting }
   if (!hasSettled(candidate)) return undefined
   if (hasForbiddenEvent(candidate)) return undefined
+  if (needsLaterFault(candidate)) return undefined
   if (!showsRequiredState(candidate)) return undefined
 
   const measure = task.measure ? metricAt(shown.run, shown.moment, task.measure.id) : null
@@ -115,6 +117,18 @@ function hasForbiddenEvent(candidate: Candidate): boolean {
 
   const settledAt = getSettledTime(candidate)
   return events.some((event) => event.at <= settledAt && (isForbiddenNote(event) || isExtraRepair(event)))
+}
+
+/** The user may act before an awaited event. But if it comes only after yet another fault, it is not this attempt's. */
+function needsLaterFault({ run, events, steps, lastAction }: Candidate): boolean {
+  if (!lastAction || !steps.includes(lastAction)) return false
+
+  const awaited = steps.slice(0, steps.indexOf(lastAction))
+  const laterFault = events.find((event) => {
+    const entry = getScriptEntry(event, run)
+    return event.at > lastAction.at && entry !== undefined && isFault(entry)
+  })
+  return laterFault !== undefined && awaited.some((event) => follows(event, laterFault))
 }
 
 function showsRequiredState({ task, run, moment, events, firstAction }: Candidate): boolean {

@@ -12,6 +12,7 @@ import { createTaskForecaster } from '#runtime/tasks/forecast.ts'
 import { getLimits } from '#runtime/tasks/steps.ts'
 import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
 import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
+import { extendShownRun } from '#runtime/player/session.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { setUpTask, showTask } from './task-actions.ts'
@@ -295,4 +296,26 @@ describe('the status of a task', () => {
     player.intervene(getTaskStatus(player, sandbox, task)!.repair!)
     expect(playUntilDone(player, sandbox, task)).toBe(task.answer)
   })
+})
+
+it('an election after a later crash does not complete a partition that was healed too soon', async () => {
+  const { sandbox, player, click } = await openTask('primary-backup', 2)
+  const at = (ms: number) => {
+    while (player.run().plan.endsAt <= msToMicros(ms)) player.setSession(extendShownRun(player.session()), false)
+    player.seek(msToMicros(ms))
+    return player
+  }
+  at(35).intervene({ do: 'crash', node: 'n1' })
+  at(320).intervene({ do: 'restart', node: 'n1' })
+  at(321).intervene({
+    do: 'partition',
+    sides: [
+      ['n1', 'c1'],
+      ['n2', 'n3', 'c2'],
+    ],
+  })
+  click('Write')
+  at(490).intervene({ do: 'heal' })
+  at(690).intervene({ do: 'crash', node: 'n3' })
+  expect(playUntilDone(player, sandbox, sandbox.tasks[2]!)).toBeUndefined()
 })
