@@ -52,7 +52,7 @@ const noMajority: Limit = {
 
 const forgottenVote: Limit = {
   title: 'Forgotten vote',
-  text: 'Set up isolates S2 once S3 has elected it. Select S3, More, Wipe disk. Who wins term 1?',
+  text: 'After Set up, S2 has won with S3’s vote. Select S3, More, Wipe disk. Who else wins?',
   size: 3,
   setUp: [...atStart, drop({ type: 'requestVote', to: 'n1' }), note('becameLeader', { node: 'n2' }), cutOff('n2')],
   steps: [{ do: 'wipe', node: 'n3' }],
