@@ -102,3 +102,12 @@ test('NTP does not tolerate a slow link if the sample that its filter keeps has 
   user.act({ do: 'slowLink', from: 'n1', to: 'n2', delayMs: 200, oneWay: true })
   expect(getLastText(user)).toMatch(/^Different result: S2’s estimate shifts by −100 ms/)
 })
+
+test('a partition is not blamed for a divergence that it only prolongs', async () => {
+  const user = await SandboxUser.open('primary-backup')
+  const at = (ms: number) => user.wait((1000 * ms - user.player.getState().at) / user.toMicros(1))
+  at(35.141).act({ do: 'crash', node: 'n1' })
+  at(201.083).act({ do: 'restart', node: 'n1' })
+  at(328.552).cutOff(['n1', 'c1'])
+  expect(user.describe().join('\n')).toContain('S1 still stores other data')
+})

@@ -212,6 +212,8 @@ type ReplicaFact =
       readonly is: 'divergence'
       readonly sides: readonly [readonly NodeId[], readonly NodeId[]]
       readonly copies: readonly ReplicaEntry[]
+      /** True if the sides differed before the action, which only keeps them from converging. */
+      readonly isOld?: boolean
     }
   /** The replicas agree again. The finding's nodes were only behind, or there are none. `changed` were the last to adapt. */
   | { readonly is: 'convergence'; readonly changed: readonly NodeId[] }

@@ -54,7 +54,9 @@ export const findDivergence: Finder = (comparison) => {
   const left = first.holders.filter((id) => second.lacking.includes(id))
   const right = second.holders.filter((id) => first.lacking.includes(id))
   const undelivered = run.undelivered.filter((message) => left.includes(message.from) && right.includes(message.to))
-  const what = { is: 'divergence', sides: [left, right], copies: [first.copy, second.copy] } as const
+  const earlier = getGaps(run, from - 1).map(toKey)
+  const isOld = pair.every((gap) => earlier.includes(toKey(gap)))
+  const what = { is: 'divergence', sides: [left, right], copies: [first.copy, second.copy], isOld } as const
   return [{ kind: 'diverged', at, nodes: [...left, ...right], subject: REPLICAS, undelivered, what }]
 }
 

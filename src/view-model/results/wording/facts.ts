@@ -55,7 +55,8 @@ export function describeFact(finding: Finding, context: Context): string {
 
     case 'divergence': {
       const [left, right] = what.sides
-      return `${names(...left)} ${plural(left.length, 'stores', 'store')} other data than ${names(...right)}`
+      const verb = `${what.isOld ? 'still ' : ''}${plural(left.length, 'stores', 'store')}`
+      return `${names(...left)} ${verb} other data than ${names(...right)}`
     }
     case 'convergence':
       return nodes.length === 0 ? 'the replicas have converged' : `${agree('has', 'have')} caught up`
