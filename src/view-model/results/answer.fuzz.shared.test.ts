@@ -48,12 +48,14 @@ test.for(sequences)('the results of a long sequence are true in $slug, seed $see
   expect(await checkSeed(slug, seed, injectSequence)).toEqual([])
 })
 
+const toScenarioCase = (id: string, seed: number) => ({ id, seed, hash: hashId(`${id} ${seed}`) >>> 0 })
+
 /** Each seed tests one in `period` scenarios, so that consecutive seeds cover all of them. */
 const listScenarioCases = (period: number) =>
   Array.from({ length: SEEDS }, (_, i) => FIRST_SEED + i).flatMap((seed) =>
     selectedScenarioIds
       .filter((id) => ((hashId(id) >>> 0) + seed) % period === 0)
-      .map((id) => ({ id, seed, hash: hashId(`${id} ${seed}`) >>> 0 })),
+      .map((id) => toScenarioCase(id, seed)),
   )
 
 test.for(listScenarioCases(7))('the results of random faults are true in $id, seed $seed', async ({ id, hash }) => {
@@ -61,7 +63,11 @@ test.for(listScenarioCases(7))('the results of random faults are true in $id, se
     expect(findFalseClaims(user), describeEdits(user.player.run())).toEqual([])
 })
 
-test.for(listScenarioCases(10))('the results of another edit are true in $id, seed $seed', async ({ id, hash }) => {
+/** An edit was blamed for a violation that the original run has too, and repeats later. */
+const pinnedEdits = [toScenarioCase('F6', 1799003561)]
+const edits = [...pinnedEdits.filter(({ id }) => selectedScenarioIds.includes(id)), ...listScenarioCases(10)]
+
+test.for(edits)('the results of another edit are true in $id, seed $seed', async ({ id, hash }) => {
   const { player, rules } = await SandboxUser.open(id)
   const run = applyRandomChange(player.run(), hash)
   const [edit] = run ? getUserScriptEdits(run.plan) : []

@@ -3,6 +3,7 @@ import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { Finding, StaleRead } from '#core/engine/protocol/results.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { isSameList } from '#lib/lists.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { isForComparison } from '#view-model/narration/verdict-summary.ts'
 import { getLeadershipIntervalsUpTo, getWritesWithDurability } from '#view-model/narration/visible-state.ts'
@@ -178,6 +179,7 @@ function findViolation(last: Verdict, comparison: Comparison): readonly Finding[
   const verdict = getVerdict(run, check, at) ?? last
   if (isAnyway && !isNews(verdict, last, comparison)) return []
 
+  const usual = getVerdict(baseline, check, at)
   const violation: Finding = {
     kind: getResultKind(verdict, plan.protocol) === 'blocked' ? 'blocked' : 'violation',
     at,
@@ -187,7 +189,7 @@ function findViolation(last: Verdict, comparison: Comparison): readonly Finding[
     events: getEvidenceEvents(verdict, run),
     undelivered: [],
     check,
-    isAnyway: isAnyway || isUninterrupted(getVerdict(baseline, check, at), verdict),
+    isAnyway: isAnyway || isUninterrupted(usual, verdict) || hasBegunToo(usual, verdict, comparison),
   }
 
   if (isSplitBrain(verdict, comparison)) return findRivals(violation, verdict, last.until, comparison)
@@ -201,6 +203,10 @@ function isViolatedAnyway(last: Verdict, comparison: Comparison): boolean {
   if (!usual || !isViolatedAfter(usual, comparison)) return false
   return getStart(usual) <= Math.max(getStart(last), from) + second
 }
+
+/** Compares two verdicts of one moment. At the end of the baseline, a repetition may have replaced the same violation. */
+const hasBegunToo = (usual: Verdict | undefined, verdict: Verdict, comparison: Comparison): boolean =>
+  isViolatedAfter(usual, comparison) && isSameList(getViolators(usual), getViolators(verdict))
 
 /** A property that was never guaranteed is news only if the scenario is about it, or a user's fault may be its cause. */
 function isNews(first: Verdict, last: Verdict, comparison: Comparison): boolean {
