@@ -23,7 +23,7 @@ interface StopFields {
   readonly say: string
   readonly ask?: string
   readonly answers?: readonly string[]
-  readonly right?: string
+  readonly right?: number
   readonly note?: string
 }
 
@@ -33,7 +33,7 @@ async function addStop(page: Page, { say, ask, answers = [], right, note: noteTe
   if (ask !== undefined) await stopForm(page).getByLabel('Question').fill(ask)
   for (const [index, answer] of answers.entries()) {
     await stopForm(page)
-      .getByLabel(`Answer ${'ABCD'.charAt(index)}`, { exact: true })
+      .getByLabel(`Answer ${index + 1}`, { exact: true })
       .fill(answer)
   }
   if (right !== undefined) await stopForm(page).getByLabel(`Mark answer ${right} as correct`).check()
@@ -58,7 +58,7 @@ export async function prepareDemo(page: Page): Promise<void> {
     say: 'The spare has died.',
     ask: 'Who notices?',
     answers: ['None of them', 'Ana'],
-    right: 'A',
+    right: 1,
     note: demoNote,
   })
   await seek(page, 0.6)
