@@ -124,7 +124,22 @@ export const findClippedText = (page: Page): Promise<readonly string[]> =>
   page
     .locator('.caption-box, .caption-detail, .answers, .answer, .next-steps, .own-tools, .tool')
     .evaluateAll((elements) => {
-      const isClipped = (element: Element) =>
-        element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1
+      const isTooWide = (element: Element) => element.scrollWidth > element.clientWidth + 1
+      const hasTextBelow = (element: Element) => {
+        const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+        const range = document.createRange()
+        while (texts.nextNode()) {
+          range.selectNode(texts.currentNode)
+          if (range.getBoundingClientRect().bottom > element.getBoundingClientRect().bottom + 1) return true
+        }
+        return false
+      }
+      // A result's box does not clip, and the invisible touch area of a link may reach below it.
+      const isUnclippedResult = (element: Element) =>
+        element.matches('[data-headline]') && getComputedStyle(element).overflowY === 'visible'
+      const isTooTall = (element: Element) =>
+        isUnclippedResult(element) ? hasTextBelow(element) : element.scrollHeight > element.clientHeight + 1
+
+      const isClipped = (element: Element) => isTooWide(element) || isTooTall(element)
       return elements.filter(isClipped).map((element) => element.textContent)
     })
