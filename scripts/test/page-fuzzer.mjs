@@ -11,6 +11,7 @@ import { createSiteServer, listen } from '../serve/server.mjs'
 const SLOW_MS = 2000
 const HANG_MS = 5000
 const UNRESPONSIVE_MS = 10_000
+const LOAD_TIMEOUT_MS = 25_000
 const VISIT_TIMEOUT_MS = 60_000
 /** Keys pressed after opening an input, to exercise the views. */
 const keys = ['End', 'h', 'g', 't', 'Home', 'ArrowRight', 'm', 'Escape']
@@ -72,6 +73,8 @@ export class PageFuzzer {
     const context = await this.browser.newContext({
       viewport: { width: 1440, height: 900 },
       serviceWorkers: 'block',
+      // The app's policy forbids frames, and only an embedded page accepts messages.
+      bypassCSP: target === 'message',
     })
     const page = await context.newPage()
     /** @type {string[]} */
@@ -142,31 +145,38 @@ export class PageFuzzer {
         if (!(await isResponsive())) throw new Error(`hangs ${phase}`)
       }
     }
+    /** Watches until `condition` holds in the page. Returns false if it never does. @param {() => boolean} condition */
+    const watchUntil = async (condition) => {
+      for (const until = Date.now() + LOAD_TIMEOUT_MS; Date.now() < until;) {
+        if (await evaluate(condition)) return true
+        await watch(200)
+      }
+      return false
+    }
     try {
       const [first = ''] = texts
       const isLink = target === 'link'
       void page.goto(`${this.address}${isLink ? first : ''}`).catch(() => undefined)
-      const until = Date.now() + 25_000
       await watch(500)
-      while (!(await evaluate(() => document.documentElement.dataset['ready'] !== undefined)) && Date.now() < until)
-        await watch(200)
+      await watchUntil(isReady)
       if (!isLink) {
         await watch(500)
         longestMs = 0
         phase = 'after the input was submitted'
         void page.evaluate(deliverInput, { target, texts }).catch(() => undefined)
       }
+      if (target === 'message' && !(await watchUntil(hasSentMessages))) throw new Error('the embed never became ready')
       await watch(2500)
+      if (target === 'kept' && (await watchUntil(isReady)) && (await evaluate(reopenAutosave))) await watch(2500)
       // A long simulation is fine as long as the page stays responsive.
-      for (let i = 0; i < 40 && (await evaluate(() => document.querySelector('[role=progressbar]') !== null)); i++)
-        await watch(500)
+      for (let i = 0; i < 40 && (await evaluate(showsLongTask)); i++) await watch(500)
       const output = await evaluate(() =>
         [...document.querySelectorAll('[role=alert]')]
           .map((alert) => alert.textContent)
           .join(' | ')
           .slice(0, 3000),
       )
-      for (const key of output ? ['End'] : keys) {
+      for (const key of keys) {
         phase = `after ${key}`
         void page.keyboard.press(key).catch(() => undefined)
         await watch(400)
@@ -193,8 +203,23 @@ export class PageFuzzer {
   }
 }
 
+// The following functions run in the page.
+
+const isReady = () => document.documentElement.hasAttribute('data-ready')
+const hasSentMessages = () => document.querySelector('iframe[data-sent]') !== null
+
+/** Accepts the offer to reopen an autosave. Returns false if there is no offer, as for an invalid record. */
+function reopenAutosave() {
+  const button = [...document.querySelectorAll('button')].find(({ textContent }) => textContent === 'Reopen')
+  button?.click()
+  return button !== undefined
+}
+
+/** Looks for the progress bar of a simulation, or a history that is still being checked. */
+const showsLongTask = () => document.querySelector('output progress, output[aria-busy=true]') !== null
+
 /**
- * Runs in the page. Delivers the input by paste, IndexedDB, `postMessage` or file drop.
+ * Delivers the input by paste, IndexedDB, `postMessage` or file drop.
  * @param {FuzzInput} sent
  */
 async function deliverInput({ target, texts }) {
@@ -215,12 +240,15 @@ async function deliverInput({ target, texts }) {
   } else if (target === 'message') {
     const frame = document.createElement('iframe')
     frame.src = `${location.pathname}?embed=1`
+    // A browser may not animate a frame that is out of view.
+    frame.style.cssText = 'position: fixed; inset: 0; width: 100%; height: 100%'
     document.body.append(frame)
     addEventListener(
       'message',
       ({ data }) => {
-        if (data?.type === 'ready')
-          for (const message of JSON.parse(texts[0] ?? '')) frame.contentWindow?.postMessage(message, '*')
+        if (data?.type !== 'ready') return
+        for (const message of JSON.parse(texts[0] ?? '')) frame.contentWindow?.postMessage(message, '*')
+        frame.toggleAttribute('data-sent', true)
       },
       { once: true },
     )
