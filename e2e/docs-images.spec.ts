@@ -162,7 +162,7 @@ test.describe('takes a picture of @soak', () => {
     await expect(button(page, /^Play: Leader Completeness/)).toBeVisible()
     await expect(button(page, 'Cancel')).toHaveCount(0)
     await button(page, /^Play: Leader Completeness/).click()
-    await expect(narration(page)).toContainText('violated at')
+    await expect(narration(page)).toContainText('Violation: Entry 2 was committed')
     await save('change', page)
   })
 
