@@ -106,7 +106,7 @@ function describeCycle(steps: readonly Step[], cycleAt = Infinity): string | und
 
 function describeOmissions(told: readonly Turn[], { turns }: Replay): string | undefined {
   const hasOthers = turns.some((turn) => ['deliver', 'timer'].includes(turn.trigger.kind) && !told.includes(turn))
-  return hasOthers ? 'The run has more steps than this list.' : undefined
+  return hasOthers ? 'This list is incomplete: a listed step may depend on a step that is left out.' : undefined
 }
 
 /** Returns the lines that the command prints, and that the page copies. */
@@ -117,7 +117,7 @@ export function formatExplanation({ steps, conclusion, remark }: Explanation): r
     const details = contrast ? [`${excerpts ? '▶ ' : ''}${contrast}`, ...code] : []
     return [number + text, ...details.map((detail) => ' '.repeat(number.length) + detail)]
   })
-  return [...lines, remark, conclusion].filter(Boolean)
+  return [remark, ...lines, conclusion].filter(Boolean)
 }
 
 const formatExcerpt = ({ title, lines }: Excerpt) => [title, ...lines.map(({ sign, text }) => `${sign} ${text}`)]

@@ -77,8 +77,8 @@ function ExplainedSteps({
         )}
         <CopyStepsButton getText={() => [counterexample.verdict.title, ...formatExplanation(explanation)].join('\n')} />
       </div>
-      <StepList steps={steps} shown={shown} harmful={decisive} onChoose={choose} renderDetails={renderContrast} />
       {remark && <p className="explore-note">{remark}</p>}
+      <StepList steps={steps} shown={shown} harmful={decisive} onChoose={choose} renderDetails={renderContrast} />
     </div>
   )
 }
