@@ -30,6 +30,7 @@ import { getLiveSuccessor, isUnsuspected, type Message, type State } from './pro
 type Context = ResultContext<State>
 
 export const results: ResultRules<State> = {
+  premises: { isStuck: { passesOver: ['node'] } },
   question: () => 'Does a lookup find the peer that is responsible for its key?',
 
   clocks: (context) =>

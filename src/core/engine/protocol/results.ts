@@ -66,7 +66,7 @@ export interface ResultRules<S = unknown, C = Config> {
  * For each note, the earlier notes that it rests on, and the values that they share with it.
  * `becameLeader: { voteGranted: ['term', 'candidate=node'] }` finds each node's latest vote in this term for this node.
  * `a|b` is the later of two notes, and `a|!b` is `a` unless `b` has followed it. The keys `waiting` and `wrong` stand for
- * a result's label of that look, with the values `node` and `item`.
+ * a result's label of that look, with the values `node` and `item`. Notes about different `peer`s count separately.
  */
 export type Premises = Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>
 

@@ -67,7 +67,7 @@ type Conclusion = Pick<Note, 'id' | 'note' | 'node' | 'values'>
 
 const getValue = ({ node, values }: Conclusion, name: string) => (name === 'node' ? node : values[name])
 
-/** Returns each node's latest note for each of the protocol's `Premises`. */
+/** Returns each node's latest note about each peer, for each of the protocol's `Premises`. */
 export function findNamedPremises(conclusion: Conclusion, history: History): readonly Note[] {
   const { premises, notes } = history
   return Object.entries(premises[conclusion.note] ?? {}).flatMap(([pattern, shared]) => {
@@ -79,7 +79,8 @@ export function findNamedPremises(conclusion: Conclusion, history: History): rea
         pairs.every(([theirs = '', own = theirs]) => getValue(note, theirs) === getValue(conclusion, own)),
       )
 
-    const latest = uniqueBy(fitting.toReversed(), ({ node }) => node).filter(({ note }) => names.includes(note))
+    const byNodeAndPeer = uniqueBy(fitting.toReversed(), ({ node, values }) => `${node} ${values['peer']}`)
+    const latest = byNodeAndPeer.filter(({ note }) => names.includes(note))
     return latest.length > 1 ? latest.filter((note) => !isInFlight(note, conclusion, history)) : latest
   })
 }

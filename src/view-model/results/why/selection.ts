@@ -18,19 +18,28 @@ const FEW_STEPS = 3
 
 /**
  * Returns the events of at most `room` steps. The result's faults come first, then its evidence, and then the premises
- * of what is told, nearest first. An event is told with the faults that have acted on it, or not at all.
+ * of what is told, nearest first. An event is told with the faults that have acted on it, or not at all. Any room that is
+ * left goes to the faults of the events that did not fit.
  */
 export function selectEvents(result: Result, history: History, room: number): readonly Group[] {
   let told = withRepairs(findFaultsOfResult(result, history), result, history)
+  const omittedFaults = new Set<TraceEvent>()
+
+  function add(events: readonly TraceEvent[]): boolean {
+    const complete = withRepairs([...told, ...events], result, history)
+    const fits = groupEvents(complete, history).length <= room
+    if (fits) told = complete
+    return fits
+  }
 
   function tell(event: TraceEvent): boolean {
     if (isUnrelatedLoss(event, result, history) || precedesRequest(event, result, history)) return false
 
-    const events = [...told, event, ...findFaultsOfEvent(event, told, result, history)]
-    const complete = withRepairs(events, result, history)
-    const fits = groupEvents(complete, history).length <= room
-    if (fits) told = complete
-    return fits
+    const faults = findFaultsOfEvent(event, told, result, history)
+    if (add([event, ...faults])) return true
+
+    for (const fault of faults) omittedFaults.add(fault)
+    return false
   }
 
   let latest = findEvidence(result, history).slice(0, MAX_BREADTH).filter(tell)
@@ -39,6 +48,7 @@ export function selectEvents(result: Result, history: History, room: number): re
     latest = earlier.slice(0, MAX_BREADTH).filter((event) => !isRepetition(event, told) && tell(event))
   }
 
+  for (const fault of omittedFaults) add([fault])
   for (const reason of told.flatMap((event) => findShortReason(event, history) ?? [])) tell(reason)
   for (const call of told.flatMap((event) => getPath(event, history)).filter(({ kind }) => kind === 'call')) {
     if (groupEvents(told, history).length < FEW_STEPS) tell(call)

@@ -115,6 +115,7 @@ describe('the steps of Why?', () => {
     ['both charges of a payment', 'A5', /Cashier 1 charges .* Cashier 2 charges/],
     ['a repeated fault', 'C8', /lose their disks again/],
     ['the duplication of a request', 'F16', /duplicated/],
+    ['a fault whose lost message does not fit', 'E13', /S1 and S2 is cut.* S1 and S3 is cut/],
   ])('tell of %s', async (_, id, pattern) => {
     const user = await SandboxUser.open(id)
     const reveal = getCaptionCues(user.player.run().plan).find(({ isBroken }) => isBroken)
