@@ -15,6 +15,15 @@ test.for([
   expect(getLastText((await open(id)).skew(node))).toMatch(expected)
 })
 
+test.for<[string, (user: SandboxUser) => SandboxUser]>([
+  ['a partition', (user) => user.wait(1).cutOff(['n3', 'c2'])],
+  ['a restart', (user) => user.act({ do: 'crash', node: 'n1' }).wait(0.5).act({ do: 'restart', node: 'n1' })],
+  ['another fast speed', (user) => user.act({ do: 'drift', node: 'n1', driftPpm: 3_000_000 })],
+])('a fast clock is the reason for a stale read after %s', async ([, act]) => {
+  const user = (await SandboxUser.open('cache-leases')).skew('n1').wait(2)
+  expect(getLastText(act(user))).toMatch(/^Violation: .* stale .* because the server’s clock is fast/)
+})
+
 test('SWIM does not tolerate the crash of its last member', async () => {
   const user = await open('swim')
   for (const node of user.servers) user.act({ do: 'crash', node }).wait(1)

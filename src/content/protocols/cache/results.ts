@@ -10,6 +10,7 @@ import {
   findNoteOnPath,
   findReadAt,
   findUsualRequest,
+  formatTimingFault,
   getField,
   getNextActionTime,
   getResponsePath,
@@ -18,7 +19,7 @@ import {
   type Finding,
   type Micros,
   type Note,
-  type ObservedRun,
+  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -178,15 +179,35 @@ function explainStaleRead(statement: Statement, context: Context): Wording | und
 
   const ruleOff = explainRuleOff({ ...statement, fact }, RULE_REASONS, context)
   if (ruleOff) return ruleOff
-  if (!hasLeaseExpired(hit, context)) return because(fact, `${cache} still has a copy from before the write`)
 
-  const nodes = [hit.node, findServer(at, context)?.id ?? hit.node]
-  const occursIn = (other: ObservedRun) =>
-    other.worldAt(other.to).operations.some(({ op, value }) => op.id === read.op.id && value === read.value)
-  return because(
-    `${fact}: ${cache} uses its copy after its lease expired at the server`,
-    describeTiming({ nodes, at, occursIn }, context),
-  )
+  const clock = config.mode === 'leases' ? describeWrongClock(read, hit, context) : undefined
+  if (hasLeaseExpired(hit, context))
+    return because(`${fact}: ${cache} uses its copy after its lease expired at the server`, clock)
+
+  const copy = `${cache} still has a copy from before the write`
+  return clock ? because(`${fact}: ${copy}`, clock) : because(fact, copy)
+}
+
+/** A copy outlasts the server's wait if the server's clock is fast, or the cache's is slow. Delays only set the stage. */
+function describeWrongClock(read: OperationRecord, hit: Note, context: Context): string | undefined {
+  const { node: cache, at } = hit
+  const server = findServer(at, context)?.id ?? cache
+  const drifts = context.run.actions
+    .filter((action) => action.at <= at && !action.isRepair)
+    .filter(({ entry }) => entry.do === 'drift' && entry.node === (entry.driftPpm > 0 ? server : cache))
+
+  // The same value is not stale in a run in which the write still waits.
+  const occursIn = (other: Context['run']) => {
+    const replay = { ...context, run: other, previous: other }
+    const otherHit = findNoteOnPath(findUsualRequest(read, replay), replay, 'hit')
+    return otherHit !== undefined && isStale(otherHit, replay)
+  }
+  const nodes = [cache, server]
+  const needed = describeTiming({ nodes, at, occursIn, isInnocent: (fault) => !drifts.includes(fault) }, context)
+
+  // If each of several drifts is enough, none of them is needed.
+  const latest = drifts.length > 1 && hasLeaseExpired(hit, context) ? drifts.at(-1) : undefined
+  return needed ?? (latest && formatTimingFault(latest, context))
 }
 
 /** Returns true if the server has stored another value than a hit returns. After a wipe, it may have none. */
