@@ -57,6 +57,8 @@ function closeGoal(workspace: Workspace): void {
   workspace.player.reveal(undefined)
 }
 
+const showHint = (workspace: Workspace): void => updateLessonState(workspace, { hintRun: workspace.player.run() })
+
 function showGoalPanel(): void {
   useUiStore.getState().openDrawer(null)
   revealInspectorTab('evidence')
@@ -122,7 +124,7 @@ function GoalActions({ status, isInExercise, isPanelShown }: GoalActionsProps) {
           Show goal
         </Action>
       )}
-      {hint && !isFinished && <Action onClick={() => updateLessonState(workspace, { isHintOpen: true })}>Hint</Action>}
+      {hint && !isFinished && <Action onClick={() => showHint(workspace)}>Hint</Action>}
       {status.kind !== 'attempt' && <Action onClick={() => startGoalAttempt(workspace)}>Start</Action>}
       {solution && !isFinished && <Action onClick={() => showGoalSolutionRun(workspace)}>Give up</Action>}
       {narration === 'none' && <Action onClick={() => playWithNarration(workspace)}>Play with narration</Action>}
@@ -153,19 +155,13 @@ export function describeGoalStatus(status: GoalAttemptStatus, workspace: Workspa
 /** Shows the goal's hint in place of the caption until it is dismissed. */
 export function GoalHint() {
   const workspace = useWorkspace()
-  // An edit closes the hint, which would otherwise hide the verdict.
-  useEffect(() => {
-    const { player } = workspace
-    const run = player.run()
-    return player.subscribe(() => player.run() !== run && updateLessonState(workspace, { isHintOpen: false }))
-  }, [workspace])
   return (
     <CaptionBox
       tone="plain"
       heading="Hint"
       text={getCurrentGoal(workspace)?.hint ?? ''}
       action={
-        <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
+        <Button variant="outline" onClick={() => updateLessonState(workspace, { hintRun: undefined })}>
           Back
         </Button>
       }
