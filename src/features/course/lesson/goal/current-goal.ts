@@ -2,8 +2,6 @@ import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { withoutCaptions } from '#core/engine/scenario/parser.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -16,7 +14,7 @@ export interface GoalWithScenario {
   readonly authored: Scenario
   readonly variant: string | undefined
   readonly hint?: string | undefined
-  /** Why an attempt that reaches the goal works. */
+  /** Why an attempt that reaches the goal works. An exercise has none, because the student must explain that. */
   readonly because?: string | undefined
   readonly solution?: Scenario['script'] | undefined
   /** Whether a lecturer assigned the task and expects a submission. */
@@ -42,21 +40,14 @@ export function assignExercise({ player }: Workspace, exercise: Exercise, source
   // Captions and stops describe the authored run, so drop them from an edited run.
   const authored = isUneditedRun(plan) ? plan.scenario : { ...withoutCaptions(plan.scenario), stops: [] }
 
-  const { goal, hint, because } = source.origin.lesson ?? {}
+  const { goal, hint } = source.origin.lesson ?? {}
   exercises.set(player, {
     hint: goal === exercise.say ? hint : undefined,
-    because: isLessonGoal(exercise, plan, source.origin) ? because : undefined,
     ...exercise,
     authored,
     variant,
     isExercise: true,
   })
-}
-
-/** Returns true if an exercise has the run and the conditions of the scenario's own goal. */
-function isLessonGoal({ studentId, reached }: Exercise, { scenario, protocol }: RunPlan, origin: Scenario): boolean {
-  const isOriginalRun = isSameJsonValue(scenario, createRunPlan(origin, protocol).scenario)
-  return isOriginalRun && studentId === undefined && isSameJsonValue(origin.lesson?.reached, reached)
 }
 
 /** Returns true if the student must enter their id before they can work on the exercise. */
