@@ -53,7 +53,7 @@ export const sandbox: AlgorithmSandbox = {
     diagram: 'causal',
     colorsByType: true,
     legend:
-      'Before “→” are the values that a node counted. Gray arrows are not counted. “?” means no majority. After deciding, a node sends for one more round.',
+      'Counted values precede “→”. Gray arrows are not counted. “?” means no majority. Nodes stop one round after deciding.',
   },
   sizes: [3, 4, 5, 6, 7],
   defaultSize: 3,

@@ -34,7 +34,7 @@ export const sandbox: AlgorithmSandbox = {
   figure: {
     diagram: 'causal',
     legend:
-      '1.2 is time 1 at P2. A node holds a message until it has an equal or later timestamp from every other node. An ACK has its message’s color.',
+      '1.2 is time 1 at P2. Delivery needs an equal or later timestamp from every other node. An ACK has its message’s color.',
   },
   exploration: { size: 3, more: MORE_BROADCAST_CASES },
   keyEvents: ['broadcasts', 'acknowledges', 'deliversWithTimestamp'],
