@@ -93,7 +93,7 @@ export const scenario: Scenario = {
         { say: 'Merged with the writes on the other servers' },
       ],
       because:
-        'S2 and S3 are a majority, so they elect a new primary, which does not have this write. When the partition heals, S1 must adopt the new primary’s log and remove its own conflicting entries. This is called a rollback.',
+        'S2 and S3 are a majority, so they elect a new primary, which does not have this write. When the partition heals, S1 must adopt the new primary’s log and move its own conflicting entries to a file. This is called a rollback.',
     },
     {
       when: { note: 'rolledBack' },

@@ -79,10 +79,10 @@ export const sandbox: AlgorithmSandbox = {
       answer: 'PRE-COMMIT tells every participant that all voted yes, before any commits.',
     },
     {
-      text: 'Kill the coordinator while the yes votes are in flight. Do the banks block?',
+      text: 'Kill the coordinator while the yes votes are in flight. Do the participants block?',
       setUp: [click('Transfer')],
       steps: [crashDuring({ type: 'vote' }, 'n1'), note('terminatesUncertain')],
-      answer: 'The banks do not block. {node} takes over, finds none pre-committed and aborts.',
+      answer: 'No participant blocks. {node} takes over, finds none pre-committed and aborts.',
     },
     partition,
   ],

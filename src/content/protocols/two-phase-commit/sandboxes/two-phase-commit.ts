@@ -48,20 +48,20 @@ const isBlocked = ({ nodes }: WorldSnapshot): boolean =>
 
 const coordinatorCrash: Limit = {
   title: 'Coordinator crash',
-  text: 'Kill the coordinator on its line, and drag the crash. Where do the banks block?',
+  text: 'Kill the coordinator on its line, and drag the crash. When do the participants block?',
   setUp: atStart,
   steps: [crash('n1'), note('wonders')],
   solution: [crashDuring({ type: 'vote' }, 'n1')],
   settleMs: 300,
   shows: isBlocked,
   answer:
-    'Two-phase commit is a blocking protocol: a bank that voted yes and has no decision is blocked until the coordinator returns.',
+    'Two-phase commit is a blocking protocol: a participant that voted yes and has no decision must wait until the coordinator returns.',
   remedy: 'three-phase-commit',
 }
 
 const unilateralAbort: Limit = {
   title: 'Abort after voting yes',
-  text: 'Set up lets a bank in doubt abort on a timeout. Draw a Partition line to cut off S3.',
+  text: 'Set up lets participants in doubt abort on a timeout. Draw a Partition line to cut off S3.',
   size: 3,
   rulesOff: ['yes-is-binding'],
   setUp: [note('commits')],
