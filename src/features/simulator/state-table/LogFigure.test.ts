@@ -16,3 +16,21 @@ it('does not give a legend’s swatch the color of a term', () => {
   }
   expect(renderToStaticMarkup(createElement(LogFigure, { table }))).toContain('var(--muted)"></span>committed')
 })
+
+it.each([150, 400])('explains the number in a narrow cell only while there is one, at a height of %i px', (height) => {
+  const getLegend = (length: number) => {
+    const cells = Array.from({ length }, () => ({ text: 'x=1', detail: 'ballot 4', epoch: 4 }))
+    const table: StateTableModel = {
+      title: 'Slots',
+      isLog: true,
+      columns: cells.map((_, i) => ({ label: String(i + 1), isSeries: true })),
+      rows: ['S1', 'S2', 'S3'].map((label) => ({ label, cells })),
+      legend: [],
+      footnote: '',
+    }
+    const html = renderToStaticMarkup(createElement(LogFigure, { table, size: { width: 365, height, smallPx: 13 } }))
+    return html.slice(html.indexOf('log-legend'))
+  }
+  expect(getLegend(12)).toContain('>4</span>ballot 4')
+  expect(getLegend(3)).not.toContain('>4<')
+})

@@ -76,7 +76,7 @@ export function LogFigure({ table, size, minFontPx }: LogFigureProps) {
           </tbody>
         </table>
       )}
-      <Legend table={table} hasEpochs={!layout.hasDetails} />
+      <Legend table={table} layout={layout} />
     </div>
   )
 }
@@ -176,19 +176,26 @@ function Entry(props: {
 const MAX_LEGEND_EPOCHS = 3
 const NEUTRAL_STYLE = { '--tone': 'var(--muted)' } as CSSProperties
 
-function Legend({ table: { rows, legend }, hasEpochs }: { table: StateTableModel; hasEpochs: boolean }) {
+function Legend({ table: { rows, legend }, layout }: { table: StateTableModel; layout: LogLayout }) {
   const marks = new Map(rows.flatMap((row) => row.marks ?? []).map(({ as, name }) => [as, name]))
   marks.delete('block')
   const epochs = new Map(
     rows.flatMap(({ cells }) => cells.flatMap((cell) => (cell?.epoch ? [[cell.epoch, cell.detail]] : []))),
   )
-  const newestEpochs = hasEpochs ? [...epochs].toSorted(([a], [b]) => a - b).slice(-MAX_LEGEND_EPOCHS) : []
+  // A narrow cell shows only the number of its term, so the legend explains one such cell.
+  const narrowEpoch = layout.columns
+    .flatMap(({ isNarrow, position }) => (isNarrow ? rows.map(({ cells }) => cells[position]?.epoch) : []))
+    .findLast(Boolean)
+  const namedEpochs = [...epochs]
+    .toSorted(([a], [b]) => a - b)
+    .filter(([epoch], i) => epoch === narrowEpoch || (!layout.hasDetails && i >= epochs.size - MAX_LEGEND_EPOCHS))
   // Where color stands for the term, a swatch shows only the fill.
   const swatchStyle = epochs.size > 0 ? NEUTRAL_STYLE : undefined
   return (
     <ul className="log-legend">
-      {newestEpochs.map(([epoch, name]) => (
+      {namedEpochs.map(([epoch, name]) => (
         <li key={epoch} className="log-epoch" style={getEpochStyle(epoch)}>
+          {epoch === narrowEpoch && <span className="log-entry">{epoch}</span>}
           {name}
         </li>
       ))}
