@@ -33,7 +33,7 @@ export interface Entry {
   readonly ballot: number
   readonly value: SlotValue
   readonly status: 'accepted' | 'chosen' | 'executed'
-  /** Only for the checkers: the value is a repeated command, or a later ballot found its slot free. */
+  /** Only for the checkers and the table: the value is a repeated command, or a later ballot found its slot free. */
   readonly hasNoEffect?: true
 }
 

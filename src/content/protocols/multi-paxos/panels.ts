@@ -189,7 +189,7 @@ export const pseudocode: Pseudocode = {
 
 type Input = StateTableInput<State, Config>
 
-const LEGEND = { open: 'accepted', plain: 'chosen', confirmed: 'chosen and executed' }
+const LEGEND = { open: 'accepted', plain: 'chosen', confirmed: 'chosen and executed', out: 'no effect (e.g. a retry)' }
 
 function listShownSlots({ servers }: Input): readonly number[] {
   const last = Math.max(2, ...servers.map(({ context }) => context.log.length))
@@ -202,13 +202,14 @@ function getSlotCell({ log, groups }: State, slot: number): StateTableCell | nul
   const entry = getEntry(log, slot)
   if (!entry) return null
 
-  const { ballot, value, status } = entry
+  const { ballot, value, status, hasNoEffect } = entry
   const text = formatValue(value)
-  const description = `Slot ${slot}: ${text} (ballot ${ballot}); ${status}.`
+  const isSkipped = status === 'executed' && hasNoEffect && value.kind !== 'no-op'
+  const description = `Slot ${slot}: ${text} (ballot ${ballot}); ${isSkipped ? 'chosen, but skipped' : status}.`
 
   return {
     text,
-    status: SLOT_STYLES[status],
+    status: isSkipped ? 'out' : SLOT_STYLES[status],
     description,
     ...(groups.length === 0 && { detail: `ballot ${ballot}`, epoch: ballot }),
   }

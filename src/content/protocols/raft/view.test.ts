@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Value } from '#core/engine/protocol.ts'
+import type { StateTableCell } from '#core/engine/protocol/state-tables.ts'
+import { stateTables } from './panels.ts'
 import { simulateFollowerAck, createTestLeader, ServerHarness } from './testing/server-harness.ts'
 import { visuals } from './view.ts'
 
@@ -49,4 +51,25 @@ describe('the state machine visual', () => {
 test('labels a write entry as an assignment and an append entry as an append', () => {
   const server = createTestLeader().request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'b', 'append', 'list', 4, 2)
   expect(getItems(server, 'log').map(({ text }) => text)).toEqual(['', 'x = 1', 'append 4'])
+})
+
+describe('a retried write in the table of logs', () => {
+  const appendTwice = (off: string[] = []) =>
+    createTestLeader('log', off).request('c1', 'a', 'write', 'x', 1, 1).request('c1', 'a', 'write', 'x', 1, 1)
+
+  function describeCopies({ state, config }: ServerHarness) {
+    const [table] = stateTables.tables({ servers: [{ id: 'n1', up: 'up', ...state }], config } as never)
+    const copies = table?.rows[0]?.cells.slice(1, 3) as StateTableCell[]
+    return copies.map(({ status = 'plain' }) => table?.legend?.[status])
+  }
+
+  test('is marked once the state machine has skipped it', () => {
+    const server = appendTwice()
+    expect(describeCopies(server)).toEqual(['not known to be committed', 'not known to be committed'])
+    expect(describeCopies(simulateFollowerAck(server))).toEqual(['committed', 'no effect (e.g. a retry)'])
+  })
+
+  test('is not marked if the state machine applies it again', () => {
+    expect(describeCopies(simulateFollowerAck(appendTwice(['apply-once'])))).toEqual(['committed', 'committed'])
+  })
 })

@@ -34,3 +34,19 @@ it.each([150, 400])('explains the number in a narrow cell only while there is on
   expect(getLegend(12)).toContain('>4</span>ballot 4')
   expect(getLegend(3)).not.toContain('>4<')
 })
+
+it('leaves room for a third line of the legend if an entry had no effect', () => {
+  const getRowHeight = (status: 'confirmed' | 'out') => {
+    const table: StateTableModel = {
+      title: 'Logs',
+      isLog: true,
+      columns: [{ label: '1', isSeries: true }],
+      rows: [{ label: 'S1', cells: [{ text: 'x=1', status }] }],
+      legend: [[status, '']],
+      footnote: '',
+    }
+    const size = { width: 366, height: 85, smallPx: 13 }
+    return Number(/height:calc\(([\d.]+)/.exec(renderToStaticMarkup(createElement(LogFigure, { table, size })))?.[1])
+  }
+  expect(getRowHeight('confirmed') - getRowHeight('out')).toBeGreaterThan(10)
+})

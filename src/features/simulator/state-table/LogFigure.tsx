@@ -14,6 +14,8 @@ const SERIES_COLORS = 7
 /** The height of the title and the legend, in multiples of the small font size. */
 const TITLE_EM = 3.2
 const LEGEND_EM = 2.6
+/** On a phone, a legend that also explains skipped entries takes a third line. */
+const LONG_LEGEND_EM = 3.5
 /** In a lower area, the title is left out. */
 const MIN_HEIGHT_FOR_TITLE_EM = 20
 
@@ -34,10 +36,11 @@ export function LogFigure({ table, size, minFontPx }: LogFigureProps) {
   const titleId = useId()
   const area = useRef<HTMLDivElement>(null)
   const { width, height, smallPx } = useAreaSize(area, size)
-  const lossFonts = fitLosses(table, height - smallPx * LEGEND_EM, smallPx)
+  const legendEm = table.legend.some(([status]) => status === 'out') ? LONG_LEGEND_EM : LEGEND_EM
+  const lossFonts = fitLosses(table, height - smallPx * legendEm, smallPx)
   const rest = height - getLossesHeight(lossFonts)
   const hasTitle = rest > MIN_HEIGHT_FOR_TITLE_EM * smallPx
-  const tableHeight = rest - smallPx * (LEGEND_EM + (hasTitle ? TITLE_EM : 0))
+  const tableHeight = rest - smallPx * (legendEm + (hasTitle ? TITLE_EM : 0))
   const layout = layOutLogs(table, width, tableHeight, smallPx, minFontPx)
   return (
     <div ref={area} className="log-figure">
