@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
+import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { buildTestDiagram, buildTestTimeline } from '../testing/diagram-fixtures.ts'
 import { SpaceTimeDiagramModel } from './diagram-model.ts'
@@ -13,6 +14,18 @@ async function simulate(id: string, patch: Partial<Scenario> = {}) {
 
 const getHeadings = ({ columns }: SpaceTimeDiagramModel) =>
   columns.columns.map(({ headings, silence }) => (silence ? '…' : headings.map(({ type }) => type).join('+')))
+
+const getCoordinates = ({ columns }: SpaceTimeDiagramModel) => ({
+  columns,
+  scale: 150,
+  left: 0,
+  right: 900,
+  height: 300,
+  repeatLabelX: 0,
+  lanes: [],
+  laneSpacing: 0,
+  firstLaneY: 0,
+})
 
 test('a PBFT request has the five columns of the paper', async () => {
   const headings = getHeadings(buildTestDiagram(await simulate('pbft')))
@@ -49,17 +62,18 @@ test('a partition starts to the right of an earlier crash in its column', async 
     { atMs: 48, do: 'crash', node: 'n1' },
     { atMs: 53, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
   ]
-  const { columns } = buildTestDiagram(await simulate('paxos', { script }))
-  const coords = {
-    columns,
-    scale: 150,
-    left: 0,
-    right: 900,
-    height: 300,
-    repeatLabelX: 0,
-    lanes: [],
-    laneSpacing: 0,
-    firstLaneY: 0,
-  }
+  const coords = getCoordinates(buildTestDiagram(await simulate('paxos', { script })))
   expect(getTimeX(coords, 53_000)).toBeGreaterThan(getTimeX(coords, 48_000, 'n1'))
+})
+
+test.each<Intervention>([
+  { atMs: 20, do: 'cut', from: 'n1', to: 'n3' },
+  { atMs: 20, do: 'partition', sides: [['n1', 'n2'], ['n3']] },
+])('a $do starts between a message that arrives just before it and the next step', async (fault) => {
+  const network = { delayMs: [10, 10], clientDelayMs: [10, 10] } as const
+  const script = [{ atMs: 0, do: 'op', client: 'c1', op: 'propose', value: 'X', to: 'n1' } as const, fault]
+  const coords = getCoordinates(buildTestDiagram(await simulate('paxos', { network, workload: [], script })))
+
+  expect(getTimeX(coords, 20_000)).toBeGreaterThan(getTimeX(coords, 20_000, 'n3'))
+  expect(getTimeX(coords, 20_000)).toBeLessThan(getTimeX(coords, 30_000, 'n1'))
 })

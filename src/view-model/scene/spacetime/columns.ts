@@ -241,9 +241,8 @@ export class ColumnLayout {
 
   /** A partition has straight edges, so every earlier step must be left of it, and every later one right. */
   private addEdge(at: Micros, pin: Pin | undefined): void {
-    const isAfterSteps = (column: number) =>
-      [...this.stopsByLane.values()].every((stops) => (stops.at(-1)?.column ?? 0) <= column)
-    if (pin && isAfterSteps(pin.column)) {
+    const lastStops = [...this.stopsByLane.values()].flatMap((stops) => stops.slice(-1))
+    if (pin && lastStops.every(({ column }) => column <= pin.column)) {
       this.addColumns(pin.column, at).hasMarks = true
       this.floor = Math.max(this.floor, pin.column + 1)
       this.pinnedWidth = this.startOf(pin.column) + pin.progress + PIN_ROOM
@@ -252,14 +251,12 @@ export class ColumnLayout {
     }
 
     const index = this.findColumnForNow(at)
-    const isUsed = this.reach(index, at).at < at
+    // A step at the same time is earlier too, because it comes first in the trace.
+    const earlier = lastStops.filter(({ column }) => column === index)
+    const isUsed = this.reach(index, at).at < at || earlier.length > 0
+    const earlierProgress = Math.max(0, ...earlier.map(({ progress }) => progress))
     this.floor = isUsed ? index + 1 : index
-    this.edges.set(at, { column: index, isAfterSteps: isUsed, earlierProgress: this.getLatestProgress(index) })
-  }
-
-  private getLatestProgress(column: number): number {
-    const lastStops = [...this.stopsByLane.values()].map((stops) => stops.at(-1))
-    return Math.max(0, ...lastStops.map((stop) => (stop?.column === column ? stop.progress : 0)))
+    this.edges.set(at, { column: index, isAfterSteps: isUsed, earlierProgress })
   }
 
   /** Returns how far the newest column's messages have traveled, within limits that keep a symbol off both edges. */
