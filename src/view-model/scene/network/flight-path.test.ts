@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { distance } from '../layout/geometry.ts'
+import { distance, type Point } from '../layout/geometry.ts'
 import { layOutSmallCluster } from '../layout/stage-layout.ts'
 import { stubLayoutNodes } from '../testing/world-builders.ts'
 import { getPacketPosition, getMessageFlightPath } from './flight-path.ts'
+import { bendPoint, NO_BEND } from './link-curve.ts'
 
 const box = { width: 980, height: 512, scale: 1 }
 const layout = layOutSmallCluster(stubLayoutNodes(3, 1), [], box)
@@ -11,6 +12,12 @@ const radii = () => layout.sizes.radius
 const pathBetween = (from: string, to: string, sides: readonly (readonly string[])[] = []) => {
   const current = sides.length > 0 ? layOutSmallCluster(stubLayoutNodes(3, 1), sides, box) : layout
   return { ...getMessageFlightPath(from, to, current.positions, current, radii)!, positions: current.positions }
+}
+
+/** Returns the path of a message that travels to the right, from x = 100 to x = 900. */
+function pathAcrossCrack(crack: readonly Point[], otherNode: Point = { x: 0, y: 0 }) {
+  const positions = new Map(Object.entries({ n1: { x: 100, y: 256 }, n2: { x: 900, y: 256 }, n3: otherNode }))
+  return getMessageFlightPath('n1', 'n2', positions, { ...layout, cracks: [crack] }, radii)!
 }
 
 test("moves a packet from the sender's edge to the receiver's edge", () => {
@@ -49,6 +56,28 @@ test('stops a blocked packet before the crack at progress 0.5', () => {
   const stop = getPacketPosition(path, 0.5, true, { x: 30, y: 12 })
   expect(distance(path.start, stop)).toBeLessThan(distance(path.start, path.barrier))
   expect(getPacketPosition(path, 0.9, true, { x: 30, y: 12 })).toEqual(stop)
+})
+
+test('keeps a blocked packet before a nearby crack, however wide it is', () => {
+  const path = pathAcrossCrack([
+    { x: 200, y: 0 },
+    { x: 200, y: 512 },
+  ])
+  for (const progress of [0, 0.25, 0.5])
+    expect(getPacketPosition(path, progress, true, { x: 150, y: 12 }).x).toBeLessThan(200)
+})
+
+test('blocks a packet where its curved link meets the crack', () => {
+  const path = pathAcrossCrack(
+    [
+      { x: 144, y: 0 },
+      { x: 656, y: 512 },
+    ],
+    { x: 500, y: 256 },
+  )
+  const { x, y } = bendPoint(path.barrier, path)
+  expect(path.bend).not.toBe(NO_BEND)
+  expect(Math.abs(x - y - 144)).toBeLessThan(3)
 })
 
 test('returns no path to an unknown node', () => {

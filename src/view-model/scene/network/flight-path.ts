@@ -1,6 +1,6 @@
 import { easeQuadInOut } from 'd3-ease'
 import type { NodeId } from '#core/engine/protocol.ts'
-import { findPartitionCrossing } from '../layout/partition/zigzag.ts'
+import { findCurveCrossings } from '../layout/partition/zigzag.ts'
 import { lerpPoint, distance, type Point } from '../layout/geometry.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'
 import { bendPoint, findLinkBend, NO_BEND, type LinkCurve } from './link-curve.ts'
@@ -38,6 +38,8 @@ export function getMessageFlightPath(
   const toObstacle = ([id, { x, y }]: [NodeId, Point]) =>
     id === from || id === to ? [] : { x, y, radius: radiusOf(id) + gap }
   const bend = layout.sizes.crowded ? NO_BEND : findLinkBend(a, b, [...positions].flatMap(toObstacle), layout.box)
+  const pointAt = (fraction: number) => bendPoint(lerpPoint(a, b, fraction), { a, b, bend })
+  const [crossing = 0.5] = findCurveCrossings(pointAt, layout.cracks)
   return {
     a,
     b,
@@ -45,8 +47,8 @@ export function getMessageFlightPath(
     start,
     end,
     length: distance(start, end),
-    nearReceiver: bendPoint(lerpPoint(b, a, toFraction(radiusOf(to) + 24 * layout.sizes.unit)), { a, b, bend }),
-    barrier: lerpPoint(a, b, findPartitionCrossing(a, b, layout.cracks) ?? 0.5),
+    nearReceiver: pointAt(1 - toFraction(radiusOf(to) + 24 * layout.sizes.unit)),
+    barrier: lerpPoint(a, b, crossing),
   }
 }
 
@@ -68,12 +70,12 @@ export function getPacketPosition(
 ): Point {
   const { start, end, length, barrier } = path
   if (length < 1) return end
+
+  const limit = isBlocked ? barrier : end
   const extent = getBoxExtentAlongLink(path, halfSize)
-  const inset = Math.min(extent / length, (1 - MIN_TRAVEL_FRACTION) / 2)
-  const first = lerpPoint(start, end, inset)
-  if (!isBlocked) return bendPoint(lerpPoint(first, lerpPoint(end, start, inset), progress), path)
-  const stop = lerpPoint(barrier, first, Math.min(0.6, extent / Math.max(distance(barrier, first), 1)))
-  return bendPoint(lerpPoint(first, stop, Math.min(1, progress * 2)), path)
+  const inset = Math.min(extent / Math.max(distance(start, limit), 1), (1 - MIN_TRAVEL_FRACTION) / 2)
+  const traveled = isBlocked ? Math.min(1, progress * 2) : progress
+  return bendPoint(lerpPoint(lerpPoint(start, limit, inset), lerpPoint(limit, start, inset), traveled), path)
 }
 
 /** Returns how far a box of the given half size extends from its center along the path. */

@@ -1,7 +1,7 @@
 import { clamp, distance, lerpPoint, type Point } from '../geometry.ts'
 import type { PlacedNode } from '../nodes/reserved-space.ts'
 import type { StageElementSizes } from '../stage-sizes.ts'
-import { findPartitionCrossing, type PartitionZigzagLine } from './zigzag.ts'
+import { findCurveCrossings, type PartitionZigzagLine } from './zigzag.ts'
 
 /** A node that is on no side of a partition still reaches all sides. These shapes show that. */
 
@@ -38,7 +38,6 @@ function distanceToSegment(point: Point, a: Point, b: Point): number {
   return distance(point, lerpPoint(a, b, clamp(along, 0, 1)))
 }
 
-const LINK_SEGMENTS = 6
 const BRIDGE_REACH_PX = 26
 
 /** Returns the pieces of a working link that cross a crack, to be drawn over it. `pointAt` follows the link from 0 to 1. */
@@ -46,14 +45,8 @@ export function findBridges(
   pointAt: (fraction: number) => Point,
   cracks: readonly PartitionZigzagLine[],
 ): readonly (readonly Point[])[] {
-  if (cracks.length === 0) return []
-
   const reach = BRIDGE_REACH_PX / Math.max(1, distance(pointAt(0), pointAt(1)))
-  return Array.from({ length: LINK_SEGMENTS }).flatMap((_, i) => {
-    const crossing = findPartitionCrossing(pointAt(i / LINK_SEGMENTS), pointAt((i + 1) / LINK_SEGMENTS), cracks)
-    if (crossing === undefined) return []
-
-    const middle = (i + crossing) / LINK_SEGMENTS
-    return [[middle - reach, middle, middle + reach].map((fraction) => pointAt(clamp(fraction, 0, 1)))]
-  })
+  return findCurveCrossings(pointAt, cracks).map((middle) =>
+    [middle - reach, middle, middle + reach].map((fraction) => pointAt(clamp(fraction, 0, 1))),
+  )
 }

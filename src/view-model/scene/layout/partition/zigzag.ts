@@ -65,3 +65,18 @@ export function findPartitionCrossing(a: Point, b: Point, cracks: readonly Parti
   }
   return first
 }
+
+const CURVE_SEGMENTS = 6
+
+/** Returns where a curve crosses the zigzag lines, in order. `pointAt` follows the curve from 0 to 1. */
+export function findCurveCrossings(
+  pointAt: (fraction: number) => Point,
+  cracks: readonly PartitionZigzagLine[],
+): readonly number[] {
+  if (cracks.length === 0) return []
+
+  return Array.from({ length: CURVE_SEGMENTS }).flatMap((_, i) => {
+    const crossing = findPartitionCrossing(pointAt(i / CURVE_SEGMENTS), pointAt((i + 1) / CURVE_SEGMENTS), cracks)
+    return crossing === undefined ? [] : (i + crossing) / CURVE_SEGMENTS
+  })
+}
