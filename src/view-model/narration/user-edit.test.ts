@@ -106,3 +106,11 @@ test('does not report a partition as healed while another one separates the same
     'You cut the link between S1 and S2. That lasted until 8.55 s.',
   ])
 })
+
+test('names one action of a shared run without suggesting that it is the only one', () => {
+  const player = openPlayer()
+  player.intervene({ do: 'crash', node: 'n2' })
+  const run = player.run()
+  const [edit] = getUserScriptEdits(run.plan)
+  expect(describeEditWithDuration(edit!, run, player.getState().moment, true)).toBe('After this action: Kill S2.')
+})

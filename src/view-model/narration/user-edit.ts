@@ -33,7 +33,7 @@ export function describeEditWithDuration(
 
   const time = isMove(edit) ? ` at ${formatTime(msToMicros(edit.intervention.atMs), run.plan)}` : ''
   const text = isFromLink
-    ? `Action in this run${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
+    ? `After this action${time}: ${describeInterventionGroup(getEditInterventions(edit), run.plan)}.`
     : describeUserEdit(edit, run.plan, moment.at)
   if (edit.replaced && isSkipped(run, edit, moment)) return `${text} At that time it does not apply.`
   if (isMove(edit)) {
