@@ -104,6 +104,10 @@ describe('buildStageScene on scenario E3', () => {
     expect(links.every(({ state }) => state === 'whole')).toBe(true)
   })
 
+  test('labels a node whose state would answer a question as hidden', () => {
+    expect(modelOf(sceneAt(1000, 0, true, { hidden: new Set(['n2']) }), 'n2')?.label).toBe('hidden')
+  })
+
   test('reuses link and node models between frames of the same step', () => {
     const one = sceneAt(5000)
     const two = sceneAt(5000, 0.2)

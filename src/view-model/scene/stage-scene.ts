@@ -267,7 +267,7 @@ const isVisible = ({ from, to }: MessageId, { hidden }: StageSceneInput): boolea
   !hidden?.has(from) && !hidden?.has(to)
 
 function toShownNode(model: NodeViewModel, input: StageSceneInput): NodeViewModel {
-  if (input.hidden?.has(model.id)) return toHiddenStateNodeModel(model, isHiddenByScenario(input) ? 'hidden' : 'silent')
+  if (input.hidden?.has(model.id)) return toHiddenStateNodeModel(model)
   if (input.layout.box.isSmall) return toSmallNode(model)
   if (input.hidesData) return { ...model, store: NO_STORE, countdown: undefined }
   if (input.hidesRows) return { ...model, store: withoutRows(model.store) }

@@ -133,14 +133,14 @@ function locateAtRiskWrites(nodes: readonly NodeSnapshot[], stores: readonly Nod
 }
 
 /** Returns a model that shows only the node's name, for a node whose state is hidden from the viewer. */
-export const toHiddenStateNodeModel = ({ id, name, client }: NodeViewModel, label = 'silent'): NodeViewModel => ({
+export const toHiddenStateNodeModel = ({ id, name, client }: NodeViewModel): NodeViewModel => ({
   id,
   name,
   client,
   up: 'up',
   kind: client ? 'client' : 'other',
   stale: false,
-  label,
+  label: 'hidden',
   detail: '',
   isDetailEssential: false,
   badge: '',
@@ -152,7 +152,7 @@ export const toHiddenStateNodeModel = ({ id, name, client }: NodeViewModel, labe
   isMainTimer: false,
   countdown: undefined,
   clock: undefined,
-  title: joinWithCommas([name, label]),
+  title: joinWithCommas([name, 'hidden']),
 })
 
 type Leader = Pick<NodeRoleDisplay, 'epoch' | 'group'> & { readonly id: NodeId }
