@@ -141,3 +141,12 @@ test('names at-risk writes that are not the newest, and accounts for other repli
   expect(warningsFor(['y = 3'], stubNodeWithStatus(stubNode('n2'), 'down'))).toEqual(['only live copy', ''])
   expect(warningsFor(['y = 3'], stubNode('n2'))).toEqual(['', ''])
 })
+
+test('says that the count in a warning leaves out unacknowledged writes', () => {
+  const items = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'].map((text) => ({ text, op: text }))
+  const collection = { is: 'collection', key: 'log', as: 'row', name: 'Log', items }
+  const withLog = { ...stubProtocol, visuals: () => [collection] } as unknown as typeof stubProtocol
+  const risks = new Map(items.slice(0, 7).map(({ op }) => [op, 'atRisk' as const]))
+  const [model] = buildNodeModels(stubWorld([stubNode('n1')]), withLog, (id) => id, risks)
+  expect(model?.storageWarning).toBe('only copy: 7 acknowledged writes')
+})

@@ -1,4 +1,5 @@
 import type { CollectionVisual } from '#core/engine/protocol/visuals.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { joinWithCommas, type NodeNameLookup } from '../text/format.ts'
 import {
@@ -42,9 +43,13 @@ function formatWarning(store: readonly CollectionViewModel[], wanted: StoredItem
   if (!collection) return ''
   if (collection.groups.at(-1)?.state === wanted) return warning
 
-  const texts = collection.groups.filter(({ state }) => state === wanted).map(({ text }) => text)
+  const texts = collection.groups.filter(({ state }) => state === wanted).map(nameCell)
   return `${warning}: ${joinWithCommas(texts)}`
 }
+
+/** A count says what it counts, because `233 entries` would be read as all that the node stores. */
+const nameCell = ({ text, isCount, ops }: StoredItemCell): string =>
+  isCount ? countWithNoun(new Set(ops).size, 'acknowledged write', 'acknowledged writes') : text
 
 type StoreCacheEntry = { readonly risks: AckedWriteRiskByOp; readonly collections: readonly CollectionViewModel[] }
 const storeCache = new WeakMap<readonly CollectionVisual[], StoreCacheEntry>()

@@ -9,6 +9,8 @@ export interface StoredItemCell {
   readonly text: string
   /** The cell's text without its key. Set only if all items of the collection have the same key. */
   readonly shortText?: string
+  /** True if the text is only the number of items, such as `10 entries`. */
+  readonly isCount?: true
   /** The timestamp or version shared by all items of the group. */
   readonly version?: string
   /** `risk`: acknowledged but stored only here. `lost`: acknowledged and unrecoverable. */
@@ -118,6 +120,7 @@ function groupIntoRuns(items: readonly CollectionItem[], risks: AckedWriteRiskBy
 
 const toCountCell = ({ state, version, ranges, count }: ItemRun): StoredItemCell => ({
   text: countWithNoun(count, 'entry', 'entries'),
+  isCount: true,
   ...(version && { version }),
   state,
   ops: ranges.flatMap(({ ops }) => ops),

@@ -143,7 +143,7 @@ export const scenario: Scenario = {
           },
           {
             when: { note: 'promoted' },
-            say: 'S2 has every acknowledged write. It also has a few writes that S1 replicated but did not acknowledge before it crashed. For the clients that sent them, the outcome is unknown.',
+            say: 'S2 has all 233 acknowledged writes. It also has two writes that S1 replicated but did not acknowledge before it crashed. For the clients that sent them, the outcome is unknown.',
           },
         ],
       },
