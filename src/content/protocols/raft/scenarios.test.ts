@@ -5,6 +5,10 @@ import { pickRandom } from '#core/engine/primitives/random.ts'
 import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import { getReachedPausePoints } from '#runtime/player/pause-points.ts'
+import { Run } from '#runtime/run.ts'
+import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
 import { protocol } from './protocol.ts'
 import { getEntriesAfterSnapshot } from './log.ts'
 import type { State as RaftServerState } from './server.ts'
@@ -43,6 +47,15 @@ describe('F1', () => {
   test('starts four elections at the same instant, then repeats', () => {
     const elections = findNotes(f1, 'electionStarted').slice(0, 5)
     expect(elections).toEqual(['n1@1090', 'n2@1090', 'n3@1090', 'n4@1090', 'n1@1190'])
+  })
+
+  test('shows four candidates at each pause point', () => {
+    const { timeline } = simulateTestRunToEnd(Run.create(f1, protocol))
+    const counts = getReachedPausePoints(timeline).map(({ moment }) => {
+      const roles = timeline.worldAt(moment).nodes.map(({ state }) => getNodeRoleDisplay(protocol, state))
+      return roles.filter(({ kind }) => kind === 'candidate').length
+    })
+    expect(counts).toEqual([4, 4])
   })
 })
 

@@ -57,8 +57,8 @@ export const scenario: Scenario = {
         'Each candidate has one vote and needs three. This is a split vote. All four will time out together again, and nothing breaks the symmetry.',
     },
     {
-      when: { note: 'electionLost', nth: 8 },
-      say: 'The second election was also a split vote: four candidates with one vote each. The term keeps increasing, and every election will end the same way.',
+      when: { note: 'electionStarted', nth: 8 },
+      say: 'All four have timed out together again, so term 3 also has four candidates with one vote each. The term keeps increasing, and every election will end in a split vote.',
     },
   ],
   beats: [
