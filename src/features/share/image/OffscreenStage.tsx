@@ -155,7 +155,7 @@ ${renderLegend(subject, moment, { width, y: area.height, palette })}
       const heading = <h2 className="px-6 pt-3 text-20 leading-tight font-bold">{title}</h2>
       const verdict = (
         <div className="grid" style={{ minHeight: VERDICT_PX }}>
-          <SideOutcome summary={summaries?.[index]} isFirst={index === 0} />
+          <SideOutcome summary={summaries?.[index]} plan={run.plan} isFirst={index === 0} />
         </div>
       )
       const side = { ...frame, run, moment }

@@ -10,6 +10,7 @@ import {
   type RunOutcomeSummary,
   summarizeComparedRuns,
 } from '#view-model/narration/compare/outcomes.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -30,7 +31,7 @@ export function RunPanes() {
       <div className="compare-sides">
         {sides.map((entry, index) => (
           <ComparedRunPane key={entry.id} entry={entry}>
-            <SideOutcome summary={summaries?.[pair.indexOf(entry)]} isFirst={index === 0} />
+            <SideOutcome summary={summaries?.[pair.indexOf(entry)]} plan={entry.run.plan} isFirst={index === 0} />
           </ComparedRunPane>
         ))}
       </div>
@@ -38,12 +39,19 @@ export function RunPanes() {
   )
 }
 
-export function SideOutcome({ summary, isFirst }: { summary: RunOutcomeSummary | undefined; isFirst: boolean }) {
+interface SideOutcomeProps {
+  readonly summary: RunOutcomeSummary | undefined
+  readonly plan: RunPlan
+  readonly isFirst: boolean
+}
+
+export function SideOutcome({ summary, plan, isFirst }: SideOutcomeProps) {
+  const hasClients = plan.nodes.some(({ client }) => client)
   // If the outcomes are the same, say so only once.
   if (!summary)
     return (
       <p className="compare-verdict text-16 text-muted">
-        {isFirst && 'So far, clients have received the same responses in both runs.'}
+        {isFirst && hasClients && 'So far, clients have received the same responses in both runs.'}
       </p>
     )
   const { tone, text, cost, broken, why } = summary

@@ -1,0 +1,16 @@
+// @vitest-environment happy-dom
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, test } from 'vitest'
+import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { SideOutcome } from './RunPanes.tsx'
+
+async function renderWithoutDifference(id: string): Promise<string> {
+  const { plan } = await loadLibraryRunForTest(id)
+  return renderToStaticMarkup(createElement(SideOutcome, { summary: undefined, plan, isFirst: true }))
+}
+
+test('mentions the responses to clients only if the run has clients', async () => {
+  expect(await renderWithoutDifference('F12')).toContain('clients have received the same responses')
+  expect(await renderWithoutDifference('F1')).not.toContain('clients')
+})
