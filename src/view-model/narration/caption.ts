@@ -56,7 +56,7 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
 }
 
 /** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
-const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
   at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
 
 /** Returns the event that began the step on which a sandbox is paused, if that step has no caption of its own. */

@@ -43,6 +43,19 @@ async function playToReveal(answer: number | 'skip', id = 'E3'): Promise<Player>
   return player
 }
 
+/** Skips every question and advances to the stop that reveals the answer to `ask`. */
+async function playToAnswerOf(id: string, ask: string): Promise<Player> {
+  const player = await playToReveal('skip', id)
+  for (const _ of player.run().plan.scenario.stops ?? []) {
+    const { stop } = player.getState()
+    if (stop?.question?.stop.ask === ask) break
+    if (stop?.stop.ask) player.answer('skip')
+    player.pause()
+    player.stepStop(1)
+  }
+  return player
+}
+
 const calloutOf = (player: Player) => {
   const { stop, moment } = player.getState()
   if (!stop?.question) throw new Error('expected a stop that resolves a question')
@@ -74,6 +87,18 @@ describe('the answer callout', () => {
     const event = stop && findAnswerRevealEvent(player.run(), stop, moment)
     expect(event).toMatchObject({ kind: 'note', note: 'promoted' })
     expect(calloutOf(player)?.at).toEqual([event && 'node' in event && event.node])
+  })
+
+  test.each([
+    ['F12', 'How do the followers find out?'],
+    ['F14', 'How do the followers S2 and S3 learn that a slot is chosen?'],
+  ])('%s: is placed at a follower, not at the client that got a response long before', async (id, ask) => {
+    const player = await playToAnswerOf(id, ask)
+    expect(calloutOf(player)?.at).toEqual([expect.stringMatching(/^n[2-5]$/)])
+  })
+
+  test('is placed at Ana if the answer is what she sees (K2)', async () => {
+    expect(calloutOf(await playToReveal('skip', 'K2'))?.at).toEqual(['c1'])
   })
 
   test('is the same in a window that synced later', async () => {

@@ -8,7 +8,7 @@ import type { Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
-import { getRecentNarratedEvents } from '#view-model/narration/caption.ts'
+import { getRecentNarratedEvents, isCaptionStale } from '#view-model/narration/caption.ts'
 
 export function getAnswerOptions({ stop: { options = [] }, answer }: Pick<ShownPausePoint, 'stop' | 'answer'>) {
   return {
@@ -98,12 +98,20 @@ const listWriteLossIds = (run: Run, since: Micros, moment: RunMoment): readonly 
 
 /**
  * Finds the event to point at when the lesson reveals an answer: the event that paused playback, else the one that
- * settled the question, else the last one with a caption.
+ * settled the question, else the one that the picture shows.
  */
 export const findAnswerRevealEvent = (run: Run, stop: ShownPausePoint, moment: RunMoment): TraceEvent | undefined =>
   findPausingNote(run, stop, moment) ??
   findDecidingEvent(run, stop.question?.at ?? stop.at, moment) ??
-  getRecentNarratedEvents(run, moment, 1)[0]
+  findCurrentEvent(run, moment)
+
+/** Returns the last event with a caption or, if that was too long ago, the last event of any kind. */
+function findCurrentEvent(run: Run, moment: RunMoment): TraceEvent | undefined {
+  const [narrated] = getRecentNarratedEvents(run, moment, 1)
+  if (narrated && !isCaptionStale(run, narrated, moment)) return narrated
+
+  return run.timeline.trace[run.timeline.traceCount(moment) - 1]
+}
 
 /** Returns the note that a pause point waited for, or `undefined` if it pauses at a fixed time. */
 function findPausingNote({ timeline }: Run, { stop, at }: ShownPausePoint, moment: RunMoment): TraceEvent | undefined {

@@ -75,8 +75,8 @@ export const scenario: Scenario = {
         'A shopping basket is session state: data that a server keeps about a user between requests. Each server stores its own session state and does not share it. Only S1 knows that Ana added tea, so she sees it only when her request goes to S1.',
     },
     {
-      when: 7300,
-      say: 'Eight of the fifteen reads found an empty basket, although no server failed and no data was lost. With a single server, this never happened.',
+      when: 7000,
+      say: 'So far, seven of the fourteen reads have found an empty basket, although no server has failed and no data is lost. With a single server, this never happened.',
     },
   ],
   beats: [
