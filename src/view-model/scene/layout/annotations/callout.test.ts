@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { stubLayoutNodes } from '../../testing/world-builders.ts'
 import { placeCallout, type CalloutPlacementSpace, type CalloutSize } from './callout.ts'
 import { getStageBounds } from '../nodes/extents.ts'
-import { distance, distanceToRect, isRectWithin, rectsOverlap, rectAround } from '../geometry.ts'
+import { distance, distanceToRect, isRectWithin, rectsOverlap, rectAround, segmentTouchesRect } from '../geometry.ts'
 import { layOutSmallCluster } from '../stage-layout.ts'
 
 const areaWith = (obstacles: CalloutPlacementSpace['obstacles'] = []): CalloutPlacementSpace => ({
@@ -43,6 +43,13 @@ describe('placeCallout', () => {
     const down = placeCallout(node, sizes, areaWith([...sides, above]))
     expect(up && up.from.y < 116).toBe(true)
     expect(down && down.from.y > 184).toBe(true)
+  })
+
+  test('does not end the connector in a label next to the target', () => {
+    const corner = { x: 40, y: 40, radius: 30 }
+    const name = wall(10, 64, 70, 84, 200)
+    const placed = placeCallout(corner, sizes, areaWith([name, wall(90, 0, 400, 60, 4)]))
+    expect(placed && segmentTouchesRect(name.rect, placed.from, placed.to)).toBe(false)
   })
 
   test('covers the lightest obstacle if there is no free space', () => {

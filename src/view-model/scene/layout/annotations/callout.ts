@@ -72,7 +72,7 @@ export function placeCallout(
         // Most positions are too far away to need the obstacle check.
         if (cost >= bestCost) continue
         const connector = getConnector(rect, target)
-        const total = cost + coverCost(rect, connector, area)
+        const total = cost + coverCost(rect, connector, target, area)
         if (total >= bestCost) continue
         bestCost = total
         best = { sizeIndex, rect, ...connector }
@@ -90,6 +90,7 @@ function distanceCost(rect: Rect, target: CalloutTarget, lineHeight: number): nu
 function coverCost(
   rect: Rect,
   { from, to }: Pick<CalloutPlacement, 'from' | 'to'>,
+  target: CalloutTarget,
   { obstacles, lineHeight }: CalloutPlacementSpace,
 ): number {
   const padding = lineHeight * 0.3
@@ -98,8 +99,8 @@ function coverCost(
     const width = Math.min(rect.right, other.right) - Math.max(rect.left, other.left) + padding
     const height = Math.min(rect.bottom, other.bottom) - Math.max(rect.top, other.top) + padding
     if (width > 0 && height > 0) cost += weight * (1 + (width * height) / (lineHeight * lineHeight))
-    // Do not penalize the obstacle that the connector has to end in.
-    if (segmentTouchesRect(other, from, to) && !isRectWithin(rectAround(to, 0, 0), other)) cost += weight
+    // Do not penalize an obstacle around the target, because no connector can avoid it.
+    if (segmentTouchesRect(other, from, to) && !isRectWithin(rectAround(target, 0, 0), other)) cost += weight
   }
   return cost
 }
