@@ -1,11 +1,10 @@
 import { create } from 'zustand'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
 import type { PausingMode } from '#runtime/player/pause-points.ts'
-import type { Run } from '#runtime/run.ts'
 import { stopsAtPausePoints } from '#ui/state/lecture-position.ts'
 import { useLearnerProgress, type ScenarioProgress } from './progress.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 import { findChapter } from '#content/course/items.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
@@ -16,8 +15,7 @@ interface LessonState {
   readonly workspace: Workspace | null
   /** Whether the learner opened or closed the goal; `undefined` if neither. */
   readonly isGoalOpen?: boolean
-  /** The run on which the hint was opened. An edit makes a new run, so the hint never hides the edit's verdict. */
-  readonly hintRun?: Run | undefined
+  readonly isHintOpen?: boolean
   readonly wantsNarration?: boolean
 }
 
@@ -71,7 +69,7 @@ export function syncNarrationMode(workspace: Workspace): () => void {
 }
 
 export function useIsGoalHintOpen(): boolean {
-  return getChoices(useWorkspace(), useLessonStore()).hintRun === usePlayer().run()
+  return getChoices(useWorkspace(), useLessonStore()).isHintOpen === true
 }
 
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */

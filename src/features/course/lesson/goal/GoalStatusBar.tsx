@@ -57,7 +57,18 @@ function closeGoal(workspace: Workspace): void {
   workspace.player.reveal(undefined)
 }
 
-const showHint = (workspace: Workspace): void => updateLessonState(workspace, { hintRun: workspace.player.run() })
+/** Opens the hint until the next edit, whose verdict it would otherwise hide. */
+function showHint(workspace: Workspace): void {
+  const { player } = workspace
+  const run = player.run()
+  updateLessonState(workspace, { isHintOpen: true })
+
+  const unsubscribe = player.subscribe(() => {
+    if (player.run() === run) return
+    unsubscribe()
+    updateLessonState(workspace, { isHintOpen: false })
+  })
+}
 
 function showGoalPanel(): void {
   useUiStore.getState().openDrawer(null)
@@ -161,7 +172,7 @@ export function GoalHint() {
       heading="Hint"
       text={getCurrentGoal(workspace)?.hint ?? ''}
       action={
-        <Button variant="outline" onClick={() => updateLessonState(workspace, { hintRun: undefined })}>
+        <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
           Back
         </Button>
       }

@@ -132,7 +132,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   if (!task) return
   const { player, origin, isPreset } = workspace
   const { authored, variant } = task
-  updateLessonState(workspace, { isGoalOpen: true, hintRun: undefined })
+  updateLessonState(workspace, { isGoalOpen: true, isHintOpen: false })
   useUiStore.getState().openTab('evidence')
   player.compare(null)
   player.seekToStart()
