@@ -32,7 +32,7 @@ afterEach(() => {
 
 const listEdits = ({ player }: Workspace) => getAddedInterventions(player.run().plan).map((entry) => entry.do)
 const kill = ({ player }: Workspace) => applyUserInterventions(player, { do: 'crash', node: 'n1' })
-const show = (next: Workspace) => opener.workspace(() => Promise.resolve(next))
+const show = (next: Workspace) => opener.workspace(() => Promise.resolve(next), { takesActions: true })
 
 async function openPair() {
   const [old, next] = await Promise.all([openPresetScenario('quorums'), openPresetScenario('raft')])
@@ -49,6 +49,16 @@ test('a fault goes to the algorithm that was chosen last, even if an earlier one
 
   expect(listEdits(old)).toEqual([])
   expect(listEdits(next)).toContain('crash')
+})
+
+test('a fault does not go to an unrelated run, such as a link or an exercise', async () => {
+  const { old, next } = await openPair()
+  const opening = opener.workspace(() => Promise.resolve(next))
+  kill(old)
+  await opening
+
+  expect(useUiStore.getState().toast?.text).toContain('not applied')
+  expect([old, next].flatMap(listEdits)).toEqual([])
 })
 
 const { requests } = await loadAlgorithmSandbox('quorums')

@@ -48,8 +48,11 @@ export const opener: WorkspaceOpener = {
     const opening = loadAndShow(load, options, signal)
     if (!current) return opening
 
-    const shown = untilAborted(opening, signal).then(() => (getWorkspace() ?? current).player)
-    await Promise.all([opening, deferActionsUntil(current.player, shown)])
+    const receiver = untilAborted(opening, signal).then(() => {
+      const { player } = getWorkspace() ?? current
+      return player === current.player || options.takesActions ? player : undefined
+    })
+    await Promise.all([opening, deferActionsUntil(current.player, receiver)])
   },
 
   page: (page, parentPage) => opener.workspace(async () => ({ ...(await openOwnRun(parsePageUrl(page))), parentPage })),

@@ -67,6 +67,8 @@ export function createSingleRunWorkspace(at: Micros, workspace: Workspace, run =
 export interface OpenOptions {
   /** True after Back or Forward, where the browser history already has the workspace's entry. */
   readonly hasEntry?: boolean
+  /** True if the new run stands in for the shown one, so that it gets what the user does while it loads. */
+  readonly takesActions?: boolean
   /** Called when the workspace is shown. It is not called if the user has opened another page meanwhile. */
   readonly onShow?: (workspace: Workspace) => void
 }

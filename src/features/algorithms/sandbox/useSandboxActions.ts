@@ -52,7 +52,7 @@ async function replaceSandbox(
 
   // Back returns to the old run, so no notice has to offer it.
   markWorkspaceSaved(current)
-  await opener.workspace(() => loading, { onShow })
+  await opener.workspace(() => loading, { onShow, takesActions: true })
   return shown
 }
 

@@ -115,7 +115,7 @@ export async function replaceWorkspaceUndoably(
     // If `previous` has unsaved changes, the autosave's notice already offers the way back.
     if (!hasUnsavedChanges(previous)) useUiStore.getState().showToast({ text: `Opened “${next.origin.title}”.`, undo })
   }
-  await opener.workspace(load, { onShow })
+  await opener.workspace(load, { onShow, takesActions: true })
   return shown
 }
 

@@ -31,14 +31,17 @@ function hasSameAlgorithm(player: Player, next: Player): boolean {
   return before.protocol.id === after.protocol.id && before.scenario.sandbox === after.scenario.sandbox
 }
 
-/** Defers the user's actions until `replacement` gives the player that is shown next. If it fails, the old run gets them. */
-export async function deferActionsUntil(player: Player, replacement: Promise<Player>): Promise<void> {
+/**
+ * Defers the user's actions until `replacement` gives the player that gets them. They are refused if it gives none. If
+ * it fails, the old run gets them.
+ */
+export async function deferActionsUntil(player: Player, replacement: Promise<Player | undefined>): Promise<void> {
   const actions: UserAction[] = []
   const pending = waitingActions.get(player) ?? []
   pending.push(actions)
   waitingActions.set(player, pending)
 
-  let shown = player
+  let shown: Player | undefined = player
   try {
     shown = await replacement
   } finally {
@@ -47,11 +50,15 @@ export async function deferActionsUntil(player: Player, replacement: Promise<Pla
     pending.splice(index, 1)
 
     const release = (next: Player) => {
-      for (const action of actions) action(next === player ? shown : next)
+      const receiver = next === player ? shown : next
+      for (const action of actions) {
+        if (receiver) action(receiver)
+        else showRefusal()
+      }
     }
     // One replacement may be a step of another, whose actions came first.
     if (earlier) earlier.push(release)
-    else release(shown)
+    else release(player)
   }
 }
 
