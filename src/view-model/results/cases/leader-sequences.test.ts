@@ -88,6 +88,18 @@ test('a deposed leader is not the one to reach', async () => {
   expect(getCaptions(user)).toContain('S1 and S3 is slow')
 })
 
+test('a crash in a leader’s earlier reign does not explain why it is deposed', async () => {
+  const user = await SandboxUser.open('raft')
+  user.wait(7).act({ do: 'crash', node: 'n2' })
+  user.wait(12).act({ do: 'crash', node: 'n3' })
+  user.wait(12).act({ do: 'restart', node: 'n2' }).act({ do: 'restart', node: 'n3' })
+  user.wait(12).act({ do: 'partition', sides: [['n3'], ['n1', 'n2', 'n4', 'n5']] })
+  user.wait(10).skew('n5')
+  user.wait(12).act({ do: 'heal' })
+
+  expect(getCaptions(user)).toContain('because S3 timed out while cut off, and its higher term deposed S2')
+})
+
 test('a heal explains only the first election', async () => {
   const user = await SandboxUser.open('raft-snapshots')
   user.wait(9)

@@ -146,11 +146,15 @@ function describeTimeout<S>(note: Note, leader: NodeId, context: Context<S>, alg
     .filter((event) => event.kind === 'state' && event.node === leader && event.at < note.at)
     .findLast(({ at }) => wasElectedAt(at))
 
+  // A server that has since followed another leader no longer waits for a signal from this one's earlier reign.
+  const signal = findLastSignal(note, leader, context, algorithm)
+  const changedLeaderAt = signal && signal.messageId.from !== leader ? signal.at : 0
+
   const timeout = {
     note,
     peer: leader,
     types: algorithm.signals,
-    owedSince: election?.at ?? 0,
+    owedSince: Math.max(election?.at ?? 0, changedLeaderAt),
     namesHeartbeats: !algorithm.lacksHeartbeats,
   }
   return describeTimeoutCause(timeout, context) ?? algorithm.describeSuspicion?.(note, leader)
@@ -261,8 +265,14 @@ function findFirstTimeout<S>(attempt: Note, leader: NodeId, context: Context<S>,
   )
 }
 
-/** Returns when a server last accepted a signal of `leader` before an attempt. If it never did, the attempt's time. */
-function findLastContact<S>(
+/** Returns when a server last followed `leader` before an attempt. If it last followed another or none, the attempt's time. */
+function findLastContact<S>(attempt: Note, leader: NodeId, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const signal = findLastSignal(attempt, leader, context, algorithm)
+  return signal?.messageId.from === leader ? signal.at : attempt.at
+}
+
+/** Returns the last signal that a server accepted before an attempt, from `leader` or from any other leader. */
+function findLastSignal<S>(
   { node, at: until }: Note,
   leader: NodeId,
   context: Context<S>,
@@ -272,8 +282,10 @@ function findLastContact<S>(
     const server = getServer(id, at, context)
     return server ? algorithm.getEpoch(server) : 0
   }
-  const contact = getArrivals(node, { since: 0, until }, context)
-    .filter(({ messageId: { from, type } }) => from === leader && algorithm.signals.includes(type))
-    .findLast(({ at, messageId }) => getEpoch(node, at) <= getEpoch(leader, messageId.sentAt))
-  return contact?.at ?? until
+  return getArrivals(node, { since: 0, until }, context)
+    .filter(({ messageId }) => algorithm.signals.includes(messageId.type))
+    .findLast(({ at, messageId: { from, sentAt } }) => {
+      const isFromLeader = from === leader || isLeaderAt(from, sentAt, context, algorithm)
+      return isFromLeader && getEpoch(node, at) <= getEpoch(from, sentAt)
+    })
 }
