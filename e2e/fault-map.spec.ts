@@ -31,7 +31,7 @@ test('Try every crash shows where two-phase commit blocks, and a crash there giv
   await page.mouse.click((band?.x ?? 0) + (band?.width ?? 0) * 0.7, (band?.y ?? 0) + (band?.height ?? 0))
   await expect(page.locator('[data-result="blocked"]')).toContainText('S2 and S3 voted yes')
   await expect(page.getByRole('tab', { name: 'Guarantees' }).locator('[data-mark]')).toHaveAttribute('data-mark', '?')
-  await expect(page.getByRole('region', { name: 'Try this' })).toContainText('blocked until the coordinator returns')
+  await expect(page.getByRole('region', { name: 'Try this' })).toContainText('must wait until the coordinator returns')
   // The other lanes now show another run.
   await expect(legend.getByRole('listitem')).toHaveText([/^Blocked/, /^Outcome unknown/, /^Tolerated/])
 

@@ -59,7 +59,7 @@ test('gives a changed algorithm no tick, and none of the original’s outcomes',
   )
   const { stdout } = await run(runExploreCommand, scenario, '--source', file, '--timeouts', '0', '--outcomes')
 
-  expect(stdout).toMatch(/^No violation found within these bounds.*Paxos, changed.*S1 is “X is chosen”/s)
+  expect(stdout).toMatch(/^No violation found within these bounds.*Paxos, changed.*S1 is “learned X”/s)
   expect(stdout).not.toMatch(/✓|hold/)
 
   const json = await run(runExploreCommand, scenario, '--source', file, '--timeouts', '0', '--json')
