@@ -1,5 +1,6 @@
 import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
 import type { Finding, Illustration, OwnFinding, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { because, describeLossCause, listObstacles } from '../causes.ts'
 import { getServerIds, type Context } from '../context.ts'
@@ -222,6 +223,19 @@ function explainWrongServer<S>({ kind, fact, request }: Statement, context: Cont
   return because(fact, `it went to ${context.names(response.from)}, which was not the ${algorithm.words.leader}`)
 }
 
+/** Looking at the servers before a state change replays the run, so only this many changes are searched. */
+const MAX_CHANGES = 200
+
+/** Returns a time from which none of `voters` has been the leader, and whether one of them was just before. */
+function findVacancy<S>(voters: readonly NodeId[], until: Micros, context: Context<S>, algorithm: LeaderAlgorithm<S>) {
+  const changes = context.run.events.filter(({ kind, at }) => kind === 'state' && at <= until)
+  const hadLeader = ({ at }: TraceEvent) => voters.some((id) => isLeaderAt(id, at - 1, context, algorithm))
+
+  const endOfReign = changes.slice(-MAX_CHANGES).findLast(hadLeader)
+  if (endOfReign) return { since: endOfReign.at, followsReign: true }
+  return { since: changes.at(-MAX_CHANGES)?.at ?? context.from, followsReign: false }
+}
+
 /** Finds a server that tries again and again to replace the leader, while its group has none. */
 export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAlgorithm<S>): OwnFinding | undefined {
   const { run, from } = context
@@ -234,12 +248,11 @@ export function findFailingElections<S>(context: Context<S>, algorithm: LeaderAl
     const { voters } = algorithm.getElectionQuorum(server)
     if (server.up !== 'up' || voters.some((id) => leaders.includes(id))) continue
 
-    const hadLeader = (at: Micros) => voters.some((id) => isLeaderAt(id, at - 1, context, algorithm))
-    const lastReign = run.events.findLast(({ kind, at }) => kind === 'state' && at <= until && hadLeader(at))
+    const { since, followsReign } = findVacancy(voters, until, context, algorithm)
     // The observed time may just end between two leaders.
-    if (lastReign && lastReign.at > (from + run.to) / 2) continue
+    if (followsReign && since > (from + run.to) / 2) continue
 
-    const attempts = getAttempts({ since: lastReign?.at ?? from, until }, context, algorithm)
+    const attempts = getAttempts({ since, until }, context, algorithm)
     const [first, second, third] = attempts.filter(({ node }) => node === server.id)
     if (!first || !second || !third) continue
 
