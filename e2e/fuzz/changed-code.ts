@@ -4,6 +4,7 @@ import { loadScenario } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
+import { simulateRunTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
 import type { EntryPoint } from './entry-point.ts'
 import { renderRunHeadless } from './render-run.ts'
 import type { FuzzRng } from './rng.ts'
@@ -98,6 +99,8 @@ const createEntryPoint = (
     const scenario = { ...(await toScenario(protocol, text)), script, endMs: 1500 }
 
     const run = Run.create(scenario, await loadProtocolFor(scenario))
+    // The page simulates code in time slices too, so a message storm is slow but does not block it.
+    await simulateRunTimeSliced(run)
     await renderRunHeadless(createPlayer({ run, at: 0 }), yieldTask)
     return 'opened'
   },

@@ -229,6 +229,24 @@ class Findings {
 
 const buildRunner = () => buildForNode([join(root, 'e2e/fuzz/isolated-process.ts')], bundleDir, [scenarioCardsPlugin()])
 
+/** Inputs that were once too slow. */
+const pinnedJobs = [
+  // A search for the last leader replayed the run for each of thousands of failed elections.
+  { target: 'sim', seed: 1_799_032_128 },
+  // A broadcast that relays every copy.
+  { target: 'module', seed: 1_799_032_916 },
+]
+
+/**
+ * Yields the pinned inputs, and then new ones until the time `until`.
+ * @param {readonly string[]} targets @param {number} firstSeed @param {number} until
+ */
+function* listJobs(targets, firstSeed, until) {
+  yield* pinnedJobs.filter(({ target }) => targets.includes(target))
+  for (let seed = firstSeed; Date.now() < until; seed++)
+    yield { target: /** @type {string} */ (targets[seed % targets.length]), seed }
+}
+
 /**
  * Fuzzes without a browser, at a few hundred inputs per minute. Returns the findings.
  * @param {Options} options @returns {Promise<string[]>} what was found
@@ -239,8 +257,7 @@ export async function fuzzInNode({ minutes, firstSeed, only = entryPoints }) {
   const runner = new FuzzProcess()
   const findings = new Findings()
   let count = 0
-  for (let seed = firstSeed; Date.now() < until; seed++) {
-    const target = /** @type {string} */ (only[seed % only.length])
+  for (const { target, seed } of listJobs(only, firstSeed, until)) {
     const result = await runner.open({ target, seed })
     if (!result.skipped) count++
     const problem = describeProblem(target, result)
