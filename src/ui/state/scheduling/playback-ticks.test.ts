@@ -9,7 +9,8 @@ const nextFrame = (now: number) => frames.splice(0).forEach((frame) => frame(now
 beforeEach(() => {
   frames = []
   vi.stubGlobal('performance', { now: () => 0 })
-  useUiStore.setState({ notice: null })
+  // A menu that another test has left open would hold playback.
+  useUiStore.setState(useUiStore.getInitialState(), true)
   vi.stubGlobal('requestAnimationFrame', (frame: (now: number) => void) => frames.push(frame))
   vi.stubGlobal('cancelAnimationFrame', () => {})
 })
