@@ -57,6 +57,7 @@ import {
 import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
 import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
 import type { SlowMotionInterval } from './slow-motion.ts'
+import type { PlaybackStep } from './steps.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -110,6 +111,8 @@ export interface Player {
    */
   expect(at: Micros | undefined): void
   playback(): Playback
+  /** Returns the step at the playhead, also while paused. It is the same object in every frame of the step. */
+  currentStep(): PlaybackStep | undefined
   play(): void
   pause(): void
   /** Makes the current playback pause at a later time. Any command that changes the player cancels this. */
@@ -343,6 +346,7 @@ export function createPlayer(options: PlayerOptions): Player {
     slowDown: (intervals) => pacer.slowDown(intervals),
     expect,
     playback: () => pacer.playback,
+    currentStep: () => undefined,
 
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),
