@@ -7,7 +7,7 @@ import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import { Run } from '#runtime/run.ts'
 import { getLaneDiff } from '#view-model/lanes/lane-diff.ts'
-import { findAnswer } from '#view-model/results/answer.ts'
+import { findAnswerWithSteps } from '#view-model/results/answer.ts'
 import { getEditDiff } from '#view-model/results/edit-diff.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { tryFault } from '#view-model/results/trial.ts'
@@ -39,9 +39,9 @@ export const api = {
     await loadProtocolAndRules(scenario)
   },
 
-  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit) {
+  async findAnswer(scenario: Scenario, authored: Scenario, explained: ExplainedEdit, requestTimes: readonly Micros[]) {
     const { run, rules } = await loadRun(scenario, authored)
-    return findAnswer(run, explained, rules)
+    return findAnswerWithSteps(run, explained, rules, requestTimes)
   },
 
   /** Returns how the scenario ends with each of the faults alone. */

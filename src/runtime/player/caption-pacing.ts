@@ -6,6 +6,7 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
 import type { FastForwardInterval } from './fast-forward.ts'
 import { getEventSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
+import { findStepAt, getReadingMs, NO_STEPS, type PlaybackStep, type Stretch } from './steps.ts'
 
 interface Cue {
   readonly at: Micros
@@ -39,13 +40,6 @@ export const captionCueAt = (plan: RunPlan, at: Micros): Cue | undefined =>
 export const getPreviousCaptionTime = (plan: RunPlan, { at }: Cue): Micros =>
   getCaptionCues(plan).findLast((cue) => cue.at < at)?.at ?? 0
 
-/** The assumed reading speed for captions on a projector. */
-const CHARS_PER_SECOND = 17
-const MIN_CAPTION_MS = 1500
-
-/** Returns the real time that it takes to read a caption. */
-export const getReadingMs = (text: string): number => Math.max(MIN_CAPTION_MS, (text.length / CHARS_PER_SECOND) * 1000)
-
 /** Extra reading time for a caption that announces a violated guarantee. */
 const VIOLATION_EXTRA_MS = 1000
 /** The real time allowed before the first caption, after a question, and after the last caption. */
@@ -54,13 +48,6 @@ const BRIEF_MS = 900
 const MIN_MOVING_FRACTION = 0.4
 /** Playback slows down for this long just before a guarantee is violated. */
 const BEFORE_VIOLATION = { durationMs: 400, speedFactor: 1 / 4 }
-
-interface Segment {
-  readonly from: number
-  readonly to: number
-  /** Playback speed, in simulated µs per real ms. */
-  readonly usPerMs: number
-}
 
 /** Returns the times at which something new appears, each with the real time that it needs. */
 function listReadingMarks(plan: RunPlan): readonly { readonly at: Micros; readonly durationMs: number }[] {
@@ -76,21 +63,22 @@ function listReadingMarks(plan: RunPlan): readonly { readonly at: Micros; readon
   return [start, ...questions, ...captions].toSorted((a, b) => a.at - b.at)
 }
 
-/** Splits off the end of a segment that takes `durationMs`, and slows it down. The rest makes up for the time. */
-function slowDownEnd({ from, to, usPerMs }: Segment, durationMs: number): readonly Segment[] {
+/** Splits off the end of a stretch, and slows it down. The rest makes up for the time. */
+function slowDownEnd({ from, to, durationMs }: Stretch): readonly Stretch[] {
+  const usPerMs = (to - from) / durationMs
   const slowFrom = to - BEFORE_VIOLATION.durationMs * BEFORE_VIOLATION.speedFactor * usPerMs
   return [
-    { from, to: slowFrom, usPerMs: (slowFrom - from) / (durationMs - BEFORE_VIOLATION.durationMs) },
-    { from: slowFrom, to, usPerMs: usPerMs * BEFORE_VIOLATION.speedFactor },
+    { from, to: slowFrom, durationMs: durationMs - BEFORE_VIOLATION.durationMs },
+    { from: slowFrom, to, durationMs: BEFORE_VIOLATION.durationMs },
   ]
 }
 
-/** Splits a run at its captions and questions, and gives each part a speed that leaves time to read. */
-const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
+/** Splits a run at its captions and questions, and gives each part the time to read them. */
+function listStretches(plan: RunPlan): readonly Stretch[] {
   const cues = getCaptionCues(plan)
   const marks = listReadingMarks(plan)
 
-  return marks.flatMap(({ at, durationMs }, i): readonly Segment[] => {
+  return marks.flatMap(({ at, durationMs }, i): readonly Stretch[] => {
     const next = marks[i + 1]
     const to = next?.at ?? plan.endsAt
     if (to <= at) return []
@@ -99,27 +87,77 @@ const getSegments = memoizeWeak((plan: RunPlan): readonly Segment[] => {
     const holds = getEventSlowMotion(plan).filter(({ from }) => from >= at && from < to)
     const heldMs = holds.reduce((sum, { minDurationMs }) => sum + minDurationMs, 0)
     const movingMs = Math.max(durationMs - (heldMs - extraMs), durationMs * MIN_MOVING_FRACTION)
-    const segment = { from: at, to, usPerMs: (to - at) / movingMs }
+    const stretch = { from: at, to, durationMs: movingMs }
 
     const endsInViolation = cues.some((cue) => cue.at === to && cue.isBroken)
-    return endsInViolation ? slowDownEnd(segment, movingMs) : [segment]
+    return endsInViolation ? slowDownEnd(stretch) : [stretch]
+  })
+}
+
+/** Returns a scenario's captions as steps. Before the first one, the caption is the scenario's question. */
+export const getAuthoredSteps = memoizeWeak((plan: RunPlan): readonly PlaybackStep[] => {
+  const cues = getCaptionCues(plan)
+  if (cues.length === 0) return NO_STEPS
+
+  const all = listStretches(plan)
+  const captions = [{ at: 0, text: plan.scenario.question }, ...cues]
+  return captions.flatMap(({ at, text }, i): PlaybackStep | [] => {
+    const until = captions[i + 1]?.at ?? plan.endsAt
+    const stretches = all.filter(({ from }) => at <= from && from < until)
+    return until > at ? { kind: 'authored', at, until, text, events: [], nodes: [], sends: [], stretches } : []
   })
 })
 
-/** Returns the playback speed in simulated µs per real ms, and the simulated time until which it applies. */
-function paceAt(plan: RunPlan, at: number): { readonly usPerMs: number; readonly until: number } {
-  if (getCaptionCues(plan).length === 0) return { usPerMs: plan.pace, until: Infinity }
-
-  const segment = getSegments(plan).find(({ to }) => to > at)
-  return segment ? { usPerMs: segment.usPerMs, until: segment.to } : { usPerMs: plan.pace, until: Infinity }
-}
-
 export interface PlaybackPacing {
   readonly speed?: number
+  /** If steps overlap, the first one applies. */
+  readonly steps?: readonly PlaybackStep[]
   /** A `speed` above 1 shortens these intervals, but a speed below 1 does not lengthen them. */
   readonly slowIntervals?: readonly SlowMotionInterval[]
-  /** Where these intervals overlap, the first one applies. */
+  /** They apply only between steps. Where they overlap, the first one applies. */
   readonly fastIntervals?: readonly FastForwardInterval[]
+}
+
+/** A speed in simulated µs per real ms, and the simulated time until which it applies. */
+interface Pace {
+  readonly usPerMs: number
+  readonly until: number
+}
+
+interface Interval {
+  readonly from: number
+  readonly to: number
+}
+
+const contains = ({ from, to }: Interval, at: number): boolean => from <= at && at < to
+
+/** Returns the next time after `at` at which one of the intervals begins or ends. */
+function findNextEdge(intervals: readonly Interval[], at: number): number {
+  let edge = Infinity
+  for (const { from, to } of intervals) {
+    if (to > at) edge = Math.min(edge, from > at ? from : to)
+  }
+  return edge
+}
+
+export const findStretchAt = (steps: readonly PlaybackStep[], at: number): Stretch | undefined =>
+  findStepAt(steps, at)?.stretches.find((stretch) => contains(stretch, at))
+
+function findPace(plan: RunPlan, at: number, pacing: Required<PlaybackPacing>): Pace {
+  const { speed, steps, slowIntervals, fastIntervals } = pacing
+  const stretch = findStretchAt(steps, at)
+  const fast = stretch ? undefined : fastIntervals.find((interval) => contains(interval, at))
+
+  const nextStepAt = Math.min(...steps.map((step) => (step.at > at ? step.at : Infinity)))
+  const changesAt = stretch?.to ?? findNextEdge(fastIntervals, at)
+  const until = Math.min(nextStepAt, changesAt, findNextEdge(slowIntervals, at))
+  if (fast) return { usPerMs: plan.pace * fast.factor * speed, until }
+
+  const usPerMs = stretch ? (stretch.to - stretch.from) / stretch.durationMs : plan.pace
+  const limits = slowIntervals
+    .filter((interval) => contains(interval, at))
+    .map(({ from, to, minDurationMs }) => ((to - from) / minDurationMs) * Math.max(speed, 1))
+  return { usPerMs: Math.min(usPerMs * speed, ...limits), until }
 }
 
 /** Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time. */
@@ -127,30 +165,16 @@ export function getPlayheadAdvanceUs(
   plan: RunPlan,
   at: number,
   elapsedMs: number,
-  { speed = 1, slowIntervals = getEventSlowMotion(plan), fastIntervals = [] }: PlaybackPacing = {},
+  {
+    speed = 1,
+    steps = getAuthoredSteps(plan),
+    slowIntervals = getEventSlowMotion(plan),
+    fastIntervals = [],
+  }: PlaybackPacing = {},
 ): number {
   let now = at
   for (let remainingMs = elapsedMs; remainingMs > 0;) {
-    const pace = paceAt(plan, now)
-    let { until } = pace
-    let usPerMs = pace.usPerMs * speed
-
-    for (const { from, to, minDurationMs } of slowIntervals) {
-      if (from > now) {
-        until = Math.min(until, from)
-      } else if (to > now) {
-        until = Math.min(until, to)
-        const slowUsPerMs = (to - from) / minDurationMs
-        usPerMs = Math.min(usPerMs, slowUsPerMs * Math.max(speed, 1))
-      }
-    }
-
-    const fast = fastIntervals.find(({ from, to }) => from <= now && now < to)
-    if (fast) usPerMs = Math.max(usPerMs, plan.pace * fast.factor * speed)
-    for (const { from, to } of fastIntervals) {
-      if (to > now) until = Math.min(until, from > now ? from : to)
-    }
-
+    const { usPerMs, until } = findPace(plan, now, { speed, steps, slowIntervals, fastIntervals })
     const target = Math.min(until, now + remainingMs * usPerMs)
     remainingMs -= (target - now) / usPerMs
     if (target === now) break

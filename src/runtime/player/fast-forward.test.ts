@@ -35,7 +35,7 @@ describe('a wait', () => {
     const player = await play('cache-leases', 40)
     player.intervene({ do: 'crash', node: 'n1' })
     const speeds = playFor(player, 15)
-    expect(Math.max(...speeds.slice(0, 150))).toBeCloseTo(1)
+    expect(Math.max(...speeds.slice(0, 120))).toBeCloseTo(1)
     expect(Math.max(...speeds)).toBeGreaterThan(3)
   })
 
@@ -83,28 +83,11 @@ describe('an expected consequence', () => {
     return { player, at }
   }
 
-  test.each([6.5, 12, 35, 200])(
-    'is reached in 7 s instead of %d s, and both ends play at normal pace',
-    { tags: 'slow' },
-    async (wait) => {
-      const { player, at } = await crashAndExpect(wait)
-      const speeds = playTo(player, at)
-      expect(toSeconds(speeds)).toBeCloseTo(7.2, 0)
-      expect(Math.max(...speeds.slice(0, 95), ...speeds.slice(-45))).toBeCloseTo(1)
-      expect(Math.max(...speeds)).toBeLessThan(wait)
-      expect(Math.max(...playFor(player, 2))).toBeCloseTo(1)
-    },
-  )
-
-  test('does not slow playback if it is near', async () => {
-    const { player, at } = await crashAndExpect(2)
-    expect(toSeconds(playTo(player, at))).toBeLessThan(3.5)
-  })
-
-  test('takes twice as long at half speed', async () => {
-    const { player, at } = await crashAndExpect(35)
-    player.setSpeed(0.5)
-    expect(toSeconds(playTo(player, at)) / 2).toBeCloseTo(7.2, 0)
+  test.each([12, 200])('is reached in 4 s instead of %d s, and its last second plays at normal pace', async (wait) => {
+    const { player, at } = await crashAndExpect(wait)
+    const speeds = playTo(player, at)
+    expect(toSeconds(speeds)).toBeCloseTo(4, 0)
+    expect(Math.max(...speeds.slice(-45), ...playFor(player, 2))).toBeCloseTo(1)
   })
 
   test.each<[string, (player: Player) => void]>([
@@ -113,7 +96,7 @@ describe('an expected consequence', () => {
     ['undefined', (player) => player.expect(undefined)],
   ])('is canceled by %s', async (_, cancel) => {
     const { player } = await crashAndExpect(200)
-    playFor(player, 3)
+    playFor(player, 1)
     expect(player.playback().fastForward).toBeGreaterThan(2)
     cancel(player)
     player.play()

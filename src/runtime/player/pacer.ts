@@ -1,53 +1,62 @@
 import type { RunPlan } from '#core/engine/plan.ts'
-import type { Micros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
-import { getCaptionCues, getPlayheadAdvanceUs, type PlaybackPacing } from './caption-pacing.ts'
-import { fitIntervals, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
-import { simulateBatch } from './lookahead.ts'
-import { getOpening, type KeyEvent } from './opening.ts'
-import { findWaits } from './waits.ts'
+import { partitionPoint } from '#lib/lists.ts'
+import { findStretchAt, getAuthoredSteps, getPlayheadAdvanceUs } from './caption-pacing.ts'
+import { fitInterval, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
-import {
-  getEventSlowMotion,
-  getMessageSlowMotion,
-  SPEED_DURING_ANIMATION,
-  type SlowMotionInterval,
-} from './slow-motion.ts'
+import { getEventSlowMotion, getMessageSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
+import { findStepAt, NO_STEPS, type PlaybackStep } from './steps.ts'
+import { findWaits } from './waits.ts'
 
 /** Playback since it last started or jumped, or since the run was last edited. */
 export interface Playback {
   /** The moment at which it began. Each playback has its own object. */
   readonly start: RunMoment
-  /** The real time that it has taken. */
-  readonly elapsedMs: number
   /** How many times as fast as the chosen speed it runs. It is 1 unless the player fast-forwards. */
   readonly fastForward: number
-  /** The pacing of its latest frame, which predicts the next few seconds. */
-  readonly pacing: PlaybackPacing
-  /** The events for which it slows down. They are known from its first frame on. */
-  readonly keyEvents: readonly KeyEvent[]
 }
 
 /** The playhead's motion in one frame. */
-export interface FrameAdvance extends Pick<Playback, 'elapsedMs' | 'fastForward' | 'pacing' | 'keyEvents'> {
+export interface FrameAdvance {
   readonly us: number
+  readonly elapsedMs: number
+  readonly fastForward: number
 }
 
-/** An expected consequence is reached within `totalMs` at normal speed. The first `unhurriedMs` play as usual. */
-const EXPECTATION = { totalMs: 7000, unhurriedMs: 2000 }
-/** Playback that is behind its schedule catches up in about this time, so that it does not jump. */
-const CATCH_UP_MS = 50
-/** The run is simulated this far ahead, in real time, so that a caption appears only if there is time to read it. */
-const LOOKAHEAD_MS = 2500
+/**
+ * Returns the steps around the playhead of a run that has no captions of its own. It is called in every frame, so it
+ * must return the same list while that applies. It may simulate ahead, and may be interrupted.
+ */
+export type StepSource = (session: PlayerSession) => readonly PlaybackStep[]
 
-/** Decides how fast the playhead moves: it applies the slow motion, and fast-forwards through waiting. */
+/** The steps from an action to its results. While `isPending`, the results are still being computed. */
+export interface ToldSteps {
+  readonly steps: readonly PlaybackStep[]
+  readonly isPending: boolean
+}
+
+const NOTHING_TOLD: ToldSteps = { steps: NO_STEPS, isPending: false }
+
+// All durations in ms are real time.
+
+/** Playback waits at most this long for the steps after an action. A large cluster then plays on without them. */
+const MAX_PENDING_MS = 8000
+/** The time in which the wait for an expected event is played. */
+const EXPECTED_WAIT_MS = 3000
+
+/** Decides how fast the playhead moves: it gives each step its time, and fast-forwards through waiting. */
 export class Pacer {
   playback: Playback
+  /** The steps around the playhead. If they overlap, the first one applies. */
+  steps = NO_STEPS
+  private source: StepSource | undefined
+  private sourceSteps = NO_STEPS
+  private told = NOTHING_TOLD
+  private pendingMs = 0
   private holdMs = 0
-  private slowed: readonly SlowMotionInterval[] = []
-  private expected: { readonly at: Micros; playedMs: number } | undefined
+  private expected: FastForwardInterval | undefined
 
   constructor(session: PlayerSession) {
     this.playback = startPlayback(session)
@@ -57,81 +66,101 @@ export class Pacer {
     this.holdMs = durationMs
   }
 
-  slowDown(intervals: readonly SlowMotionInterval[]): void {
-    this.slowed = intervals
+  setSource(source: StepSource | undefined): void {
+    this.source = source
   }
 
-  expect(at: Micros | undefined): void {
-    if (at === this.expected?.at) return
-    this.expected = at === undefined ? undefined : { at, playedMs: 0 }
+  tell(told: ToldSteps): void {
+    this.pendingMs = 0
+    this.setSteps(told, this.sourceSteps)
   }
 
-  /** Returns the motion in the next `elapsedMs` of real time. It changes nothing, because it may be interrupted. */
+  expect(session: PlayerSession, at: Micros | undefined): void {
+    const { plan } = getShownRunEntry(session).run
+    const to = (at ?? 0) - LEAD_IN_MS * plan.pace
+    this.expected = to > session.exactAt ? fitInterval(plan, session.exactAt, to, EXPECTED_WAIT_MS) : undefined
+  }
+
+  /** Returns the motion in the next `elapsedMs` of real time. It may be interrupted, and is then called again. */
   planFrame(session: PlayerSession, elapsedMs: number): FrameAdvance {
-    if (this.holdMs > 0) return { ...this.playback, us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
-
     const { exactAt, speed } = session
-    const { run } = getShownRunEntry(session)
-    const { plan, timeline } = run
-    const fastIntervals = this.expected ? this.planExpected(run, exactAt) : findWaits(session, this.playback.start.at)
+    const { plan, timeline } = getShownRunEntry(session).run
+    this.updateSteps(session)
+    if (this.holdMs > 0) return { us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
+
+    const { steps } = this
+    const step = findStepAt(steps, exactAt)
+    const fastIntervals = step ? [] : this.findFastIntervals(session)
 
     // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
-    const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, fastIntervals })
+    const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals: [], fastIntervals })
     timeline.advanceTo(Math.min(Math.floor(exactAt + maxUs), plan.endsAt))
 
-    const { keyEvents } = getOpening(run)
-    const slowIntervals = [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline), ...keyEvents, ...this.slowed]
-    const pacing = { speed, slowIntervals, fastIntervals }
-    const us = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, pacing)
+    // An action's own step leaves time for its animation.
+    const slowIntervals =
+      step?.kind === 'action' ? [] : [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
+    const wantedUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals, fastIntervals })
+    const end = Math.min(exactAt + wantedUs, this.findLimit(plan, exactAt, step))
 
-    const lookaheadUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs + LOOKAHEAD_MS, pacing)
-    if (getCaptionCues(plan).length === 0) simulateBatch(run, exactAt + lookaheadUs)
-
-    const end = exactAt + us
-    const current = fastIntervals.find(({ from, to }) => from <= end && end < to)
-    return { us, elapsedMs, fastForward: current?.factor ?? 1, pacing, keyEvents }
+    const factor = fastIntervals.find(({ from, to }) => from <= end && end < to)?.factor
+    return { us: end - exactAt, elapsedMs, fastForward: factor ?? getWaitFactor(steps, end, plan) }
   }
 
   /** Records that a frame is played. */
-  countFrame({ elapsedMs, fastForward, pacing, keyEvents }: FrameAdvance, speed: number): void {
+  countFrame({ elapsedMs, fastForward }: FrameAdvance): void {
     this.holdMs -= elapsedMs
-    if (this.expected) this.expected.playedMs += elapsedMs * speed
-    this.playback = { ...this.playback, elapsedMs: this.playback.elapsedMs + elapsedMs, fastForward, pacing, keyEvents }
+    this.pendingMs += elapsedMs
+    this.playback = { ...this.playback, fastForward }
   }
 
   /** Follows a change of the session. `isContinuous`: the player was playing before the change, and still is. */
   follow(previous: PlayerSession, session: PlayerSession, isContinuous: boolean): void {
     const isSameRun = hasSameEvents(getShownRunEntry(previous).run.plan, getShownRunEntry(session).run.plan)
     const isOnCourse = isSameRun && session.exactAt >= previous.exactAt
-    const isExpectationMet = session.exactAt >= (this.expected?.at ?? 0)
 
-    if (!isSameRun) this.slowed = []
-    if (!isOnCourse || isExpectationMet) this.expected = undefined
+    if (!isSameRun) this.setSteps(NOTHING_TOLD, NO_STEPS)
+    if (!isOnCourse || session.exactAt >= (this.expected?.to ?? 0)) this.expected = undefined
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }
 
-  /** Plans again in each frame, because slow motion and animations use up some of the time. */
-  private planExpected({ plan, timeline }: Run, now: number): readonly FastForwardInterval[] {
-    const { at = 0, playedMs = 0 } = this.expected ?? {}
-    const remainingMs = EXPECTATION.totalMs - playedMs
-    const arrivesInTime = now + getPlayheadAdvanceUs(plan, now, remainingMs) >= at
-    if (arrivesInTime) return []
+  private updateSteps(session: PlayerSession): void {
+    const authored = getAuthoredSteps(getShownRunEntry(session).run.plan)
+    const steps = authored.length > 0 ? authored : (this.source?.(session) ?? NO_STEPS)
+    if (steps !== this.sourceSteps) this.setSteps(this.told, steps)
+  }
 
-    const unhurriedMs = Math.max(EXPECTATION.unhurriedMs - playedMs, 0)
-    const from = now + getPlayheadAdvanceUs(plan, now, unhurriedMs)
-    const to = Math.max(from, at - LEAD_IN_MS * plan.pace)
-    const durationMs = Math.max(remainingMs - unhurriedMs - LEAD_IN_MS, CATCH_UP_MS)
-    return [...fitIntervals(timeline, from, to, durationMs), { from: to, to: at, factor: 1 }]
+  /** Up to the last result, only the told steps count. */
+  private setSteps(told: ToldSteps, sourceSteps: readonly PlaybackStep[]): void {
+    const from = told.steps[0]?.at ?? Infinity
+    const to = told.steps.at(-1)?.until ?? Infinity
+    const others = sourceSteps.filter(({ at }) => at < from || at >= to)
+
+    this.told = told
+    this.sourceSteps = sourceSteps
+    this.steps = [...told.steps, ...others]
+  }
+
+  private findFastIntervals(session: PlayerSession): readonly FastForwardInterval[] {
+    return this.expected ? [this.expected] : findWaits(session, this.playback.start.at)
+  }
+
+  /** Returns the time beyond which the steps are not known yet: those of a pending action, or of the next one. */
+  private findLimit({ script }: RunPlan, now: number, step: PlaybackStep | undefined): number {
+    const isWaiting = step?.kind === 'action' && this.told.isPending && this.pendingMs < MAX_PENDING_MS
+    if (isWaiting) return Math.max(now, step.until - 1)
+    if (!this.source || step?.kind === 'authored') return Infinity
+
+    const next = script[partitionPoint(script, ({ atMs }) => msToMicros(atMs) <= now)]
+    return msToMicros(next?.atMs ?? Infinity)
   }
 }
 
-const startPlayback = ({ moment, speed }: PlayerSession): Playback => ({
-  start: { ...moment },
-  elapsedMs: 0,
-  fastForward: 1,
-  pacing: { speed },
-  keyEvents: [],
-})
+const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, fastForward: 1 })
+
+function getWaitFactor(steps: readonly PlaybackStep[], at: number, { pace }: RunPlan): number {
+  const stretch = findStretchAt(steps, at)
+  return stretch?.isWait ? Math.max(1, (stretch.to - stretch.from) / pace / stretch.durationMs) : 1
+}
 
 /** Returns true if two plans differ at most in their end or their annotations. */
 export function hasSameEvents(a: RunPlan, b: RunPlan): boolean {

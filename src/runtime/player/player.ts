@@ -35,7 +35,7 @@ import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turns
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './machine.ts'
 import type { SteppingEventFilter } from './stepping.ts'
-import { Pacer, type FrameAdvance, type Playback } from './pacer.ts'
+import { Pacer, type FrameAdvance, type Playback, type StepSource, type ToldSteps } from './pacer.ts'
 import {
   createPlayerSession,
   continueAfterRunEnd,
@@ -56,8 +56,7 @@ import {
 } from './session.ts'
 import { getPausePointAnswerKey, type PausingMode } from './pause-points.ts'
 import { findManualDeliveryPause, withoutStaleDeliveries, extendRunForManualDelivery } from './manual-delivery.ts'
-import type { SlowMotionInterval } from './slow-motion.ts'
-import type { PlaybackStep } from './steps.ts'
+import { findStepAt, type PlaybackStep } from './steps.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -102,15 +101,19 @@ export interface Player {
   tick(elapsedMs: number): void
   /** Almost pauses playback for `durationMs` of real time, so that an unexpected event can be animated. */
   holdPlayback(durationMs: number): void
-  /** Sets further intervals of slow motion, until the run changes. */
-  slowDown(intervals: readonly SlowMotionInterval[]): void
+  /** Sets where the steps come from if the run has no captions of its own. Without a source, it plays evenly. */
+  setStepSource(source: StepSource | undefined): void
+  /** Sets the steps from an action to its results, until the run changes. They replace those of the source. */
+  tell(told: ToldSteps): void
   /**
-   * Says that a consequence of the user's last action becomes visible at time `at`. Playback then fast-forwards as
-   * needed to get there in about 7 s at normal speed. An edit or a rewind cancels this, and so does `undefined`.
-   * After a fault that was placed at another time than the playhead, jumps there instead.
+   * Says that a consequence of the user's last action becomes visible at time `at`. Where no step sets the pace,
+   * playback fast-forwards to it. An edit or a rewind cancels this, and so does `undefined`. After a fault that was
+   * placed at another time than the playhead, jumps there instead.
    */
   expect(at: Micros | undefined): void
   playback(): Playback
+  /** Returns the steps around the playhead, as far as they are known. Those of a source are known once the run has played. */
+  steps(): readonly PlaybackStep[]
   /** Returns the step at the playhead, also while paused. It is the same object in every frame of the step. */
   currentStep(): PlaybackStep | undefined
   play(): void
@@ -294,14 +297,20 @@ export function createPlayer(options: PlayerOptions): Player {
     // If the simulation is interrupted, the playhead waits and the next frame continues it.
     if (!scheduler.attempt(playAhead) || !frame) return
 
-    pacer.countFrame(frame, state.speed)
+    pacer.countFrame(frame)
     if (turnAt === undefined) deliver(event)
     else move((session) => seekToTime(session, turnAt ?? 0))
   }
 
+  /** The figures show the current step, so they draw another frame. */
+  function tell(told: ToldSteps): void {
+    pacer.tell(told)
+    publish(true, true)
+  }
+
   function expect(at: Micros | undefined): void {
     const placed = getPlacedFault(getSession())
-    if (!placed || state.status === 'playing') return pacer.expect(at)
+    if (!placed || state.status === 'playing') return pacer.expect(getSession(), at)
     if (at === undefined || at <= state.at) return
 
     const seek = (session: PlayerSession) => seekToResult(session, { ...placed, resultAt: at })
@@ -343,10 +352,12 @@ export function createPlayer(options: PlayerOptions): Player {
     world,
     tick,
     holdPlayback: (durationMs) => pacer.hold(durationMs),
-    slowDown: (intervals) => pacer.slowDown(intervals),
+    setStepSource: (source) => pacer.setSource(source),
+    tell,
     expect,
     playback: () => pacer.playback,
-    currentStep: () => undefined,
+    steps: () => pacer.steps,
+    currentStep: () => findStepAt(pacer.steps, state.at),
 
     play: () => send({ type: 'play' }),
     pause: () => send({ type: 'pause' }),

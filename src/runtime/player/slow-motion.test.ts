@@ -6,7 +6,7 @@ import { scenario } from '#content/protocols/primary-backup/scenarios/write-conc
 import { scenario as e1 } from '#content/protocols/primary-backup/scenarios/asynchronous-replication.ts'
 import { Run } from '#runtime/run.ts'
 import { createPlayer, type Player } from './player.ts'
-import { getMessageSlowMotion, FAULT_ANIMATION_MS, getEventSlowMotion, getLossSlowMotion } from './slow-motion.ts'
+import { getMessageSlowMotion, FAULT_ANIMATION_MS } from './slow-motion.ts'
 
 const FRAME_MS = 16
 const opening = () => Run.create(applyScenarioVariant(scenario, 'opening'), protocol)
@@ -27,15 +27,6 @@ function playUntil(player: Player, atMs: number): number {
 }
 
 describe('slow motion', () => {
-  test('takes about two seconds for a lost write', () => {
-    const player = startPlayer(Run.create(e1, protocol))
-    const interval = getLossSlowMotion(1_500_000, player.run().plan)
-    player.slowDown([interval])
-
-    playUntil(player, interval.from / 1000)
-    expect(playUntil(player, interval.to / 1000)).toBeGreaterThan(1900)
-  })
-
   test('holds playback during the partition animation', () => {
     const player = startPlayer(opening())
     playUntil(player, 3050)
@@ -55,16 +46,6 @@ describe('slow motion', () => {
 
   test('plays the 178 writes of E1 in under 12 s', () => {
     expect(playUntil(startPlayer(Run.create(e1, protocol)), 2300)).toBeLessThan(12_000)
-  })
-
-  test('plays at quarter speed for 1.5 s after a user’s intervention', () => {
-    const player = startPlayer(opening())
-    playUntil(player, 1500)
-    player.intervene({ do: 'crash', node: 'n3' })
-    const { at } = player.getState()
-    for (let ms = 0; ms < 1500; ms += FRAME_MS) player.tick(FRAME_MS)
-    expect(player.getState().at - at).toBeLessThan(player.run().plan.pace * 1500 * 0.26)
-    expect(getEventSlowMotion(player.run().plan).length).toBeGreaterThan(0)
   })
 
   test('holdPlayback holds the playhead until the next seek', () => {

@@ -1,8 +1,7 @@
-import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { InterventionKind } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
 import type { TraceEventOf } from '#core/engine/trace.ts'
@@ -29,9 +28,6 @@ const MAX_HOLDS_PER_KIND = 3
 /** The minimum real time that a slowed message takes from sender to receiver. */
 const FLIGHT_MS = 500
 
-/** Playback runs at quarter speed for this long after a user edit. */
-const AFTER_EDIT = { durationMs: 1500, speedFactor: 1 / 4 }
-
 /** Playback speed during an animation, in simulated µs per real ms. It is above 0 so that views keep updating. */
 export const SPEED_DURING_ANIMATION = 0.1
 
@@ -39,15 +35,6 @@ const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
   from: at,
   to: at + Math.ceil(minDurationMs * SPEED_DURING_ANIMATION),
   minDurationMs,
-})
-
-/** Playback takes `durationMs` for this many ms of ordinary playback before and after a loss. */
-const AROUND_LOSS = { beforeMs: 200, afterMs: 300, durationMs: 2000 }
-
-export const getLossSlowMotion = (at: Micros, { pace }: RunPlan): SlowMotionInterval => ({
-  from: at - AROUND_LOSS.beforeMs * pace,
-  to: at + AROUND_LOSS.afterMs * pace,
-  minDurationMs: AROUND_LOSS.durationMs,
 })
 
 function getFaultHolds({ script }: RunPlan): readonly SlowMotionInterval[] {
@@ -69,28 +56,10 @@ function getViolationHolds(plan: RunPlan): readonly SlowMotionInterval[] {
   return violations.map(({ atMs }) => holdAt(msToMicros(atMs), FAULT_ANIMATION_MS.conflict))
 }
 
-function getSlowMotionAfterEdits(plan: RunPlan): readonly SlowMotionInterval[] {
-  const { durationMs, speedFactor } = AFTER_EDIT
-  const durationUs = Math.ceil(durationMs * speedFactor * plan.pace)
-
-  const added = getUserScriptEdits(plan).flatMap(({ intervention, isRemoved }) => (isRemoved ? [] : intervention))
-  return added.flatMap((intervention, i) => {
-    if (intervention.do === 'manual') return []
-
-    const from = msToMicros(intervention.atMs)
-    if (!isSchedulerMove(plan, intervention)) return { from, to: from + durationUs, minDurationMs: durationMs }
-
-    // A replay of manual delivery, such as a counterexample, gives each move the time to read its caption.
-    const to = msToMicros((added[i + 1] ?? intervention).atMs)
-    return to > from ? { from, to, minDurationMs: durationMs } : []
-  })
-}
-
-/** Returns when playback slows down for scripted faults, captions about violations, and user edits. */
+/** Returns when playback slows down for scripted faults and for captions about violations. */
 export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => [
   ...getFaultHolds(plan),
   ...getViolationHolds(plan),
-  ...getSlowMotionAfterEdits(plan),
 ])
 
 const getMessageCache = memoizeWeak((_timeline: Timeline) => ({

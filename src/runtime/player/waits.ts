@@ -13,7 +13,6 @@ import {
 } from './fast-forward.ts'
 import { simulateBatch } from './lookahead.ts'
 import { findLastNotableTime } from './notable-moments.ts'
-import { getOpening } from './opening.ts'
 import { getApplicablePausePoints, getReachedPausePoints } from './pause-points.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
@@ -44,9 +43,6 @@ export function findWaits(session: PlayerSession, startedAt: Micros): readonly F
   // A user who has slowed playback, loops it or delivers the messages wants to see every moment.
   const isWatchingClosely = session.speed < 1 || session.loop !== null || usesManualDelivery(plan.scenario)
   if (isWatchingClosely || getCaptionCues(plan).length > 0) return []
-
-  const opening = getOpening(run)
-  if (session.exactAt < opening.endsAt) return opening.fastIntervals
 
   const earliest = startedAt + TIME_TO_ACT_MS * plan.pace
   const gap = findGapInDemo(run, session.exactAt, earliest)

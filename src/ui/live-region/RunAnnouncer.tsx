@@ -6,6 +6,7 @@ import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
 import { narrateEvent, toSentence } from '#view-model/scene/text/event-sentences.ts'
 import { getStageCaption, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
+import { getCaptionStep } from '#view-model/narration/playback-caption.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { getRunVerdictSummary, type ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
@@ -17,7 +18,7 @@ const MAX_SENTENCES = 3
 /** If one step covers more events than this, screen readers announce only those that would get a caption. */
 const MAX_EVENTS = 12
 
-/** Announces the run to screen readers: every event while stepping, at most one summary per second while playing. */
+/** Announces the run to screen readers: each step once, every event while stepping, and else at most one summary per second. */
 export function RunAnnouncer() {
   const player = usePlayer()
   const region = useRef<HTMLOutputElement>(null)
@@ -35,9 +36,20 @@ export function RunAnnouncer() {
       return describeViolationChanges(before, violations, isRewind)
     }
     let announcedAt = 0
+    let stepText: string | undefined
     const onFrame = () => {
       const { status, isPreview } = player.getState()
       if (isPreview) return
+
+      const step = getCaptionStep(player)
+      const isNewStep = step?.text !== stepText
+      stepText = step?.text
+      if (step && (isNewStep || status === 'playing')) {
+        count = getTraceCount(player)
+        // The caption of the user's action announces itself.
+        return isNewStep && !step.followsAction ? announce(step.text) : undefined
+      }
+
       if (status === 'playing' && performance.now() - announcedAt < DIGEST_INTERVAL_MS) return
       const before = count
       count = getTraceCount(player)

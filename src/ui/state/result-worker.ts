@@ -1,5 +1,6 @@
 import pLimit from 'p-limit'
 import type { RunPlan } from '#core/engine/plan.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
@@ -31,8 +32,9 @@ export async function callResultWorker<Result>(call: (api: typeof resultApi) => 
 export async function requestAnswer(
   { scenario, authored }: RunPlan,
   explained: ExplainedEdit,
+  requestTimes: readonly Micros[] = [],
 ): Promise<FaultAnswer | undefined> {
   // Without the fault, the later moves of a manual schedule would name messages that were never sent.
   if (usesManualDelivery(scenario)) return undefined
-  return callResultWorker((api) => api.findAnswer(scenario, authored, explained)).catch(() => undefined)
+  return callResultWorker((api) => api.findAnswer(scenario, authored, explained, requestTimes)).catch(() => undefined)
 }

@@ -56,7 +56,7 @@ export function getRecentNarratedEvents(run: Run, moment: RunMoment, count: numb
 }
 
 /** Returns true if an event is so far in the past that its caption may no longer describe the picture. */
-export const isCaptionStale = ({ plan }: Run, event: TraceEvent, { at }: RunMoment): boolean =>
+export const isCaptionStale = ({ plan }: Run, event: Pick<TraceEvent, 'at'>, { at }: RunMoment): boolean =>
   at - event.at > msToMicros(plan.pace * CURRENT_CAPTION_SECONDS)
 
 /** Returns the event that began the step on which a sandbox is paused, if that step has no caption of its own. */
@@ -76,7 +76,7 @@ export function findSteppedEvent(
  * Returns the sentence to show under the simulation at `moment`. The scenario's own captions take priority. Otherwise
  * it describes the latest event or violated guarantee, and at the end of the run the most severe violation.
  * A sandbox that is paused on a routine event, because the user has stepped to it, describes that event.
- * A view that follows playback uses `getPlayerCaption`, which leaves out the events that pass too quickly.
+ * A view that follows playback uses `getPlayerCaption`, which goes by the steps.
  */
 export function getStageCaption(run: Run, moment: RunMoment, status?: PlayerStatus): StageCaption {
   const { plan } = run
@@ -122,7 +122,7 @@ function findCaptionedViolation(
 }
 
 /** Returns the text that is shown before the first event. */
-function getOpeningText({ plan }: Run, moment: RunMoment): string {
+export function getOpeningText({ plan }: Run, moment: RunMoment): string {
   // A sandbox's summary describes the original.
   if (offers(plan.protocol, 'original')) return 'This run uses changed code.'
   if (isRunUneditedUpTo(plan, moment.at)) return plan.authored.question
@@ -134,12 +134,13 @@ function getOpeningText({ plan }: Run, moment: RunMoment): string {
 
 export const getPlainCaption = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
 
-export const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
+const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
   ...getPlainCaption(narrateSimultaneousEvents(event, { plan, trace: timeline.trace })),
   eventId: event.id,
 })
 
-const formatEarlierHeading = ({ at }: TraceEvent, { plan }: Run): string => `Earlier, at ${formatTime(at, plan)}`
+export const formatEarlierHeading = ({ at }: Pick<TraceEvent, 'at'>, { plan }: Run): string =>
+  `Earlier, at ${formatTime(at, plan)}`
 
 export const getViolationCaption = (violation: ReadableVerdict, run: Run, moment: RunMoment): StageCaption => ({
   ...describeViolation(violation, run, moment),
@@ -149,7 +150,7 @@ export const getViolationCaption = (violation: ReadableVerdict, run: Run, moment
 const since = ({ since: at = 0 }: ReadableVerdict) => at
 
 /** Returns the violations, newest first. */
-const getViolations = (run: Run, moment: RunMoment): readonly ReadableVerdict[] =>
+export const getViolations = (run: Run, moment: RunMoment): readonly ReadableVerdict[] =>
   getViolatedProperties(run, moment).toSorted((a, b) => since(b) - since(a))
 
 /** Returns the most severe violation. Lost acknowledged writes rank above protocol invariants. */

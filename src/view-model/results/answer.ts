@@ -1,4 +1,5 @@
 import { offers } from '#core/engine/capabilities.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
@@ -12,17 +13,36 @@ import type { ExplainedEdit } from './explained-edit.ts'
 import { findCandidates } from './finding/candidates.ts'
 import { createComparison, stopAfter } from './finding/comparison.ts'
 import type { FaultAnswer } from './result.ts'
+import { tellResults } from './why/playback.ts'
 import { toResult } from './wording/result.ts'
 
 /**
  * Returns what an edit of the user causes, by comparing the run with the same run without that edit. Returns `undefined`
  * if there is no such run. The user's faults after the edit at `lastIndex` are left out. See `docs/results.md`.
  */
-export function findAnswer(
+export const findAnswer = (run: Run, edit: ExplainedEdit, rules: ResultRules | undefined): FaultAnswer | undefined =>
+  compare(run, edit, rules)?.answer
+
+/** Like `findAnswer`, with the steps that lead to the results. `requestTimes` are those of the user's own requests. */
+export function findAnswerWithSteps(
   run: Run,
-  { index, lastIndex }: ExplainedEdit,
+  edit: ExplainedEdit,
   rules: ResultRules | undefined,
+  requestTimes: readonly Micros[] = [],
 ): FaultAnswer | undefined {
+  const compared = compare(run, edit, rules)
+  if (!compared) return undefined
+
+  const { answer, context } = compared
+  const { steps, sentences } = tellResults(answer.results, context, requestTimes)
+  const results = answer.results.map((result) => {
+    const earlier = sentences.filter(({ at }) => at < result.at)
+    return { ...result, told: earlier.map(({ events, text }) => ({ events: events.map(({ id }) => id), text })) }
+  })
+  return { ...answer, results, steps }
+}
+
+function compare(run: Run, { index, lastIndex }: ExplainedEdit, rules: ResultRules | undefined) {
   return ignoreScenarioError(() => {
     const { plan } = run
     const isScenario = !isEndlessRun(plan)
@@ -44,6 +64,7 @@ export function findAnswer(
       ? endWithScenario(blamed, stopAfter(run, lastMs), getUserScriptEdits(plan)[index] ?? edit, context)
       : { shown: blamed, isCutShort: false }
 
-    return { results: shown.map((candidate) => toResult(candidate, context)), until: context.run.to, isCutShort }
+    const results = shown.map((candidate) => toResult(candidate, context))
+    return { answer: { results, until: context.run.to, isCutShort }, context }
   })
 }

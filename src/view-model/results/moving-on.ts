@@ -1,16 +1,7 @@
-/** The ways in which a user leaves a result behind. */
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
-
-/** Returns true if the user has stepped to an event after the time `since`, and wants to read about that event. */
-export function isSteppedTo(player: Player, since: Micros): boolean {
-  const { status, moment } = player.getState()
-  const { at } = player.run().timeline.momentOfStep(moment.step)
-  return status === 'paused' && at === moment.at && at > since && !getPlacedFault(player.session())
-}
 
 /**
  * Returns true if the user has sent a request or changed a setting after the time `since`. A request that is queued behind the

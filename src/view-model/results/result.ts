@@ -1,6 +1,7 @@
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { ResultKind, Subject } from '#core/engine/protocol/results.ts'
+import type { PlaybackStep } from '#runtime/player/steps.ts'
 import type { Mark } from '#view-model/scene/highlight.ts'
 
 /** These say that nothing worse happens. */
@@ -97,6 +98,14 @@ export interface Result {
   readonly remarks: readonly Remark[]
   /** True if it compares the ends of a scenario. Its name could then give away the answer to a question. */
   readonly isEnding: boolean
+  /** What playback tells on the way to it, if that is known. */
+  readonly told?: readonly ToldEvents[]
+}
+
+/** The trace ids of the events of one step, and its sentence in full. */
+export interface ToldEvents {
+  readonly events: readonly number[]
+  readonly text: string
 }
 
 export interface FaultAnswer {
@@ -106,4 +115,6 @@ export interface FaultAnswer {
   readonly until: Micros
   /** True if a scenario ends before the edit shows its result. */
   readonly isCutShort: boolean
+  /** The steps of playback from the end of the action's own step to the last result, if they were asked for. */
+  readonly steps?: readonly PlaybackStep[]
 }

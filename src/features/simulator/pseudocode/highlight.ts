@@ -9,8 +9,10 @@ import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
 import { getShownRunEntry } from '#runtime/player/run-list.ts'
 import { extendShownRun, seekToMoment } from '#runtime/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '#runtime/player/spoilers.ts'
+import type { PlaybackStep } from '#runtime/player/steps.ts'
+import type { Run } from '#runtime/run.ts'
 import { findSteppedEvent, getRecentNarratedEvents } from '#view-model/narration/caption.ts'
-import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { getCaptionStep, getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
 import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
 import type { PseudocodeLineOutcome } from '#core/engine/protocol/pseudocode.ts'
@@ -92,11 +94,17 @@ function selectCurrentHandlers(runs: PseudocodeHighlight['runs']): readonly numb
 function getCaptionEvent(player: Player): TraceEvent | undefined {
   const run = player.run()
   const { status, moment } = player.getState()
+  // A step without an event of its own keeps the rule that was lit when it began.
+  const step = getCaptionStep(player)
+  if (step) return run.timeline.trace[step.events[0] ?? -1] ?? findEventBefore(run, step)
   if (!isNarratedByEvents(run.plan)) return undefined
 
   const selected = status === 'playing' ? run.timeline.trace[getPlayerCaption(player).eventId ?? -1] : undefined
   return selected ?? findSteppedEvent(run, moment, status) ?? getRecentNarratedEvents(run, moment, 1)[0]
 }
+
+const findEventBefore = (run: Run, { at }: PlaybackStep): TraceEvent | undefined =>
+  getRecentNarratedEvents(run, run.timeline.momentAt(at), 1)[0]
 
 /** Returns the handlers in which a line that ran names the note of `event` among its facts. */
 function getNotingHandlers({ lines }: ExecutedLines, event: TraceEvent | undefined): readonly number[] {

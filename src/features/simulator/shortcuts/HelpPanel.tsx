@@ -72,6 +72,7 @@ const letterKeys: readonly KeyRow[] = [
   ['< >', 'previous or next event, also while presenting'],
   ['M, Shift + M', 'next or previous message event'],
   ['N, Shift + N', 'next or previous event on the selected node'],
+  ['=', 'skip to the result'],
   ['V', 'run until a guarantee is violated'],
   ['L', 'run until there is a new leader'],
   ['Q', 'run until the cluster is idle'],

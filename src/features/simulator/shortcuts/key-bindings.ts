@@ -1,5 +1,6 @@
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { skipToResult } from '#runtime/player/step-navigation.ts'
 import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
 import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
 import { openNewPausePointForm } from '#features/teach/pause-points/store.ts'
@@ -58,6 +59,7 @@ const letterShortcuts: Readonly<Record<string, Handler>> = {
   'Shift+m': (player) => player.step(-1, 'message'),
   n: (player) => stepNodeEvent(player, 1),
   'Shift+n': (player) => stepNodeEvent(player, -1),
+  '=': skipToResult,
   v: (player) => seekUntilCondition(player, 'broken'),
   l: (player) => seekUntilCondition(player, 'leader'),
   q: (player) => seekUntilCondition(player, 'quiet'),

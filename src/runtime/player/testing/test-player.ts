@@ -1,7 +1,6 @@
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { counterProtocol, counterScenario } from '#core/engine/testing/counter-protocol.ts'
 import { Run } from '#runtime/run.ts'
-import { getOpening } from '../opening.ts'
 import { createPlayer, type Player } from '../player.ts'
 
 /** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
@@ -25,13 +24,6 @@ export function playTestPlayerFor(player: Player, seconds: number): void {
   for (let frame = 0; frame < seconds * 50; frame++) player.tick(20)
 }
 
-/** Passes through a sandbox's opening at the run's pace, without its slow motion. */
 export function playForSeconds(player: Player, seconds: number): void {
-  for (let second = 0; second < seconds; second++) {
-    const { status, at } = player.getState()
-    if (status === 'playing' && at < getOpening(player.run()).endsAt) {
-      player.seek(at + Math.round(1000 * player.run().plan.pace))
-      player.play()
-    } else player.tick(1000)
-  }
+  for (let second = 0; second < seconds; second++) player.tick(1000)
 }

@@ -1,11 +1,9 @@
-import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { isNarratedByEvents } from '#runtime/player/caption-pacing.ts'
 
 /** Interval between updates during playback. Users cannot read faster than this. */
 const POLL_INTERVAL_MS = 400
-/** A new caption is shown in the frame of its event, at most this often, unless the cluster is too large to afford that. */
+/** A new step is shown in its first frame, at most this often. */
 const NEW_CAPTION_INTERVAL_MS = 100
 const MAX_NODES_FOR_EACH_FRAME = 16
 const FRAME_BUDGET_MS = 0.3
@@ -50,16 +48,12 @@ const getPlaybackPolls = memoizeWeak((player: Player): Map<Poll, Flush> => {
   const polls = new Map<Poll, Flush>()
   let tasks: (() => void)[] = []
   let polledAtMs = -Infinity
-  let shown = { atMs: -Infinity, eventCount: 0 }
+  let shown = { atMs: -Infinity, step: player.currentStep() }
   const hasNewCaption = (nowMs: number): boolean => {
-    const { plan, timeline } = player.run()
-    if (nowMs - shown.atMs < NEW_CAPTION_INTERVAL_MS || !canFollowEachFrame(player)) return false
-    const eventCount = timeline.traceCount(player.getState().moment)
-    const isKey = ({ id }: TraceEvent) => player.playback().keyEvents.some(({ event }) => event.id === id)
-    const hasCaption = (event: TraceEvent) => isCaptionWorthy(event) || isKey(event)
-    const isNew = isNarratedByEvents(plan) && timeline.trace.slice(shown.eventCount, eventCount).some(hasCaption)
-    shown = { atMs: isNew ? nowMs : shown.atMs, eventCount }
-    return isNew
+    const step = player.currentStep()
+    if (step === shown.step || nowMs - shown.atMs < NEW_CAPTION_INTERVAL_MS) return false
+    shown = { atMs: nowMs, step }
+    return true
   }
   const startPolls = (nowMs: number): void => {
     polledAtMs = nowMs

@@ -3,9 +3,11 @@ import { offers } from '#core/engine/capabilities.ts'
 import { isMovable } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
+import { listStepTimes } from '#runtime/player/step-navigation.ts'
 import type { TimelineLanesModel } from '#view-model/lanes/lanes.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
+import { usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { getRunProgressFraction, usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { interventionIcons } from './intervention-icons.ts'
 import { useLanes } from './useLanes.ts'
@@ -16,9 +18,10 @@ import './lanes.css'
 const MAX_FAULT_MARKS = 12
 const MAX_VIOLATION_MARKS = 4
 
-/** The timeline as a slider, with marks for the faults and the first violations that have been played, and the result. */
+/** The timeline as a slider, with marks for the steps, the faults and the first violations that have been played, and the result. */
 export function PlayheadTrack() {
   const { run, lanes } = useLanes()
+  const stepTimes = usePlayerSelector(listStepTimes).filter((at) => at < run.plan.endsAt)
   const handle = useRef<HTMLSpanElement>(null)
   const progress = useRef<HTMLSpanElement>(null)
   usePlayheadEffect((player) => {
@@ -31,6 +34,9 @@ export function PlayheadTrack() {
   return (
     <div className="lanes lanes-track" aria-hidden="true">
       <span ref={progress} className="lanes-progress" />
+      {stepTimes.map((at) => (
+        <span key={at} className="lanes-step" {...place(at)} />
+      ))}
       {getFaultMarks(lanes, run.plan).map(({ at, icon, title }) => (
         <span key={at} className="lanes-fault" title={title} {...place(at)}>
           <Icon name={icon} size={14} />

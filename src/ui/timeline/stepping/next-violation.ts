@@ -8,6 +8,7 @@ import {
   findNextQuietMoment,
 } from '#runtime/player/stepping.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { goToAdjacentStep } from '#runtime/player/step-navigation.ts'
 import type { Run } from '#runtime/run.ts'
 import { verdictsAt } from '#runtime/verdicts.ts'
 import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
@@ -27,11 +28,16 @@ export function findNextIdleOrViolation(run: Run, now: RunMoment): RunMoment | u
   return findViolationsBetween(run, now, timeline.momentAt(quiet.at + getQuietPeriodUs(plan)))[0] ?? quiet
 }
 
-/** Steps to the next or previous event that is not routine (like a heartbeat), or to a violation on the way. */
+/**
+ * Goes to the next or previous step between an action and its result. Elsewhere, it goes to an event that is not routine
+ * (like a heartbeat), or to a violation on the way.
+ */
 export const stepToSignificantEvent = (player: Player, direction: 1 | -1): void =>
   runOrRetryAsLongTask(() => stepNow(player, direction))
 
 function stepNow(player: Player, direction: 1 | -1): void {
+  if (goToAdjacentStep(player, direction)) return
+
   const violation = direction === 1 ? findViolationBeforeNextEvent(player) : findViolationAfterPreviousEvent(player)
   if (violation) player.seekToMoment(violation)
   else player.stepSignificant(direction)

@@ -21,7 +21,7 @@ export function MainDiagram({ isSmall }: { isSmall: boolean }) {
 }
 
 /**
- * Pauses a sandbox one second after its last event, so that the events do not scroll out of view. The user's next change
+ * Pauses a sandbox one second after its last event and step, so that the events do not scroll out of view. The user's next change
  * at the playhead resumes it, once no fault tool is active. Returns a cleanup function.
  */
 function pauseWhileIdle(player: Player): () => void {
@@ -41,8 +41,10 @@ function pauseWhileIdle(player: Player): () => void {
     // Drop adds a request while it is active, and playing would deactivate it.
     if (mustResume && useUiStore.getState().tool === null) return resume()
 
+    const step = player.currentStep()
+    const isTelling = step !== undefined && (step.kind !== 'result' || at < (step.resultAt ?? 0))
     if (idleSince === undefined) pausedFor = undefined
-    else if (status === 'playing' && at >= idleSince + msToMicros(plan.pace)) pauseOncePerIdlePeriod()
+    else if (status === 'playing' && !isTelling && at >= idleSince + msToMicros(plan.pace)) pauseOncePerIdlePeriod()
   }
 
   function resume(): void {

@@ -1,55 +1,78 @@
-import { expect } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { Run } from '#runtime/run.ts'
-import { getRecentNarratedEvents, type StageCaption } from '../caption.ts'
+import type { Player } from '#runtime/player/player.ts'
+import type { PlaybackStep } from '#runtime/player/steps.ts'
 import { getPlayerCaption } from '../playback-caption.ts'
+import { createStepSource } from '../steps/source.ts'
 
-const FRAME_MS = 100
-/** Once other events follow, a caption stays for at most this many seconds of playback at the run's pace, and one real second. */
-const MAX_AGE_SECONDS = 3
+const FRAME_MS = 50
+const MS_PER_WORD = 250
+const MIN_FLIGHT_MS = 1000
+/** Playback that takes longer than this never gets there. */
+const MAX_MS = 120_000
 
-export async function play(id: string, changes: Partial<Scenario> = {}): Promise<Player> {
-  const authored = await loadScenario(id)
-  const run = Run.create({ ...authored, ...changes }, await loadProtocolFor(authored), authored)
-  const player = createPlayer({ run, at: msToMicros(authored.stage?.startMs ?? 0) })
-  player.play()
-  return player
+/** A caption, with the real time at which it appears and for which it stays. */
+export interface SeenCaption {
+  readonly text: string
+  readonly step: PlaybackStep | undefined
+  readonly fromMs: number
+  shownMs: number
 }
 
-export type TimedCaption = StageCaption & { readonly fromMs: number; shownMs: number }
+export interface Watched {
+  readonly captions: readonly SeenCaption[]
+  readonly totalMs: number
+  /** What a viewer could not follow: a step that is cut short or early, or a message that is too fast. */
+  readonly problems: readonly string[]
+}
 
-/** Plays for `seconds` or until `isDone`, and returns each caption with its real time. Checks that none lags behind. */
-export function watch(player: Player, seconds: number, isDone = () => false): readonly TimedCaption[] {
-  const captions: TimedCaption[] = []
-  for (let ms = 0; ms < seconds * 1000 && player.getState().status === 'playing' && !isDone(); ms += FRAME_MS) {
-    const caption = getPlayerCaption(player)
+/** Plays in steps, as the page does, until `isDone`. `getText` returns the caption's sentence. */
+export function watch(player: Player, isDone: () => boolean, getText = () => getPlayerCaption(player).text): Watched {
+  const captions: SeenCaption[] = []
+  const flightMs = new Map<number, number>()
+  const problems = new Set<string>()
+  const startsAt = player.getState().at
+
+  player.setStepSource(createStepSource(player))
+  player.play()
+  player.tick(0)
+
+  let ms = 0
+  for (; !isDone() && ms < MAX_MS; ms += FRAME_MS) {
+    const { at, status } = player.getState()
+    const { trace } = player.run().timeline
+    const step = player.currentStep()
+    const text = getText()
+
     const last = captions.at(-1)
-    if (last?.text === caption.text && last.eventId === caption.eventId) last.shownMs += FRAME_MS
-    else captions.push({ ...caption, fromMs: ms, shownMs: FRAME_MS })
+    if (last?.text === text) last.shownMs += FRAME_MS
+    else captions.push({ text, step, fromMs: ms, shownMs: FRAME_MS })
 
-    expectCurrent(caption, player)
+    if (step?.events.some((id) => (trace[id]?.at ?? Infinity) > at)) problems.add(`Before its event: ${text}`)
+    for (const id of step?.sends ?? []) flightMs.set(id, (flightMs.get(id) ?? 0) + FRAME_MS)
+
+    // A synchronous run pauses by itself.
+    if (status !== 'playing') player.play()
     player.tick(FRAME_MS)
   }
-  return captions
+
+  for (const { text, step, shownMs } of captions.slice(0, -1)) {
+    const readingMs = (text.split(' ').length * MS_PER_WORD) / player.getState().speed
+    if (step && shownMs < readingMs) problems.add(`Cut short after ${shownMs} ms: ${text}`)
+  }
+  const fast = [...flightMs].filter(([id, shownMs]) => shownMs < MIN_FLIGHT_MS && isSeenInFull(id, startsAt, player))
+  if (fast.length > 0 && player.getState().speed <= 1) problems.add(`${fast.length} messages fly too fast.`)
+
+  return { captions, totalMs: ms, problems: [...problems] }
 }
 
-function expectCurrent({ eventId = -1, heading, text }: StageCaption, player: Player): void {
-  const run = player.run()
-  const { moment } = player.getState()
-  const event = run.timeline.trace[eventId]
-  if (!event) return
-
-  const [latest] = getRecentNarratedEvents(run, moment, 1)
-  const ageSeconds = (moment.at - event.at) / msToMicros(run.plan.pace)
-  const maxAgeSeconds = MAX_AGE_SECONDS + player.playback().fastForward
-  const isLagging = (latest?.at ?? 0) > event.at && (heading !== '' || ageSeconds > maxAgeSeconds)
-  if (ageSeconds < 0 || isLagging) expect.fail(`“${text}” is shown ${ageSeconds} s after its event.`)
+/** Returns true if a message was one of the steps' messages from its sender to its receiver. */
+function isSeenInFull(id: number, startsAt: number, player: Player): boolean {
+  const send = player.run().timeline.trace[id]
+  const steps = player.steps().filter(({ sends }) => sends.includes(id))
+  if (send?.kind !== 'send' || send.at < startsAt || send.arrivesAt > player.getState().at) return false
+  return steps.some(({ at }) => at <= send.at) && steps.some(({ until }) => until >= send.arrivesAt)
 }
 
-/** Returns the captions that were replaced within a second. The first and the last are cut off by the test. */
-export const findFlashes = (captions: readonly TimedCaption[]): readonly TimedCaption[] =>
-  captions.slice(1, -1).filter(({ shownMs }) => shownMs < 1000)
+export const formatSeconds = (ms: number): string => (ms / 1000).toFixed(1)
+
+export const formatCaptions = (captions: readonly SeenCaption[]): string =>
+  captions.map(({ fromMs, text }) => `${formatSeconds(fromMs).padStart(5)}  ${text}\n`).join('')

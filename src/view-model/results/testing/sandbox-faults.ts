@@ -13,9 +13,10 @@ import { extendShownRun, getPlacedFault } from '#runtime/player/session.ts'
 import { Run } from '#runtime/run.ts'
 import { followAction, prepareDrop } from '#runtime/traffic/follow.ts'
 import type { TrafficSource } from '#runtime/traffic/requests.ts'
+import { listRequestTimes } from '#view-model/narration/steps/source.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
 import { findExplainedEdit } from '#view-model/results/explained-edit.ts'
-import { findAnswer } from '../answer.ts'
+import { findAnswer, findAnswerWithSteps } from '../answer.ts'
 import { joinRemarks, type FaultAnswer, type RemarkKind, type Result } from '../result.ts'
 
 const NO_TRAFFIC: TrafficSource = { requests: [] }
@@ -148,6 +149,13 @@ export class SandboxUser {
 
   get answer(): FaultAnswer {
     return this.findAnswer(this.explainedEdit.intervention, this.edit)
+  }
+
+  /** The answer as the page gets it. */
+  get answerWithSteps(): FaultAnswer | undefined {
+    const run = this.player.run()
+    const explained = findExplainedEdit(run, Infinity)
+    return explained && findAnswerWithSteps(run, explained, this.rules, listRequestTimes(this.player))
   }
 
   findAnswer(action: Intervention, lastEdit?: UserScriptEdit): FaultAnswer {

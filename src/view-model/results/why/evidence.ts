@@ -2,6 +2,7 @@ import type { NodeId } from '#core/engine/protocol.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { uniqueBy } from '#lib/lists.ts'
+import { isRetry } from '#view-model/narration/steps/causes.ts'
 import type { LabelMark, LossMark } from '#view-model/scene/highlight.ts'
 import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
 import { UNSAFE_KINDS, type Result } from '../result.ts'
@@ -19,7 +20,7 @@ import {
 import type { History, LostMessage, Note } from './history.ts'
 import { findStepDown, findTakeovers } from './leaders.ts'
 import { findStepsOfViolators, isOfModule } from './modules.ts'
-import { changesSubject, findNamedPremises, findPremises, getNotes, isRetry, pickDecision } from './premises.ts'
+import { changesSubject, findNamedPremises, findPremises, getNotes, pickDecision } from './premises.ts'
 
 /** Finds the events that show a result. The other steps are found by going back from these. */
 

@@ -7,6 +7,7 @@ import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import type { OperationRecord } from '#core/engine/world.ts'
 import { partitionPoint } from '#lib/lists.ts'
 import type { Run } from '#runtime/run.ts'
+import { findParent, findTrigger } from '#view-model/narration/steps/causes.ts'
 import { getFaultIntervals, type FaultInterval } from '#view-model/scene/fault-intervals.ts'
 import type { Mark } from '#view-model/scene/highlight.ts'
 
@@ -67,16 +68,9 @@ export const findRequest = (id: string | undefined, { requests }: History): Oper
 export const getEntry = (event: TraceEvent, { plan }: History): Intervention | undefined =>
   event.kind === 'script' ? plan.script[event.line] : undefined
 
-export const getParent = (event: TraceEvent, { trace }: History): TraceEvent | undefined =>
-  trace['send' in event ? event.send : event.cause]
+export const getParent = (event: TraceEvent, { trace }: History) => findParent(event, trace)
 
-const TRIGGER_KINDS: ReadonlySet<TraceEvent['kind']> = new Set(['deliver', 'timer', 'call', 'start', 'script'])
-
-/** Returns the delivery, timeout, call or start that a node was handling. */
-export function getTrigger(event: TraceEvent, history: History): TraceEvent {
-  const parent = getParent(event, history)
-  return TRIGGER_KINDS.has(event.kind) || !parent ? event : getTrigger(parent, history)
-}
+export const getTrigger = (event: TraceEvent, { trace }: History) => findTrigger(event, trace)
 
 /** Returns the event at which the wait for a timeout began. A timer that restarts itself has none. */
 export function getStartOfWait(trigger: TraceEvent, history: History): TraceEvent | undefined {

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { uniqueBy } from '#lib/lists.ts'
+import { isRetry } from '#view-model/narration/steps/causes.ts'
 import { getEffects, getParent, getStartOfWait, getTrigger, isLost, type History, type Note } from './history.ts'
 
 /** Goes back from an event to the decisions that it rests on. */
@@ -14,9 +15,6 @@ export const changesSubject = (a: Note, b: Note): boolean =>
   SUBJECT_VALUES.some((name) => name in a.values && name in b.values && a.values[name] !== b.values[name])
 
 const isRoutine = ({ significance }: Note): boolean => significance === 'routine'
-
-/** A client's search for the leader explains nothing about the servers. */
-export const isRetry = ({ note }: Note): boolean => /^client(Asks|Follows)|^redirect/.test(note)
 
 /** Returns the notes of the engine step that `event` belongs to. */
 export const getNotes = (event: TraceEvent, history: History): readonly Note[] =>

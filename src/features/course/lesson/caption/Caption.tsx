@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { PlayerStatus } from '#runtime/player/player.ts'
+import { findResultAhead } from '#runtime/player/step-navigation.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
 import { GoalCaption } from '../goal/GoalCaption.tsx'
@@ -14,6 +15,7 @@ import { buildNarration } from '../result/headline.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
 import { ReachedCaption, ResultCaption, type CaptionProps } from '../result/ResultCaption.tsx'
+import { SkipButton } from '../result/StepButtons.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
@@ -46,6 +48,7 @@ function NarrationCaption() {
   useHighlight(usePlayer())
   const { status, at } = usePlayerState()
   const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
+  const hasResultAhead = usePlayerSelector((player) => findResultAhead(player) !== undefined)
   const isNew = useIsNewText(text, status)
   useScrollToCaption(undefined)
 
@@ -62,7 +65,13 @@ function NarrationCaption() {
       action={offersFix ? <ShowFixButton /> : <BigPlayButton />}
       tone={tone}
       isNew={isNew}
-      heading={heading}
+      heading={
+        (heading || hasResultAhead) && (
+          <>
+            {heading} <SkipButton />
+          </>
+        )
+      }
       headline={headline}
       text={text}
     >

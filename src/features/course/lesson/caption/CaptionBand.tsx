@@ -1,7 +1,8 @@
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
+import { createStepSource } from '#view-model/narration/steps/source.ts'
 import { useRunStep } from '#features/course/path/useRunStep.ts'
 import { awaitOpeningCrash, isAtOpeningCrash } from '../opening-crash.ts'
 import type { CaptionProps } from '../result/ResultCaption.tsx'
@@ -21,6 +22,7 @@ export function CaptionBand({ afterResult }: CaptionProps) {
   const tool = useUiStore((ui) => ui.tool)
   const sideQuestion = useAdHocQuestion()
   const awaitsCrash = useOpeningCrash()
+  useStepSource()
   const { why, counterexampleStep } = useWhyStore()
   const step = why && getShownStep(why)
 
@@ -30,6 +32,15 @@ export function CaptionBand({ afterResult }: CaptionProps) {
   if (awaitsCrash) return <OpeningCrashPrompt />
   if (stop || sideQuestion || status === 'ended') return <LessonCaption stop={stop} status={status} />
   return <Caption afterResult={afterResult} />
+}
+
+/** A run plays in steps only while it has a caption that tells them. */
+function useStepSource(): void {
+  const player = usePlayer()
+  useLayoutEffect(() => {
+    player.setStepSource(createStepSource(player))
+    return () => player.setStepSource(undefined)
+  }, [player])
 }
 
 /** Returns true while the course's first step waits for the student's crash. */

@@ -1,13 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import {
-  getAddedInterventions,
-  getUserScriptEdits,
-  isUneditedRun,
-  type UserScriptEdit,
-} from '#core/engine/scenario/user-edits.ts'
-import { getShownRunEntry, WITNESS_TITLE } from '#runtime/player/run-list.ts'
+import { isUneditedRun, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { interventionIcons } from '#ui/timeline/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
@@ -19,14 +13,14 @@ import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
-import { getCaptionPlan } from './caption-edit.ts'
+import { findEdit, isPrepared } from './caption-edit.ts'
 import { buildNarration, toHeadline } from './headline.ts'
 import { usePredictionFeedback } from './prediction.ts'
 import { PredictionPrompt } from './Prompts.tsx'
 import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
+import { ReplayButton, SkipButton } from './StepButtons.tsx'
 import { useFaultAnswer } from './useFaultAnswer.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -49,7 +43,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
 
   const isMain = result?.line === 'text'
-  const editIcon = isMain && tone === 'plain' ? getEditIcon(findEdit(workspace, explained)) : undefined
+  const editIcon = isMain && tone === 'plain' ? getEditIcon(findEdit(workspace, explained.index)) : undefined
   const nextStep = tone === 'plain' && !hasGoal && isSafe(result?.kind) && afterResult
 
   const feedback = [usePredictionFeedback(), useAdHocFeedback()]
@@ -63,11 +57,9 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
       tone={tone}
       editIcon={editIcon}
       heading={
-        (heading || nextStep) && (
-          <>
-            {heading} {nextStep}
-          </>
-        )
+        <>
+          {heading} {nextStep} {isMain && <ReplayButton />} <SkipButton />
+        </>
       }
       text={text}
       headline={headline}
@@ -92,23 +84,13 @@ function useResultCaptionModel(explained: ExplainedEdit) {
 
   const model = usePlayerSelector((): ResultCaptionModel => {
     const { player } = workspace
-    const edit = findEdit(workspace, explained)
+    const edit = findEdit(workspace, explained.index)
     if (!edit) return buildNarration(player)
     if (isStale) return buildStaleCaption(player, edit, answer)
 
     return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit, workspace), isPresenting })
   })
   return { model, isStale }
-}
-
-const findEdit = (workspace: Workspace, { index }: ExplainedEdit): UserScriptEdit | undefined =>
-  getUserScriptEdits(getCaptionPlan(workspace))[index]
-
-/** Returns true if the edit came with the scenario or a shared link, or is in a run that Explore has found. */
-function isPrepared({ intervention, isRemoved }: UserScriptEdit, { player, sharedScript }: Workspace): boolean {
-  const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
-  const isExplored = getShownRunEntry(player.session()).title === WITNESS_TITLE
-  return isAuthored || isExplored || sharedScript?.includes(intervention) === true
 }
 
 const getEditIcon = (edit: UserScriptEdit | undefined) =>

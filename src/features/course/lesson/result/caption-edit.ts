@@ -2,7 +2,12 @@ import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import {
+  getAddedInterventions,
+  getUserScriptEdits,
+  isUneditedRun,
+  type UserScriptEdit,
+} from '#core/engine/scenario/user-edits.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -11,7 +16,7 @@ import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
 import { findExplainedEdit, getExplainedPlan, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import { getShownRunEntry } from '#runtime/player/run-list.ts'
+import { getShownRunEntry, WITNESS_TITLE } from '#runtime/player/run-list.ts'
 import { getLecturePosition } from '#ui/state/lecture-position.ts'
 import { isGoalAttemptRun } from '../goal/current-goal.ts'
 
@@ -26,6 +31,16 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
 
   const placedAt = getPlacedFault(player.session())?.at
   return findExplainedEdit(player.run(), player.getState().at, placedAt, getCaptionPlan(workspace))
+}
+
+export const findEdit = (workspace: Workspace, index: number): UserScriptEdit | undefined =>
+  getUserScriptEdits(getCaptionPlan(workspace))[index]
+
+/** Returns true if the edit came with the scenario or a shared link, or is in a run that Explore has found. */
+export function isPrepared({ intervention, isRemoved }: UserScriptEdit, { player, sharedScript }: Workspace): boolean {
+  const isAuthored = !isRemoved && !getAddedInterventions(player.run().plan).includes(intervention)
+  const isExplored = getShownRunEntry(player.session()).title === WITNESS_TITLE
+  return isAuthored || isExplored || sharedScript?.includes(intervention) === true
 }
 
 function isManual(player: Player): boolean {

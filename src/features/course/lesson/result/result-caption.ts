@@ -5,10 +5,11 @@ import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isPlayheadAtEnd } from '#runtime/player/session.ts'
+import type { PlaybackStep } from '#runtime/player/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
-import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { getCaptionStep, getPlayerCaption, isSteppedTo } from '#view-model/narration/playback-caption.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
-import { hasActedSince, isSteppedTo } from '#view-model/results/moving-on.ts'
+import { hasActedSince } from '#view-model/results/moving-on.ts'
 import { UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#view-model/results/result.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { buildNarration, getResultName, toHeadline, type CaptionModel } from './headline.ts'
@@ -28,6 +29,9 @@ export function buildResultCaption(
   const result = findLatestResult(player, answer)
   const isPending = result === undefined || result.kind === 'pending'
   if (isPending && isPausedAt(player, edit)) return toPaused(heading, isPresenting)
+
+  const step = findStepToResult(player)
+  if (step) return toStepCaption(step, heading)
 
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
@@ -52,6 +56,8 @@ export function buildStaleCaption(player: Player, edit: UserScriptEdit, previous
 /** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
 export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
   const result = findLatestResult(player, answer)
+  if (findStepToResult(player)) return result ?? null
+
   const isNarrated = !result || hasMovedOn(player, result, answer)
   return isNarrated && getPlayerCaption(player).check ? undefined : (result ?? null)
 }
@@ -78,6 +84,17 @@ const toPending = (heading: string, text: string, detail = ''): ResultCaptionMod
   result: { kind: 'pending', line: 'text' },
 })
 
+/** Returns the step at the playhead, if it is on the way to a result. A result that is known at once needs none. */
+function findStepToResult(player: Player): PlaybackStep | undefined {
+  const step = getCaptionStep(player)
+  if (!step?.followsAction || step.kind === 'result') return undefined
+  return player.getState().at < (step.resultAt ?? Infinity) ? step : undefined
+}
+
+/** The action is the sentence until the first step, and the heading from then on. */
+const toStepCaption = ({ kind, text }: PlaybackStep, action: string): ResultCaptionModel =>
+  kind === 'action' || text === '' ? toPending('', action) : toPending(action, text)
+
 const toPaused = (edit: string, isPresenting: boolean): ResultCaptionModel =>
   isPresenting ? toPending('', edit) : toPending(edit, 'The run is paused. Add more faults, or press Play.')
 
@@ -97,7 +114,7 @@ function narrate(player: Player, heading: string, detail = ''): CaptionModel {
   return isEndlessRun(player.run().plan) ? { ...narration, detail } : { ...narration, heading, detail }
 }
 
-function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
+export function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
   const run = player.run()
   const isMoved = getTrafficLog(player).getOrigin(edit.intervention) === 'moved'
 

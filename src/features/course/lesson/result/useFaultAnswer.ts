@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useLayoutEffect, useState } from 'react'
 import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import type { Micros } from '#core/engine/protocol.ts'
@@ -8,12 +8,13 @@ import { getPlacedFault } from '#runtime/player/session.ts'
 import { runInWorker } from '#ui/browser/workers.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { listRequestTimes } from '#view-model/narration/steps/source.ts'
 import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
 import type { FaultAnswer, Result } from '#view-model/results/result.ts'
-import { findCaptionEdit, getCaptionPlan } from './caption-edit.ts'
-import { findDrawnResult } from './result-caption.ts'
+import { tellAnswer } from '#view-model/results/tell.ts'
+import { findCaptionEdit, findEdit, getCaptionPlan, isPrepared } from './caption-edit.ts'
+import { describeEdit, findDrawnResult } from './result-caption.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { getLossSlowMotion } from '#runtime/player/slow-motion.ts'
 import { setHighlightSources } from '#ui/state/highlight.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
 
@@ -57,7 +58,7 @@ export function useFaultAnswer(explained: ExplainedEdit): FoundAnswer {
     void enqueueResultJob(async () => {
       if (!isCurrent()) return
       const { plan } = player.run()
-      const answer = await requestAnswer(getCaptionPlan(workspace), { index, lastIndex })
+      const answer = await requestAnswer(getCaptionPlan(workspace), { index, lastIndex }, listRequestTimes(player))
       // While the pointer moves, no answer is still current when it arrives.
       if (isCurrent() || player.getState().isPreview) setReceived({ plan, index, lastIndex, answer })
     })
@@ -69,21 +70,26 @@ export function useFaultAnswer(explained: ExplainedEdit): FoundAnswer {
     setHighlightSources(player, { edit: () => findEditResult(workspace, received) })
   }, [workspace, player, received])
 
-  usePacing(player, ifCurrent(received, explained, player)?.answer)
+  useSteps(explained, ifCurrent(received, explained, player))
   return toFoundAnswer(received, explained, player)
 }
 
-/** Makes a sandbox reach its last result soon, while a scenario keeps its own pace. Both slow down for a lost write. */
-function usePacing(player: Player, answer: FaultAnswer | undefined): void {
+/** Plays the steps from the edit to its results. If a fault was placed at another time, goes to its result at once. */
+function useSteps(explained: ExplainedEdit, current: Received | undefined): void {
+  const workspace = useWorkspace()
+  const { player } = workspace
   const { plan } = player.run()
-  const expectedAt = isEndlessRun(plan) ? findExpectedTime(player, answer) : undefined
-  useEffect(() => player.expect(expectedAt), [player, expectedAt])
+  const { index } = explained
 
-  const lostAt = answer?.results.find(({ kind }) => kind === 'lost-write')?.since
-  useEffect(
-    () => player.slowDown(lostAt === undefined ? [] : [getLossSlowMotion(lostAt, plan)]),
-    [player, plan, lostAt],
-  )
+  useLayoutEffect(() => {
+    const edit = findEdit(workspace, index)
+    if (edit) tellAnswer(player, edit, describeEdit(player, edit, isPrepared(edit, workspace)), current ?? 'pending')
+    // Without the caption, no answer arrives.
+    return current ? undefined : () => player.tell({ steps: [], isPending: false })
+  }, [workspace, player, plan, index, current])
+
+  const expectedAt = isEndlessRun(plan) ? findExpectedTime(player, current?.answer) : undefined
+  useEffect(() => player.expect(expectedAt), [player, expectedAt])
 }
 
 /** Returns the time of the last result, unless placing the fault has already taken the playhead that far. */

@@ -1,0 +1,28 @@
+import { findReplayTime, findResultAhead, jumpToTime, skipToResult } from '#runtime/player/step-navigation.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+
+export function SkipButton() {
+  const player = usePlayer()
+  const hasResultAhead = usePlayerSelector(() => findResultAhead(player) !== undefined)
+  return (
+    hasResultAhead && (
+      <Button variant="link" className="caption-link" aria-keyshortcuts="=" onClick={() => skipToResult(player)}>
+        Skip to the result
+      </Button>
+    )
+  )
+}
+
+/** Plays the steps again, from the user's action. */
+export function ReplayButton() {
+  const player = usePlayer()
+  const actionAt = usePlayerSelector(findReplayTime)
+  return (
+    actionAt !== undefined && (
+      <Button variant="link" className="caption-link" onClick={() => jumpToTime(player, actionAt, true)}>
+        Replay
+      </Button>
+    )
+  )
+}

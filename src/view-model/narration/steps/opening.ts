@@ -1,0 +1,123 @@
+/** The steps of a run that has no captions of its own, and that the user only watches. */
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
+import { groupBy } from '#lib/lists.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
+import { getReadingMs, NO_STEPS, type PlaybackStep } from '#runtime/player/steps.ts'
+import type { Run } from '#runtime/run.ts'
+import { narrateSimultaneousEvents } from '#view-model/scene/text/event-sentences.ts'
+import { getOpeningText } from '../caption.ts'
+import { getEventNodes, isConsequence, listCauses } from './causes.ts'
+import { getEventKind, isFaultEvent, sortByImportance } from './event-importance.ts'
+import { findEndOfSentence, toEventSentence, toSteps, type Sentence } from './sequence.ts'
+import { fitSentences, MAX_STEPS } from './shorten.ts'
+
+// All durations in ms are real time at normal speed.
+
+const MIN_STEPS = 3
+/** A sandbox's key events are chosen from this much of the run at its pace. The steps keep a large run from starting late. */
+const HORIZON = { durationMs: 20_000, steps: 2000 }
+const BUDGET_MS = 22_000
+/** A consequence of the previous key event is preferred to the first event of its kind, if it is at most this much later. */
+const MAX_CONSEQUENCE_DELAY_MS = 900
+
+/** Returns a step for each key event. Simulates the opening, so it may be interrupted. */
+export const getOpening = memoizeWeak((run: Run): readonly PlaybackStep[] => {
+  const { plan, timeline } = run
+  const context = { plan, trace: timeline.trace }
+  const startsAt = msToMicros(plan.scenario.stage?.startMs ?? 0)
+  const events = chooseEvents(run, simulateOpening(run, startsAt))
+  const sentences = events.map((event) => toEventSentence([event], narrateSimultaneousEvents(event, context)))
+
+  const [first] = sentences
+  const last = sentences.at(-1)
+  if (!first || !last) return NO_STEPS
+
+  const endAfter = (sentence: Sentence, nextAt = Infinity) => ({
+    at: Math.min(findEndOfSentence(sentence, context), nextAt),
+    events: [],
+  })
+  // A run with an end is there to be watched in full, so it keeps its pace between the steps.
+  if (!isEndlessRun(plan))
+    return sentences.flatMap((sentence, i) => toSteps([sentence], endAfter(sentence, sentences[i + 1]?.at), context))
+
+  const all = [...introduce(run, startsAt, first.at), ...sentences]
+  return fitSentences(all, BUDGET_MS, (fitted) => toSteps(fitted, endAfter(last), context))
+})
+
+/** A long wait for the first key event takes only the time to read the sandbox's summary. */
+function introduce(run: Run, at: Micros, firstAt: Micros): readonly Sentence[] {
+  const text = getOpeningText(run, { at, step: 0 })
+  const isLong = firstAt - at > getReadingMs(text) * run.plan.pace
+  return isLong ? [{ kind: 'wait', at, text, events: [] }] : []
+}
+
+/** Returns the events from which the key events are chosen. They do not depend on how far the run has been played. */
+function simulateOpening({ plan, timeline }: Run, startsAt: Micros): readonly TraceEvent[] {
+  const sandboxHorizon = isEndlessRun(plan) ? startsAt + HORIZON.durationMs * plan.pace : Infinity
+  const horizon = Math.min(sandboxHorizon, msToMicros(plan.authored.endMs))
+  while (timeline.frontier.at <= horizon && timeline.frontier.step < HORIZON.steps && timeline.advanceStep());
+
+  const count = timeline.traceCount({ at: horizon, step: Math.min(timeline.momentAt(horizon).step, HORIZON.steps) })
+  return timeline.trace.slice(0, count).filter(({ at }) => at >= startsAt)
+}
+
+/** Returns the events that the sandbox declares. If its size or settings leave too few of them, adds others. */
+function chooseEvents(run: Run, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  // A fault at the same instant would contradict the sentence.
+  const faults = events.filter((event) => isFaultEvent(event, run.plan))
+  const isVisible = ({ at, id }: TraceEvent) => faults.every((fault) => fault.at !== at || fault.id <= id)
+  const chosen = findDeclaredEvents(run, events).filter(isVisible).slice(0, MAX_STEPS)
+
+  const fillUp = (candidates: readonly TraceEvent[], count: number) => {
+    for (const event of candidates) {
+      const isNewInstant = chosen.every(({ at }) => at !== event.at)
+      if (chosen.length < count && isNewInstant && isVisible(event)) chosen.push(event)
+    }
+  }
+  if (chosen.length < MIN_STEPS) fillUp(rankCaptionedEvents(run, events), MAX_STEPS)
+  fillUp(traceFirstRequest(run, events), MIN_STEPS)
+  return chosen.toSorted((a, b) => a.id - b.id)
+}
+
+/** Finds an event of each declared kind after the previous one. Prefers its consequences, so as to follow one request. */
+function findDeclaredEvents({ plan, timeline }: Run, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const found: TraceEvent[] = []
+  for (const declared of plan.scenario.stage?.keyEvents ?? []) {
+    const [kind, node] = declared.split('@')
+    const isMatch = (event: TraceEvent) =>
+      getEventKind(event, plan) === kind && (node === undefined || getEventNodes(event).includes(node))
+
+    const previous = found.at(-1)
+    const matches = events.filter((event) => event.at > (previous?.at ?? -1) && isMatch(event))
+    const [first] = matches
+    if (!first) continue
+
+    const near = matches.filter(({ at }) => at <= first.at + MAX_CONSEQUENCE_DELAY_MS * plan.pace)
+    found.push(near.find((event) => previous && isConsequence(event, previous, timeline.trace)) ?? first)
+  }
+  return found
+}
+
+/** Returns the first captioned event of each kind. The most important come first, and among equals the rarest. */
+function rankCaptionedEvents(run: Run, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const { plan, timeline } = run
+  const captioned = events.filter((event) =>
+    event.kind === 'script' ? isFaultEvent(event, plan) : isCaptionWorthy(event),
+  )
+  const kinds = groupBy(captioned, (event) => getEventKind(event, plan))
+  const count = (event: TraceEvent) => kinds.get(getEventKind(event, plan))?.length ?? 0
+
+  const firsts = [...kinds.values()].flatMap((kind) => kind.slice(0, 1))
+  return sortByImportance(run, timeline.frontier, firsts, (a, b) => count(a) - count(b))
+}
+
+/** Returns the first request that gets a response, and the arrivals of the messages that lead to the response. */
+function traceFirstRequest({ timeline }: Run, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const response = events.find(({ kind }) => kind === 'return')
+  const causes = response ? listCauses(response, timeline.trace) : []
+  return causes
+    .filter((event) => events.includes(event) && (event.kind === 'call' || event.kind === 'deliver'))
+    .toReversed()
+}

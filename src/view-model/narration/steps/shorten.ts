@@ -1,0 +1,44 @@
+import { getDurationMs, type PlaybackStep } from '#runtime/player/steps.ts'
+import type { Sentence } from './sequence.ts'
+
+/** The most steps between an action and its result, or in an opening. */
+export const MAX_STEPS = 5
+
+/** A note of at most this many words is never shortened. */
+const SHORT_NOTE_WORDS = 16
+/** What is left of a note must still say something. */
+const MIN_WORDS = 5
+
+const countWords = (text: string): number => text.split(' ').length
+
+/** Returns a note without its further sentences, or else without the reason at its end. The rest stays true. */
+function shorten(text: string): string {
+  // A time means something else on a clock that drifts, so the sentence that says so stays.
+  if (countWords(text) <= SHORT_NOTE_WORDS || text.endsWith('own clock.')) return text
+
+  const [firstSentence = text] = text.split(/(?<=[.!?]) (?=[A-Z])/)
+  const [statement = text] = firstSentence === text ? text.split(/, because |: (?=[a-z])/) : [firstSentence]
+  if (statement === text || countWords(statement) < MIN_WORDS) return text
+  return /[.!?]$/.test(statement) ? statement : `${statement}.`
+}
+
+/** Returns the sentences with the longest note shortened, or `undefined` if none can be. */
+function shortenLongest(sentences: readonly Sentence[]): readonly Sentence[] | undefined {
+  const shortenable = sentences.filter(({ kind, text }) => kind === 'event' && shorten(text) !== text)
+  const [longest] = shortenable.toSorted((a, b) => b.text.length - a.text.length)
+  return longest && sentences.map((other) => (other === longest ? { ...other, text: shorten(other.text) } : other))
+}
+
+export const getTotalMs = (steps: readonly PlaybackStep[]): number =>
+  getDurationMs(steps.flatMap(({ stretches }) => stretches))
+
+/** Returns the steps of `sentences`. Long notes are shortened while they take more than `budgetMs`. */
+export function fitSentences(
+  sentences: readonly Sentence[],
+  budgetMs: number,
+  toSteps: (sentences: readonly Sentence[]) => readonly PlaybackStep[],
+): readonly PlaybackStep[] {
+  const steps = toSteps(sentences)
+  const shorter = getTotalMs(steps) > budgetMs && shortenLongest(sentences)
+  return shorter ? fitSentences(shorter, budgetMs, toSteps) : steps
+}

@@ -1,0 +1,100 @@
+/** The steps that need no comparison of runs: those of an opening, a request, a scripted fault and a manual move. */
+import { isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { getAddedInterventions, getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { partitionPoint } from '#lib/lists.ts'
+import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
+import type { StepSource } from '#runtime/player/pacer.ts'
+import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { getShownRunEntry } from '#runtime/player/run-list.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import { getReadingMs, NO_STEPS, type PlaybackStep } from '#runtime/player/steps.ts'
+import type { Run } from '#runtime/run.ts'
+import { getTrafficLog } from '#runtime/traffic/log.ts'
+import { narrateSimultaneousEvents } from '#view-model/scene/text/event-sentences.ts'
+import { getStageCaption } from '../caption.ts'
+import { getOpening } from './opening.ts'
+import { followRequest } from './requests.ts'
+import { toActionStep } from './sequence.ts'
+
+const entryCache = createWeakCache<readonly PlaybackStep[]>()
+
+export const createStepSource =
+  (player: Player): StepSource =>
+  (session) => {
+    const { run } = getShownRunEntry(session)
+    const entry = listToldEntries(run.plan, player).findLast(({ atMs }) => msToMicros(atMs) <= session.exactAt)
+    const opening = hasOpening(run.plan) ? getOpening(run) : NO_STEPS
+
+    const isInOpening = msToMicros(entry?.atMs ?? 0) < (opening.at(-1)?.until ?? 0)
+    if (!entry || isInOpening) return opening
+    return entryCache(entry, [run], () => tellEntry(entry, run, player))
+  }
+
+/** Pause points and the user's own actions take the place of the opening. */
+const hasOpening = memoizeWeak(
+  (plan: RunPlan): boolean =>
+    getUserScriptEdits(plan).length === 0 &&
+    getApplicablePausePoints(plan).length === 0 &&
+    !usesManualDelivery(plan.scenario),
+)
+
+/** Returns the script without the requests that only make up the workload. */
+const listToldEntries = memoizeWeak((plan: RunPlan, player: Player): readonly Intervention[] => {
+  const requests = listUserRequests(plan, player)
+  return plan.script.filter((entry) => entry.do !== 'op' || requests.includes(entry))
+})
+
+/** A link does not say who has made a request. After a fault, the sandbox may have added it. */
+function listUserRequests(plan: RunPlan, player: Player): readonly Intervention[] {
+  const log = getTrafficLog(player)
+  const added = getAddedInterventions(plan)
+  const firstFaultMs = added.find(isFaultOrRepair)?.atMs ?? Infinity
+
+  return added.filter((entry) => {
+    if (entry.do !== 'op') return false
+
+    const origin = log.getOrigin(entry)
+    return origin === undefined || (origin === 'opened' && entry.atMs < firstFaultMs)
+  })
+}
+
+export const listRequestTimes = (player: Player): readonly Micros[] => [
+  ...new Set(listUserRequests(player.run().plan, player).map(({ atMs }) => msToMicros(atMs))),
+]
+
+function tellEntry(entry: Intervention, run: Run, player: Player): readonly PlaybackStep[] {
+  const { plan, timeline } = run
+  const at = msToMicros(entry.atMs)
+  const moment = simulateToTime(timeline, at)
+  if (timeline.worldAt(moment).isManual) return tellMove(at, run)
+
+  const line = plan.script.indexOf(entry)
+  const instant = timeline.trace.slice(partitionPoint(timeline.trace, (event) => event.at < at))
+  const event = instant.filter((other) => other.kind === 'script').find((other) => other.line === line)
+  if (!event) return NO_STEPS
+
+  if (!isFaultOrRepair(entry))
+    return followRequest(event, timeline, isFirstOfKind(entry, listToldEntries(plan, player)))
+  return [toActionStep(at, narrateSimultaneousEvents(event, { plan, trace: timeline.trace }), plan)]
+}
+
+const getKind = (entry: Intervention): string => (entry.do === 'op' ? entry.op : entry.do)
+
+/** Requests of the same instant, such as two rival proposals, count as one. */
+const isFirstOfKind = (entry: Intervention, entries: readonly Intervention[]): boolean =>
+  entries.every((other) => other.atMs >= entry.atMs || getKind(other) !== getKind(entry))
+
+/** In a replay of manual delivery, such as a counterexample, each move lasts until the next one. */
+function tellMove(at: Micros, run: Run): readonly PlaybackStep[] {
+  const next = run.plan.script.find(({ atMs }) => msToMicros(atMs) > at)
+  if (!next) return NO_STEPS
+
+  const until = msToMicros(next.atMs)
+  const { text } = getStageCaption(run, run.timeline.momentAt(at))
+  const stretches = [{ from: at, to: until, durationMs: getReadingMs(text) }]
+  return [{ kind: 'event', at, until, text, events: [], nodes: [], sends: [], stretches }]
+}

@@ -1,0 +1,130 @@
+/** The steps in which playback goes from an action of the user to its results. */
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { getReadingMs, type PlaybackStep } from '#runtime/player/steps.ts'
+import {
+  findAwaitedTimer,
+  getEndOfAction,
+  toEventSentence,
+  toSteps,
+  type Ending,
+  type Sentence,
+} from '#view-model/narration/steps/sequence.ts'
+import { fitSentences, getTotalMs, MAX_STEPS } from '#view-model/narration/steps/shorten.ts'
+import { toSentence } from '#view-model/scene/text/event-sentences.ts'
+import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { Context } from '../context.ts'
+import type { Result } from '../result.ts'
+import { getEvents, readHistory, type History } from './history.ts'
+import { rankMechanism } from './mechanism.ts'
+import { describeGroup } from './sentences.ts'
+
+/** The real time from the end of the action's own step to the last result, at normal speed. */
+const BUDGET_MS = 18_000
+/** So many steps stay, however long they take. */
+const MIN_STEPS = 2
+/** A wait of less playback than this, in ms at the run's pace, gets no sentence. */
+const SHORT_WAIT_MS = 1500
+
+/** What happens between an action and its last result. */
+interface Course {
+  readonly history: History
+  readonly from: Micros
+  /** The results that have a headline of their own, in order. */
+  readonly headlines: readonly Result[]
+  readonly question: string
+  /** The user's own requests. */
+  readonly requests: readonly Sentence[]
+}
+
+interface Told {
+  readonly steps: readonly PlaybackStep[]
+  /** The sentences about events, before any is shortened. */
+  readonly sentences: readonly Sentence[]
+}
+
+/** Returns the steps that follow the action's own. `requestTimes` are the times of the user's own requests. */
+export function tellResults(results: readonly Result[], context: Context, requestTimes: readonly Micros[]): Told {
+  const headlines = results.filter((result, i) => result.kind !== 'pending' && result.text !== results[i - 1]?.text)
+  const last = headlines.at(-1)
+  if (!last) return { steps: [], sentences: [] }
+
+  const { run, plan, rules } = context
+  const history = readHistory(run.source, run.momentAt(last.at), rules?.premises)
+  const from = getEndOfAction(context.from, plan)
+  const question = results.find(({ kind }) => kind === 'pending')?.text ?? ''
+  const requests = listRequests(requestTimes, from, history)
+  const course = { history, from, headlines, question, requests }
+
+  const ranked = rankMechanism(headlines, context, history)
+    .map((group) => toEventSentence(group, describeGroup(group, history)))
+    .filter(({ at }) => at < last.at && requests.every((request) => request.at !== at))
+  const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), course)
+
+  const until = Math.min(last.until, ...requestTimes.filter((at) => at >= last.at))
+  const all = [...steps, ...toLastStep({ ...last, until }, from, history)]
+  return { steps: all.map((step): PlaybackStep => ({ ...step, resultAt: last.at })), sentences }
+}
+
+function listRequests(times: readonly Micros[], from: Micros, history: History): readonly Sentence[] {
+  const actions = times.flatMap((at) => history.actions.findLast((action) => action.at === at && at >= from) ?? [])
+  return actions.map((action) => {
+    const call = history.trace.find(({ kind, cause }) => kind === 'call' && cause === action.id)
+    return toEventSentence([call ?? action], describeGroup([action], history))
+  })
+}
+
+/** Shortens long notes, and then drops the least important steps. `ranked` has the most important first. */
+function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
+  const steps = fitSentences(ranked, BUDGET_MS, (sentences) => arrange(sentences, course))
+  const hasTooMany = steps.filter(({ kind, text }) => kind !== 'result' && text !== '').length > MAX_STEPS
+  const isTooLong = getTotalMs(steps) > BUDGET_MS
+
+  const mustDrop = (hasTooMany || isTooLong) && ranked.length > MIN_STEPS
+  return mustDrop ? fitToBudget(ranked.slice(0, -1), course) : { steps, sentences: ranked }
+}
+
+/** Puts sentences in order with the earlier results and the user's requests, after the wait for the first of them. */
+function arrange(sentences: readonly Sentence[], course: Course): readonly PlaybackStep[] {
+  const { history, from, headlines, requests } = course
+  const results = headlines.map((result) => toResultSentence(result, history))
+  const ending = results.at(-1)
+  if (!ending) return []
+
+  const all = [...sentences, ...requests, ...results.slice(0, -1)]
+  const ordered = all
+    .toSorted((a, b) => a.at - b.at)
+    .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))
+  const first = ordered[0] ?? ending
+  const wait: Sentence = { kind: 'wait', at: from, text: describeWait(first, course, ordered.length === 0), events: [] }
+  return toSteps(first.at > from ? [wait, ...ordered] : ordered, ending, history)
+}
+
+function toResultSentence({ at, text, subject }: Result, history: History): Sentence {
+  const events: readonly TraceEvent[] = getEvents(subject.events, history).filter((event) => event.at === at)
+  return { kind: 'result', at, text, events }
+}
+
+/** Names the timer that runs down. Otherwise the action's sentence stays, or gives way to the question that the result answers. */
+function describeWait(first: Ending, { history, from, question }: Course, isOnlyStep: boolean): string {
+  const { plan } = history
+  if (first.at - from < SHORT_WAIT_MS * plan.pace) return ''
+
+  const timer = findAwaitedTimer(from, first, history)
+  if (!timer) return isOnlyStep ? question : ''
+
+  const name = getIdLabel(plan.protocol, 'timers', timer.name)
+  return toSentence(`${getNodeName(plan, timer.node)}’s ${name} timer runs down`)
+}
+
+/** The last result plays at the run's pace, or slower if the script's next action would replace it too soon. */
+function toLastStep({ at, until, text }: Result, from: Micros, { plan }: History): readonly PlaybackStep[] {
+  const start = Math.max(at, from)
+  const durationMs = getReadingMs(text)
+  const end = Math.min(until, start + msToMicros((durationMs * plan.pace) / 1000))
+  const stretches = [{ from: start, to: end, durationMs }]
+  return end > start
+    ? [{ kind: 'result', at: start, until: end, text, events: [], nodes: [], sends: [], stretches }]
+    : []
+}
