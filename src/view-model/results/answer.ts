@@ -13,6 +13,7 @@ import type { ExplainedEdit } from './explained-edit.ts'
 import { findCandidates } from './finding/candidates.ts'
 import { createComparison, stopAfter } from './finding/comparison.ts'
 import type { FaultAnswer } from './result.ts'
+import { describeInterrupted } from './why/interrupted.ts'
 import { tellResults } from './why/playback.ts'
 import { toResult } from './wording/result.ts'
 
@@ -37,7 +38,8 @@ export function findAnswerWithSteps(
   const { steps, sentences } = tellResults(answer.results, context, requestTimes)
   const results = answer.results.map((result) => {
     const earlier = sentences.filter(({ at }) => at < result.at)
-    return { ...result, told: earlier.map(({ events, text }) => ({ events: events.map(({ id }) => id), text })) }
+    const told = earlier.map(({ events, text }) => ({ events: events.map(({ id }) => id), text }))
+    return { ...result, told, remarks: [...result.remarks, ...describeInterrupted(result, context)] }
   })
   return { ...answer, results, steps }
 }

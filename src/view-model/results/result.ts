@@ -14,8 +14,10 @@ export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([
   'pending',
 ])
 
-/** Returns true if Why? lists the events that led to such a result. */
-export const hasSteps = (kind: ResultKind): boolean => kind === 'delayed' || !MILD_KINDS.has(kind)
+/** Returns true if Why? goes back from such a result to its causes. */
+export const hasCauses = (kind: ResultKind): boolean => kind === 'delayed' || !MILD_KINDS.has(kind)
+
+export const hasSteps = ({ kind, told = [] }: Result): boolean => hasCauses(kind) || told.length > 0
 
 /** These are failures of safety. No repair undoes them. */
 export const UNSAFE_KINDS: ReadonlySet<ResultKind> = new Set(['lost-write', 'split-brain', 'violation'])

@@ -128,7 +128,7 @@ function listSendsTo({ events }: Ending, { trace }: NarrationContext): readonly 
 export function findAwaitedTimer(from: Micros, next: Ending, run: NarrationContext): AwaitedTimer | undefined {
   const [first] = next.events
   const timer = first && findTrigger(first, run.trace)
-  if (timer?.kind !== 'timer' || timer.forced || timer.at <= getEndOfRest(from, run.plan)) return undefined
+  if (timer?.kind !== 'timer' || timer.at !== first?.at || timer.forced || timer.at <= getEndOfRest(from, run.plan)) return undefined
 
   const startedAt = Math.max(run.trace[timer.cause]?.at ?? 0, from)
   const isLong = timer.at - startedAt >= (timer.at - from) / 2

@@ -4,6 +4,7 @@ import { getAddedInterventions, hasSameJsonText } from '#core/engine/scenario/us
 import { wasResponseAwaited, type OperationRecord } from '#core/engine/world.ts'
 import { groupBy, uniqueBy } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
+import { listCauses } from '#view-model/narration/steps/causes.ts'
 import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
 import type { Comparison } from './comparison.ts'
 import { getEvidenceTime, type Finder } from './finding.ts'
@@ -46,7 +47,18 @@ function getUndeliveredOfRequest(request: OperationRecord, { run, history, from 
   // After a wait in a queue, the response is caused by another request.
   const responses = history.undelivered.filter((lost) => isResponseTo(request, lost))
   const messages = uniqueBy([...earlier, ...later, ...responses], ({ send }) => send).filter(isBeforeResponse)
-  return messages.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
+
+  // A retry makes no difference once the attempt that succeeds has begun.
+  const attemptAt = findStartOfSuccess(request, run)
+  const needed = messages.filter((lost) => lost.from !== client || lost.sentAt <= attemptAt)
+  return needed.toSorted((a, b) => Number(a.from === client) - Number(b.from === client))
+}
+
+/** Returns the time of the call or the timeout whose messages have led to a request's OK. Infinity if it got none. */
+function findStartOfSuccess({ outcome, returnId = -1 }: OperationRecord, run: Observation): Micros {
+  const response = outcome === 'ok' ? run.eventAt(returnId) : undefined
+  const start = response && listCauses(response, run.source.timeline.trace).at(-1)
+  return start?.kind === 'call' || start?.kind === 'timer' ? start.at : Infinity
 }
 
 const isResponseTo = ({ client, op }: OperationRecord, { to, message }: UndeliveredMessage): boolean =>

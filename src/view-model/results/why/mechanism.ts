@@ -1,41 +1,166 @@
 /** Chooses the events that show how an algorithm fails or copes after an action. */
 import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { groupBy, uniqueBy } from '#lib/lists.ts'
+import { uniqueBy } from '#lib/lists.ts'
 import { isRetry } from '#view-model/narration/steps/causes.ts'
+import { isFaultEvent } from '#view-model/narration/steps/event-importance.ts'
 import type { Context } from '../context.ts'
-import { UNSAFE_KINDS, type Result } from '../result.ts'
-import type { Group } from './groups.ts'
-import { isLost, readHistory, type History, type Note } from './history.ts'
-import { selectEvents } from './selection.ts'
+import { MILD_KINDS, UNSAFE_KINDS, type Result } from '../result.ts'
+import { groupEvents, type Group } from './groups.ts'
+import { getEvents, getParent, getTrigger, isLost, readHistory, type History, type Note } from './history.ts'
+import { findInterrupted } from './interrupted.ts'
+import { changesSubject } from './premises.ts'
+import { MAX_CAUSES, selectEvents } from './selection.ts'
 
-const MAX_CAUSES = 7
+/** Events that only give the context are told if there would be fewer steps than this. */
+const FEW_STEPS = 3
+/** Of the unusual events that do not lead to the result, such as an attempt that fails, this many are told. */
+const MAX_SIDE_STEPS = 2
 
-/** Returns groups of events after the action, each for one step. The most important come first. */
+/** What is known about the time from an action to its last result. */
+interface Aftermath {
+  readonly context: Context
+  readonly history: History
+  readonly result: Result
+  /** The notes that could be told, in order. */
+  readonly notes: readonly Note[]
+  readonly isAfterAction: (event: TraceEvent) => boolean
+  /** Returns true for a kind of note that the run would not have without the action. */
+  readonly isUnusual: (event: TraceEvent) => boolean
+}
+
+/**
+ * Returns groups of events after the action, each for one step. The events that decide the results come first, then the
+ * other unusual ones, and then the ordinary work that they are part of.
+ */
 export function rankMechanism(results: readonly Result[], context: Context, history: History): readonly Group[] {
-  const { run, previous, from, rules } = context
-  const usual = new Set(previous.events.flatMap((event) => (event.kind === 'note' ? event.note : [])))
-  const isUnusual = (event: TraceEvent) => event.kind === 'note' && !usual.has(event.note)
+  const result = results.at(-1)
+  if (!result) return []
 
-  const causes = results.flatMap((result) => {
-    const own = readHistory(run.source, run.momentAt(result.since), rules?.premises)
-    const groups = selectEvents(result, own, MAX_CAUSES).filter(
-      ([first]) => first.at >= from && first.at < result.since,
-    )
-    return groups.map((group) => ({ group, isUnsafe: UNSAFE_KINDS.has(result.kind) }))
-  })
-  const deciding = causes.filter(
-    ({ group, isUnsafe }) => group[0].kind === 'note' && (isUnsafe || group.some(isUnusual)),
+  const isAfterAction = createOrderTest(context)
+  const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note))
+  const aftermath = { context, history, result, notes, isAfterAction, isUnusual: createUnusualTest(context) }
+
+  const [ofLast = [], ...ofEarlier] = results.toReversed().map((other) => listCauses(other, aftermath))
+  const causes = [...ofLast, ...ofEarlier.flat()]
+  const deciding = causes.filter(({ isDeciding }) => isDeciding).map(({ group }) => tellRepetition(group, aftermath))
+  const leading = findLeadingNotes([...getEvents(result.subject.events, history), ...deciding.flat()], aftermath)
+
+  const main = withFirstReaction(addNewKinds(deciding, leading.filter(aftermath.isUnusual)), aftermath)
+  const interruptions = listInterruptions(aftermath)
+  const unusual = addNewKinds([...main, ...interruptions], findSideNotes(main, aftermath), MAX_SIDE_STEPS)
+  const background = findBackground(
+    ofLast.map(({ group }) => group),
+    leading,
+    aftermath,
   )
-  const others = history.notes.filter(
-    (note) => note.at >= from && isUnusual(note) && isCaptionWorthy(note) && !isRetry(note),
+
+  const all = uniqueBy([...unusual, ...background], ([first]) => first.step)
+  return all.slice(0, Math.max(unusual.length, FEW_STEPS))
+}
+
+/** The loss of a dropped message is the action itself. Other events of its instant may precede it. */
+function createOrderTest({ run, plan, from, action }: Context): Aftermath['isAfterAction'] {
+  const start = run.events.find((event) => event.kind === 'script' && plan.script[event.line] === action)
+  const startId = start?.at === from ? start.id : -1
+  return (event) => event.at > from || (event.at === from && event.kind === 'note' && event.id > startId)
+}
+
+/** After a repair, ordinary work is no news either, although the fault had stopped it. */
+function createUnusualTest({ previous, baseline }: Context): Aftermath['isUnusual'] {
+  const events = [...previous.events, ...(baseline === previous ? [] : baseline.events)]
+  const usual = new Set(events.flatMap((event) => (event.kind === 'note' ? event.note : [])))
+  return (event) => event.kind === 'note' && !usual.has(event.note)
+}
+
+/** Returns the steps of Why? that follow the action. In a failure of safety, even an ordinary event has its part. */
+function listCauses(result: Result, { context, isAfterAction, isUnusual }: Aftermath) {
+  const { run, rules } = context
+  const history = readHistory(run.source, run.momentAt(result.since), rules?.premises)
+  const groups = selectEvents(result, history, MAX_CAUSES).filter(
+    ([first]) => isAfterAction(first) && first.at < result.since,
   )
-  const kinds = new Set(deciding.flatMap(({ group }) => group.map((event) => (event as Note).note)))
-  const firsts = [...groupBy(others, ({ note }) => note).values()].flatMap(([first]) =>
-    first && !kinds.has(first.note) ? [[first] as const] : [],
-  )
-  const rest = causes.filter(({ group }) => isLost(group[0]) || group[0].kind === 'call')
-  return uniqueBy(
-    [...deciding.map(({ group }) => group), ...firsts, ...rest.map(({ group }) => group)],
-    ([first]) => first.step,
-  )
+
+  const isUnsafe = UNSAFE_KINDS.has(result.kind)
+  return groups.map((group) => ({
+    group,
+    isDeciding: group.some(isUnusual) || (isUnsafe && ['note', 'return', 'script'].includes(group[0].kind)),
+  }))
+}
+
+/** A second attempt is told by the note that says why the first one has failed, if its engine step has one. */
+function tellRepetition(group: Group, { notes, isUnusual }: Aftermath): Group {
+  const [event, ...others] = group
+  if (event.kind !== 'note' || others.length > 0) return group
+
+  const isRepeated = notes.some(({ note, node, id }) => note === event.note && node === event.node && id < event.id)
+  const reason = notes.findLast((note) => note.step === event.step && note.id < event.id && isUnusual(note))
+  return isRepeated && reason && isCaptionWorthy(reason) ? [reason] : group
+}
+
+/** The first unusual note says how the action is noticed, even if that attempt fails. */
+function withFirstReaction(told: readonly Group[], aftermath: Aftermath): readonly Group[] {
+  const [first] = findSideNotes(told, aftermath).toSorted((a, b) => a.id - b.id)
+  const isEarliest = first && told.flat().every(({ step }) => step > first.step)
+  return isEarliest ? [...told, [first]] : told
+}
+
+/** Returns the retry of a request that a failover has interrupted, and the script's later faults and repairs. */
+function listInterruptions({ context, history, result, isAfterAction }: Aftermath): readonly Group[] {
+  const retries = result.kind === 'failover' ? getEvents([findInterrupted(context)?.retry.id], history) : []
+  const faults = history.actions.filter((action) => isAfterAction(action) && isFaultEvent(action, history.plan))
+  return [...groupEvents(faults, history), ...groupEvents(retries, history)]
+}
+
+/** Returns the notes of the engine steps that have led to some events, through messages and timers. The latest come first. */
+function findLeadingNotes(events: readonly TraceEvent[], { history, context, notes }: Aftermath): readonly Note[] {
+  const visited = new Set<TraceEvent>()
+  for (const start of events) {
+    let event: TraceEvent | undefined = start
+    for (; event && event.at >= context.from && !visited.has(event); event = getParent(event, history))
+      visited.add(event)
+  }
+
+  const steps = new Set([...visited].map(({ step }) => step))
+  return notes.filter((note) => steps.has(note.step) && isCaptionWorthy(note)).toReversed()
+}
+
+/** Adds at most `count` notes, each of a kind and an engine step that is not told yet. */
+function addNewKinds(told: readonly Group[], notes: readonly Note[], count = Infinity): readonly Group[] {
+  const groups = [...told]
+  const isTold = ({ note, step }: Note) =>
+    groups.flat().some((event) => event.step === step || (event.kind === 'note' && event.note === note))
+
+  for (const note of notes) {
+    if (groups.length < told.length + count && !isTold(note)) groups.push([note])
+  }
+  return groups
+}
+
+/** Returns the other unusual notes about the same subject. Surprises come first. */
+function findSideNotes(main: readonly Group[], aftermath: Aftermath): readonly Note[] {
+  const { notes, isUnusual } = aftermath
+  const told = main.flat().filter((event) => event.kind === 'note')
+  const related = notes
+    .filter((note) => isUnusual(note) && isCaptionWorthy(note) && !turnsClientAway(note, aftermath))
+    .filter((note) => told.length === 0 || told.some((other) => !changesSubject(note, other)))
+
+  return [...related.filter(({ significance }) => significance === 'surprising'), ...related]
+}
+
+/** During a failover, any server that a client asks has to refuse. That says nothing about the failover. */
+function turnsClientAway(note: Note, { history, result }: Aftermath): boolean {
+  const trigger = getTrigger(note, history)
+  const isClient = (id: string) => history.plan.nodes.some((node) => node.id === id && node.client)
+  return result.subject.request === undefined && trigger.kind === 'deliver' && isClient(trigger.messageId.from)
+}
+
+/** Returns the message that is lost, the work that it belongs to, and the request. A harmless result needs none of them. */
+function findBackground(causes: readonly Group[], leading: readonly Note[], aftermath: Aftermath): readonly Group[] {
+  const { kind } = aftermath.result
+  if (MILD_KINDS.has(kind) && kind !== 'delayed') return []
+
+  const holdUps = causes.filter(([first]) => isLost(first) || first.kind === 'deliver').slice(0, 1)
+  const calls = causes.filter(([first]) => first.kind === 'call').slice(0, 1)
+  const work = kind === 'delayed' ? [] : [...findLeadingNotes(holdUps.flat(), aftermath).slice(0, 1), ...leading]
+  return [...holdUps, ...calls, ...addNewKinds([], work)]
 }

@@ -1,8 +1,9 @@
 /** The steps in which playback goes from an action of the user to its results. */
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { getReadingMs, type PlaybackStep } from '#runtime/player/steps.ts'
+import { getEventNodes } from '#view-model/narration/steps/causes.ts'
 import {
   findAwaitedTimer,
   getEndOfAction,
@@ -13,10 +14,10 @@ import {
 } from '#view-model/narration/steps/sequence.ts'
 import { fitSentences, getTotalMs, MAX_STEPS } from '#view-model/narration/steps/shorten.ts'
 import { toSentence } from '#view-model/scene/text/event-sentences.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
 import type { Context } from '../context.ts'
 import type { Result } from '../result.ts'
-import { getEvents, readHistory, type History } from './history.ts'
+import { getEvents, getTrigger, readHistory, type History } from './history.ts'
 import { rankMechanism } from './mechanism.ts'
 import { describeGroup } from './sentences.ts'
 
@@ -33,7 +34,6 @@ interface Course {
   readonly from: Micros
   /** The results that have a headline of their own, in order. */
   readonly headlines: readonly Result[]
-  readonly question: string
   /** The user's own requests. */
   readonly requests: readonly Sentence[]
 }
@@ -53,12 +53,12 @@ export function tellResults(results: readonly Result[], context: Context, reques
   const { run, plan, rules } = context
   const history = readHistory(run.source, run.momentAt(last.at), rules?.premises)
   const from = getEndOfAction(context.from, plan)
-  const question = results.find(({ kind }) => kind === 'pending')?.text ?? ''
   const requests = listRequests(requestTimes, from, history)
-  const course = { history, from, headlines, question, requests }
+  const course = { history, from, headlines, requests }
 
   const ranked = rankMechanism(headlines, context, history)
     .map((group) => toEventSentence(group, describeGroup(group, history)))
+    .map((sentence, _, all) => introduceRival(sentence, all, history))
     .filter(({ at }) => at < last.at && requests.every((request) => request.at !== at))
   const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), course)
 
@@ -97,7 +97,7 @@ function arrange(sentences: readonly Sentence[], course: Course): readonly Playb
     .toSorted((a, b) => a.at - b.at)
     .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))
   const first = ordered[0] ?? ending
-  const wait: Sentence = { kind: 'wait', at: from, text: describeWait(first, course, ordered.length === 0), events: [] }
+  const wait: Sentence = { kind: 'wait', at: from, text: describeWait(first, course), events: [] }
   return toSteps(first.at > from ? [wait, ...ordered] : ordered, ending, history)
 }
 
@@ -106,16 +106,29 @@ function toResultSentence({ at, text, subject }: Result, history: History): Sent
   return { kind: 'result', at, text, events }
 }
 
-/** Names the timer that runs down. Otherwise the action's sentence stays, or gives way to the question that the result answers. */
-function describeWait(first: Ending, { history, from, question }: Course, isOnlyStep: boolean): string {
+/** Names the timer that runs down. Otherwise the action's sentence stays. */
+function describeWait(first: Ending, { history, from }: Course): string {
   const { plan } = history
-  if (first.at - from < SHORT_WAIT_MS * plan.pace) return ''
-
-  const timer = findAwaitedTimer(from, first, history)
-  if (!timer) return isOnlyStep ? question : ''
+  const timer = first.at - from >= SHORT_WAIT_MS * plan.pace && findAwaitedTimer(from, first, history)
+  if (!timer) return ''
 
   const name = getIdLabel(plan.protocol, 'timers', timer.name)
-  return toSentence(`${getNodeName(plan, timer.node)}’s ${name} timer runs down`)
+  return toSentence(`${getNodeNameInSentence(plan, timer.node)}’s ${name} timer runs down`)
+}
+
+/** A reply to a second candidate would name a node that no step has introduced. */
+function introduceRival(sentence: Sentence, all: readonly Sentence[], history: History): Sentence {
+  const [event] = sentence.events
+  const trigger = event?.kind === 'note' ? getTrigger(event, history) : undefined
+  if (trigger?.kind !== 'deliver') return sentence
+
+  const getRole = (id: NodeId) => history.roles.findLast(({ node, step }) => node === id && step < trigger.step)
+  const sender = getRole(trigger.messageId.from)
+  const actors = all.filter(({ at }) => at < sentence.at).flatMap(({ events }) => events.flatMap(getEventNodes))
+  const isCandidate = (id: NodeId) => getRole(id)?.kind === 'candidate'
+  if (sender?.kind !== 'candidate' || actors.includes(sender.node) || !actors.some(isCandidate)) return sentence
+
+  return { ...sentence, text: `${getNodeName(history.plan, sender.node)} is a candidate too. ${sentence.text}` }
 }
 
 /** The last result plays at the run's pace, or slower if the script's next action would replace it too soon. */

@@ -7,6 +7,8 @@ import { findRequest, getEffects, getLost, getTrigger, isLost, type History } fr
 import { findPremises, findReason, getPath } from './premises.ts'
 import { describeGroup } from './sentences.ts'
 
+/** The most steps in which a result's causes are told. */
+export const MAX_CAUSES = 7
 /** How many decisions the steps go back from the evidence. */
 const MAX_DEPTH = 4
 /** How many events are tried at each depth. */

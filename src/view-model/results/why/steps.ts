@@ -6,14 +6,13 @@ import { uniqueBy } from '#lib/lists.ts'
 import { simulateToTime } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
 import { getMarkedNodes, type Mark } from '#view-model/scene/highlight.ts'
-import { hasSteps, type Result } from '../result.ts'
+import { hasCauses, hasSteps, type Result } from '../result.ts'
 import type { Group } from './groups.ts'
-import { getEntry, getFate, isLost, readHistory, type History } from './history.ts'
-import { selectEvents } from './selection.ts'
+import { getEntry, getEvents, getFate, isLost, readHistory, type History } from './history.ts'
+import { MAX_CAUSES, selectEvents } from './selection.ts'
 import { describeGroup } from './sentences.ts'
 
 const MIN_STEPS = 3
-const MAX_STEPS = 7
 
 /** One of the events that led to a result. */
 export interface Step {
@@ -27,22 +26,54 @@ export interface Step {
   readonly marks: readonly Mark[]
 }
 
-/** Returns the few events that led to harm, a delay or a failover, in order. A harmless result has none. */
+/** The events of a step, with its sentence. */
+interface Cause {
+  readonly group: Group
+  readonly text: string
+}
+
+/**
+ * Returns the few events that led to a result, in order: its causes, and the steps that playback tells. A harmless result
+ * has only the latter, with its faults.
+ */
 export function listSteps(result: Result, run: Run, rules: ResultRules | undefined): readonly Step[] {
-  if (!hasSteps(result.kind)) return []
+  if (!hasSteps(result)) return []
 
   const moment = simulateToTime(run.timeline, result.since)
   const history = readHistory(run, moment, rules?.premises)
-  const toSteps = (groups: readonly Group[]) => groups.map((group, index) => toStep(group, groups[index + 1], history))
-  const toLastStep = (text: string): Step => ({ ...moment, text, marks: result.marks })
+  const { groups, conclusion } = findCauses(result, history)
 
-  const all = selectEvents(result, history, MAX_STEPS)
+  const causes = withToldSteps(groups, result, history)
+  const steps = causes.map((cause, index) => toStep(cause, causes[index + 1]?.group, history))
+  return [...steps, { ...moment, text: conclusion, marks: result.marks }]
+}
+
+function findCauses(result: Result, history: History) {
+  const all = selectEvents(result, history, MAX_CAUSES)
+  if (!hasCauses(result.kind))
+    return { groups: all.filter(([first]) => first.kind === 'script'), conclusion: result.sentence }
+
   const last = all.at(-1)
   if (last && all.length >= MIN_STEPS && isResultItself(last, result, history))
-    return [...toSteps(all).slice(0, -1), toLastStep(describeGroup(last, history))]
+    return { groups: all.slice(0, -1), conclusion: describeGroup(last, history) }
 
-  const causes = all.length < MAX_STEPS ? all : selectEvents(result, history, MAX_STEPS - 1)
-  return [...toSteps(causes), toLastStep(result.sentence)]
+  const groups = all.length < MAX_CAUSES ? all : selectEvents(result, history, MAX_CAUSES - 1)
+  return { groups, conclusion: result.sentence }
+}
+
+const toGroups = ([first, ...others]: readonly TraceEvent[]): readonly Group[] => (first ? [[first, ...others]] : [])
+
+/** An event that playback tells keeps the words that it has there. */
+function withToldSteps(groups: readonly Group[], { told = [] }: Result, history: History): readonly Cause[] {
+  const isTold = ({ id }: TraceEvent) => told.some(({ events }) => events.includes(id))
+  const ofPlayback = told.flatMap(({ events, text }) =>
+    toGroups(getEvents(events, history)).map((group) => ({ group, text })),
+  )
+  const others = groups
+    .flatMap((group) => toGroups(group.filter((event) => !isTold(event))))
+    .map((group) => ({ group, text: describeGroup(group, history) }))
+
+  return [...others, ...ofPlayback].toSorted((a, b) => a.group[0].id - b.group[0].id)
 }
 
 /** These results are a single event. */
@@ -60,7 +91,7 @@ function isResultItself(group: Group, { kind, since, marks }: Result, history: H
 }
 
 /** A step shows as many of its events as precede the next step. */
-function toStep(group: Group, next: Group | undefined, history: History): Step {
+function toStep({ group, text }: Cause, next: Group | undefined, history: History): Step {
   const shown = group.filter(({ id }) => !next || id < next[0].id)
   const { at, step } = shown.at(-1) ?? group[0]
   const marks = shown.flatMap((event) => getMarks(event, history))
@@ -68,7 +99,7 @@ function toStep(group: Group, next: Group | undefined, history: History): Step {
   return {
     at,
     step,
-    text: describeGroup(group, history),
+    text,
     marks: uniqueBy(marks, (mark) => getMarkedNodes(mark).join()),
   }
 }
