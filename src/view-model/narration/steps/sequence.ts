@@ -29,7 +29,7 @@ export const toEventSentence = (events: readonly TraceEvent[], text: string): Se
 })
 
 /** Of the messages that lead to the next step, only the last few are followed. */
-const MAX_HOPS = 2
+const MAX_HOPS = { afterEvent: 2, inWait: 1 }
 /** An action's step covers this much playback at the run's pace, in ms. */
 const ACTION_MS = 20
 
@@ -54,7 +54,8 @@ export function toSteps(
   return spaced.map((sentence, index) => {
     const next = spaced[index + 1] ?? ending
     const period = { from: sentence.at, to: next.at }
-    const candidates = [...listOwnSends(sentence, run), ...listSendsTo(next, run), ...inFlight]
+    const hops = sentence.kind === 'wait' ? MAX_HOPS.inWait : MAX_HOPS.afterEvent
+    const candidates = [...listOwnSends(sentence, run), ...listSendsTo(next, hops, run), ...inFlight]
     inFlight = [...new Set(candidates)].filter((send) => fliesDuring(send, period))
     return toStep(sentence, next, inFlight, run)
   })
@@ -119,16 +120,17 @@ function listOwnSends({ kind, events }: Sentence, { trace }: NarrationContext): 
 }
 
 /** Returns the last messages on the way to some events. */
-function listSendsTo({ events }: Ending, { trace }: NarrationContext): readonly Send[] {
+function listSendsTo({ events }: Ending, hops: number, { trace }: NarrationContext): readonly Send[] {
   const listPath = (event: TraceEvent) => listCauses(event, trace).filter((cause) => cause.kind === 'send')
-  return events.flatMap((event) => listPath(event).slice(0, MAX_HOPS))
+  return events.flatMap((event) => listPath(event).slice(0, hops))
 }
 
 /** Returns the timer that causes the next events, if it runs for most of the time from `from` until then. */
 export function findAwaitedTimer(from: Micros, next: Ending, run: NarrationContext): AwaitedTimer | undefined {
   const [first] = next.events
   const timer = first && findTrigger(first, run.trace)
-  if (timer?.kind !== 'timer' || timer.at !== first?.at || timer.forced || timer.at <= getEndOfRest(from, run.plan)) return undefined
+  if (timer?.kind !== 'timer' || timer.at !== first?.at || timer.forced || timer.at <= getEndOfRest(from, run.plan))
+    return undefined
 
   const startedAt = Math.max(run.trace[timer.cause]?.at ?? 0, from)
   const isLong = timer.at - startedAt >= (timer.at - from) / 2

@@ -8,8 +8,10 @@ import { getDurationMs, type Stretch } from '#runtime/player/steps.ts'
 
 /** A step's message takes at least this long from its sender to its receiver. */
 const FLIGHT_MS = 1200
-/** All the waiting in a step takes at most this long, and an awaited timer is seen for this long. */
-const WAIT_MS = 1200
+/** All the waiting in a step takes at most this long. */
+const WAIT_MS = 800
+/** An awaited timer is seen running down for this long. */
+const TIMER_MS = 1200
 /** The picture rests on an event for this much playback at the run's pace, before a wait begins. */
 const REST_MS = 300
 
@@ -62,6 +64,6 @@ function splitAtFlights({ from, to, flights }: Timing, plan: RunPlan): readonly 
 
 function shortenWaits(stretches: readonly Stretch[], awaitsTimer: boolean): readonly Stretch[] {
   const waitMs = sum(stretches.map(({ isWait, durationMs }) => (isWait ? durationMs : 0)))
-  const factor = (awaitsTimer ? WAIT_MS : Math.min(waitMs, WAIT_MS)) / waitMs
+  const factor = (awaitsTimer ? TIMER_MS : Math.min(waitMs, WAIT_MS)) / waitMs
   return stretches.map((stretch) => (stretch.isWait ? scale(stretch, factor) : stretch))
 }

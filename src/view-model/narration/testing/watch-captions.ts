@@ -54,9 +54,10 @@ export function watch(player: Player, isDone: () => boolean, getText = () => get
     player.tick(FRAME_MS)
   }
 
-  for (const { text, step, shownMs } of captions.slice(0, -1)) {
+  for (const { text, step, shownMs } of captions) {
     const readingMs = (text.split(' ').length * MS_PER_WORD) / player.getState().speed
-    if (step && shownMs < readingMs) problems.add(`Cut short after ${shownMs} ms: ${text}`)
+    // An action stays as the heading of a result that follows at once.
+    if (step && step.kind !== 'action' && shownMs < readingMs) problems.add(`Cut short after ${shownMs} ms: ${text}`)
   }
   const fast = [...flightMs].filter(([id, shownMs]) => shownMs < MIN_FLIGHT_MS && isSeenInFull(id, startsAt, player))
   if (fast.length > 0 && player.getState().speed <= 1) problems.add(`${fast.length} messages fly too fast.`)

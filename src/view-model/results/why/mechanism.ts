@@ -100,8 +100,11 @@ function tellRepetition(group: Group, { notes, isUnusual }: Aftermath): Group {
 /** The first unusual note says how the action is noticed, even if that attempt fails. */
 function withFirstReaction(told: readonly Group[], aftermath: Aftermath): readonly Group[] {
   const [first] = findSideNotes(told, aftermath).toSorted((a, b) => a.id - b.id)
-  const isEarliest = first && told.flat().every(({ step }) => step > first.step)
-  return isEarliest ? [...told, [first]] : told
+  if (!first || told.flat().some(({ step }) => step <= first.step)) return told
+
+  // The same note again is news only if it makes a rival.
+  const changesRole = aftermath.history.roles.some(({ step }) => step === first.step)
+  return changesRole ? [...told, [first]] : addNewKinds(told, [first])
 }
 
 /** Returns the retry of a request that a failover has interrupted, and the script's later faults and repairs. */

@@ -1,7 +1,6 @@
 /** The steps in which playback goes from an action of the user to its results. */
 import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
 import { getReadingMs, type PlaybackStep } from '#runtime/player/steps.ts'
 import { getEventNodes } from '#view-model/narration/steps/causes.ts'
 import {
@@ -58,7 +57,6 @@ export function tellResults(results: readonly Result[], context: Context, reques
 
   const ranked = rankMechanism(headlines, context, history)
     .map((group) => toEventSentence(group, describeGroup(group, history)))
-    .map((sentence, _, all) => introduceRival(sentence, all, history))
     .filter(({ at }) => at < last.at && requests.every((request) => request.at !== at))
   const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), course)
 
@@ -82,7 +80,9 @@ function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
   const isTooLong = getTotalMs(steps) > BUDGET_MS
 
   const mustDrop = (hasTooMany || isTooLong) && ranked.length > MIN_STEPS
-  return mustDrop ? fitToBudget(ranked.slice(0, -1), course) : { steps, sentences: ranked }
+  return mustDrop
+    ? fitToBudget(ranked.slice(0, -1), course)
+    : { steps, sentences: introduceRivals(ranked, course.history) }
 }
 
 /** Puts sentences in order with the earlier results and the user's requests, after the wait for the first of them. */
@@ -92,7 +92,7 @@ function arrange(sentences: readonly Sentence[], course: Course): readonly Playb
   const ending = results.at(-1)
   if (!ending) return []
 
-  const all = [...sentences, ...requests, ...results.slice(0, -1)]
+  const all = [...introduceRivals(sentences, history), ...requests, ...results.slice(0, -1)]
   const ordered = all
     .toSorted((a, b) => a.at - b.at)
     .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))
@@ -102,8 +102,8 @@ function arrange(sentences: readonly Sentence[], course: Course): readonly Playb
 }
 
 function toResultSentence({ at, text, subject }: Result, history: History): Sentence {
-  const events: readonly TraceEvent[] = getEvents(subject.events, history).filter((event) => event.at === at)
-  return { kind: 'result', at, text, events }
+  const events = getEvents(subject.events, history).filter((event) => event.at === at)
+  return { kind: 'result', at, text, events: events.slice(-1) }
 }
 
 /** Names the timer that runs down. Otherwise the action's sentence stays. */
@@ -115,6 +115,9 @@ function describeWait(first: Ending, { history, from }: Course): string {
   const name = getIdLabel(plan.protocol, 'timers', timer.name)
   return toSentence(`${getNodeNameInSentence(plan, timer.node)}’s ${name} timer runs down`)
 }
+
+const introduceRivals = (sentences: readonly Sentence[], history: History): readonly Sentence[] =>
+  sentences.map((sentence) => introduceRival(sentence, sentences, history))
 
 /** A reply to a second candidate would name a node that no step has introduced. */
 function introduceRival(sentence: Sentence, all: readonly Sentence[], history: History): Sentence {
