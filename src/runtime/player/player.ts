@@ -302,10 +302,13 @@ export function createPlayer(options: PlayerOptions): Player {
     else move((session) => seekToTime(session, turnAt ?? 0))
   }
 
-  /** The figures show the current step, so they draw another frame. */
+  /** During playback and a drag, the next frame shows the new steps. A paused run has no next frame. */
   function tell(told: ToldSteps): void {
     pacer.tell(told)
-    publish(true, true)
+    if (state.status === 'playing' || state.isPreview) return
+
+    state = { ...state, version: state.version + 1 }
+    publish(true, false)
   }
 
   function expect(at: Micros | undefined): void {

@@ -1,5 +1,5 @@
 import { offers } from '#core/engine/capabilities.ts'
-import type { Micros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
@@ -11,7 +11,7 @@ import { endWithScenario } from './choice/scenario-end.ts'
 import { createContext } from './context.ts'
 import type { ExplainedEdit } from './explained-edit.ts'
 import { findCandidates } from './finding/candidates.ts'
-import { createComparison, stopAfter } from './finding/comparison.ts'
+import { createComparison, findNextAction, stopAfter } from './finding/comparison.ts'
 import type { FaultAnswer } from './result.ts'
 import { describeInterrupted } from './why/interrupted.ts'
 import { tellResults } from './why/playback.ts'
@@ -34,8 +34,8 @@ export function findAnswerWithSteps(
   const compared = compare(run, edit, rules)
   if (!compared) return undefined
 
-  const { answer, context } = compared
-  const { steps, sentences } = tellResults(answer.results, context, requestTimes)
+  const { answer, context, nextActionAt } = compared
+  const { steps, sentences } = tellResults(answer.results, context, { requestTimes, nextActionAt })
   const results = answer.results.map((result) => {
     const earlier = sentences.filter(({ at }) => at < result.at)
     const told = earlier.map(({ events, text }) => ({ events: events.map(({ id }) => id), text }))
@@ -67,6 +67,7 @@ function compare(run: Run, { index, lastIndex }: ExplainedEdit, rules: ResultRul
       : { shown: blamed, isCutShort: false }
 
     const results = shown.map((candidate) => toResult(candidate, context))
-    return { answer: { results, until: context.run.to, isCutShort }, context }
+    const nextActionAt = msToMicros(findNextAction(endless.plan, lastMs)?.atMs ?? Infinity)
+    return { answer: { results, until: context.run.to, isCutShort }, context, nextActionAt }
   })
 }

@@ -12,7 +12,7 @@ export function tellAnswer(
 ): void {
   const isPending = found === 'pending'
   const { steps = [], results = [] } = (isPending ? undefined : found.answer) ?? {}
-  const resultAt = steps[0]?.resultAt ?? results.at(-1)?.at
+  const resultAt = steps.length > 0 ? steps[0]?.resultAt : results.at(-1)?.at
 
   const action = { ...toActionStep(getEditTime(edit), text, player.run().plan), resultAt }
   player.tell({ steps: [action, ...steps].map((step) => ({ ...step, followsAction: true })), isPending })

@@ -78,9 +78,12 @@ export function getOwnedActions(plan: RunPlan): readonly Intervention[] {
 export const withoutEntries = (run: Run, entries: readonly Intervention[]): Run =>
   run.edit(run.plan.script.filter((entry) => !entries.includes(entry)))
 
+export const findNextAction = (plan: RunPlan, lastMs: number): Intervention | undefined =>
+  getUserActions(plan).find(({ atMs }) => atMs > lastMs)
+
 /** Returns the run as it goes on if the user's last fault or repair is at `lastMs`. Throws `ScenarioError`. */
 export function stopAfter(run: Run, lastMs: number): Run {
-  const next = getUserActions(run.plan).find(({ atMs }) => atMs > lastMs)
+  const next = findNextAction(run.plan, lastMs)
   const later = getAddedInterventions(run.plan).filter(({ atMs }) => next && atMs >= next.atMs)
   return withoutEntries(run, later)
 }

@@ -151,10 +151,10 @@ export class SandboxUser {
     return this.findAnswer(this.explainedEdit.intervention, this.edit)
   }
 
-  /** The answer as the page gets it. */
-  get answerWithSteps(): FaultAnswer | undefined {
+  /** Returns the answer that the page gets at the time `at`. */
+  findAnswerWithSteps(at = Infinity): FaultAnswer | undefined {
     const run = this.player.run()
-    const explained = findExplainedEdit(run, Infinity)
+    const explained = findExplainedEdit(run, at)
     return explained && findAnswerWithSteps(run, explained, this.rules, listRequestTimes(this.player))
   }
 

@@ -27,14 +27,22 @@ const MIN_STEPS = 2
 /** A wait of less playback than this, in ms at the run's pace, gets no sentence. */
 const SHORT_WAIT_MS = 1500
 
+/** The user's other actions. */
+export interface Interruptions {
+  /** The times of the user's own requests. */
+  readonly requestTimes: readonly Micros[]
+  /** The time of the next fault or repair, which has steps of its own. */
+  readonly nextActionAt: Micros
+}
+
 /** What happens between an action and its last result. */
 interface Course {
   readonly history: History
   readonly from: Micros
-  /** The results that have a headline of their own, in order. */
-  readonly headlines: readonly Result[]
-  /** The user's own requests. */
-  readonly requests: readonly Sentence[]
+  /** The last result, or the next action if that comes first. */
+  readonly ending: Ending
+  /** The earlier results and the user's own requests. They are always told. */
+  readonly fixed: readonly Sentence[]
 }
 
 interface Told {
@@ -43,8 +51,9 @@ interface Told {
   readonly sentences: readonly Sentence[]
 }
 
-/** Returns the steps that follow the action's own. `requestTimes` are the times of the user's own requests. */
-export function tellResults(results: readonly Result[], context: Context, requestTimes: readonly Micros[]): Told {
+/** Returns the steps that follow the action's own. */
+export function tellResults(results: readonly Result[], context: Context, interruptions: Interruptions): Told {
+  const { requestTimes, nextActionAt } = interruptions
   const headlines = results.filter((result, i) => result.kind !== 'pending' && result.text !== results[i - 1]?.text)
   const last = headlines.at(-1)
   if (!last) return { steps: [], sentences: [] }
@@ -52,17 +61,20 @@ export function tellResults(results: readonly Result[], context: Context, reques
   const { run, plan, rules } = context
   const history = readHistory(run.source, run.momentAt(last.at), rules?.premises)
   const from = getEndOfAction(context.from, plan)
+  const isReached = last.at < nextActionAt
+  const ending = isReached ? toResultSentence(last, history) : { at: nextActionAt, events: [] }
   const requests = listRequests(requestTimes, from, history)
-  const course = { history, from, headlines, requests }
+  const fixed = [...requests, ...headlines.slice(0, -1).map((result) => toResultSentence(result, history))]
 
   const ranked = rankMechanism(headlines, context, history)
     .map((group) => toEventSentence(group, describeGroup(group, history)))
-    .filter(({ at }) => at < last.at && requests.every((request) => request.at !== at))
-  const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), course)
+    .filter(({ at }) => at < ending.at && requests.every((request) => request.at !== at))
+  const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), { history, from, ending, fixed })
 
-  const until = Math.min(last.until, ...requestTimes.filter((at) => at >= last.at))
+  const until = Math.min(last.until, nextActionAt, ...requestTimes.filter((at) => at >= last.at))
   const all = [...steps, ...toLastStep({ ...last, until }, from, history)]
-  return { steps: all.map((step): PlaybackStep => ({ ...step, resultAt: last.at })), sentences }
+  const resultAt = headlines.findLast(({ at }) => at < nextActionAt)?.at
+  return { steps: all.map((step): PlaybackStep => ({ ...step, resultAt })), sentences }
 }
 
 function listRequests(times: readonly Micros[], from: Micros, history: History): readonly Sentence[] {
@@ -87,12 +99,8 @@ function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
 
 /** Puts sentences in order with the earlier results and the user's requests, after the wait for the first of them. */
 function arrange(sentences: readonly Sentence[], course: Course): readonly PlaybackStep[] {
-  const { history, from, headlines, requests } = course
-  const results = headlines.map((result) => toResultSentence(result, history))
-  const ending = results.at(-1)
-  if (!ending) return []
-
-  const all = [...introduceRivals(sentences, history), ...requests, ...results.slice(0, -1)]
+  const { history, from, ending, fixed } = course
+  const all = [...introduceRivals(sentences, history), ...fixed]
   const ordered = all
     .toSorted((a, b) => a.at - b.at)
     .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))

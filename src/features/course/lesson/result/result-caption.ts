@@ -4,7 +4,7 @@ import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { isPlayheadAtEnd } from '#runtime/player/session.ts'
+import { getPlacedFault, isPlayheadAtEnd } from '#runtime/player/session.ts'
 import type { PlaybackStep } from '#runtime/player/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { getCaptionStep, getPlayerCaption, isSteppedTo } from '#view-model/narration/playback-caption.ts'
@@ -84,10 +84,10 @@ const toPending = (heading: string, text: string, detail = ''): ResultCaptionMod
   result: { kind: 'pending', line: 'text' },
 })
 
-/** Returns the step at the playhead, if it is on the way to a result. A result that is known at once needs none. */
+/** Returns the step at the playhead, if it is on the way to a result. A placed fault shows its result at once. */
 function findStepToResult(player: Player): PlaybackStep | undefined {
   const step = getCaptionStep(player)
-  if (!step?.followsAction || step.kind === 'result') return undefined
+  if (!step?.followsAction || step.kind === 'result' || getPlacedFault(player.session())) return undefined
   return player.getState().at < (step.resultAt ?? Infinity) ? step : undefined
 }
 

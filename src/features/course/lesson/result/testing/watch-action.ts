@@ -5,7 +5,8 @@ import { buildResultCaption, describeEdit } from '../result-caption.ts'
 
 /** Plays from the user's last action to its last result, and returns the captions with that of the result. */
 export function watchAction(user: SandboxUser) {
-  const { player, explainedEdit: edit, answerWithSteps: answer } = user
+  const { player, explainedEdit: edit } = user
+  const answer = user.findAnswerWithSteps()
   const getCaption = () => buildResultCaption(player, edit, answer, { isFromLink: false, isPresenting: false })
   const resultAt = answer?.steps?.[0]?.resultAt ?? answer?.results.at(-1)?.at ?? 0
 
