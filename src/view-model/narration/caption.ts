@@ -1,5 +1,6 @@
 import { offers } from '#core/engine/capabilities.ts'
 import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
@@ -121,8 +122,12 @@ function findCaptionedViolation(
   return newest && since(newest) >= latestEventAt ? newest : undefined
 }
 
+/** Returns the author's summary of the run, unless the user's edits or code may have made it untrue. */
+export const findSummary = (plan: RunPlan, at: Micros): string | undefined =>
+  isRunUneditedUpTo(plan, at) && !offers(plan.protocol, 'original') ? plan.authored.question : undefined
+
 /** Returns the text that is shown before the first event. */
-export function getOpeningText({ plan }: Run, moment: RunMoment): string {
+function getOpeningText({ plan }: Run, moment: RunMoment): string {
   // A sandbox's summary describes the original.
   if (offers(plan.protocol, 'original')) return 'This run uses changed code.'
   if (isRunUneditedUpTo(plan, moment.at)) return plan.authored.question

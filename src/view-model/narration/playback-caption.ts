@@ -1,13 +1,11 @@
-import { offers } from '#core/engine/capabilities.ts'
 import type { Micros } from '#core/engine/protocol.ts'
-import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
 import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault } from '#runtime/player/session.ts'
 import type { PlaybackStep } from '#runtime/player/steps.ts'
 import {
+  findSummary,
   formatEarlierHeading,
-  getOpeningText,
   getPlainCaption,
   getStageCaption,
   getViolationCaption,
@@ -59,15 +57,14 @@ function toCaption({ text, events }: PlaybackStep): StageCaption {
   return { ...getPlainCaption(text), ...(eventId !== undefined && { eventId }) }
 }
 
-/** The author's summary may be untrue of an edited run, so that keeps its last step. */
+/** A run returns to its summary. An edited one has none, and keeps its last step. */
 function describeRest(player: Player, begun: readonly PlaybackStep[]): StageCaption {
   const run = player.run()
   const { moment } = player.getState()
   const last = begun.toSorted((a, b) => a.at - b.at).at(-1)
-  if (!last) return getPlainCaption(getOpeningText(run, moment))
-  if (!isCaptionStale(run, { at: last.until }, moment)) return toCaption(last)
+  if (last && !isCaptionStale(run, { at: last.until }, moment)) return toCaption(last)
 
-  const hasSummary = isRunUneditedUpTo(run.plan, moment.at) && offers(run.plan.protocol, 'explanations')
-  if (hasSummary) return getPlainCaption(run.plan.authored.question)
-  return { ...toCaption(last), heading: formatEarlierHeading(last, run) }
+  const summary = findSummary(run.plan, moment.at)
+  if (summary !== undefined) return getPlainCaption(summary)
+  return last ? { ...toCaption(last), heading: formatEarlierHeading(last, run) } : getStageCaption(run, moment)
 }

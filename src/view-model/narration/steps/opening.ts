@@ -7,7 +7,7 @@ import { memoizeWeak } from '#lib/memoize.ts'
 import { getReadingMs, NO_STEPS, type PlaybackStep } from '#runtime/player/steps.ts'
 import type { Run } from '#runtime/run.ts'
 import { narrateSimultaneousEvents } from '#view-model/scene/text/event-sentences.ts'
-import { getOpeningText } from '../caption.ts'
+import { findSummary } from '../caption.ts'
 import { getEventNodes, isConsequence, listCauses } from './causes.ts'
 import { getEventKind, isFaultEvent, sortByImportance } from './event-importance.ts'
 import { findEndOfSentence, toEventSentence, toSteps, type Sentence } from './sequence.ts'
@@ -48,7 +48,7 @@ export const getOpening = memoizeWeak((run: Run): readonly PlaybackStep[] => {
 
 /** A long wait for the first key event takes only the time to read the sandbox's summary. */
 function introduce(run: Run, at: Micros, firstAt: Micros): readonly Sentence[] {
-  const text = getOpeningText(run, { at, step: 0 })
+  const text = findSummary(run.plan, at) ?? 'The run begins.'
   const isLong = firstAt - at > getReadingMs(text) * run.plan.pace
   return isLong ? [{ kind: 'wait', at, text, events: [] }] : []
 }

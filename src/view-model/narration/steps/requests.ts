@@ -1,5 +1,5 @@
 /** Follows a request or a command of the user to its response. */
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
 import { isCaptionWorthy, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
 import { uniqueBy } from '#lib/lists.ts'
@@ -9,6 +9,8 @@ import { findParent, isRetry, listCauses } from './causes.ts'
 import { findEndOfSentence, toEventSentence, toSteps, type Sentence } from './sequence.ts'
 import { fitSentences, MAX_STEPS } from './shorten.ts'
 
+type Action = TraceEventOf<'script'>
+
 /** A request is followed for this many seconds of playback at the run's pace, or this many engine steps. */
 const HORIZON = { seconds: 60, steps: 2000 }
 /** Work that gets no response is followed for this many seconds. */
@@ -16,80 +18,105 @@ const UNANSWERED_SECONDS = 12
 /** In real time at normal speed. */
 const BUDGET_MS = 20_000
 
+/** What one click has set in motion. */
+interface Work {
+  /** The calls, and all that their messages and timers lead to. */
+  readonly events: readonly TraceEvent[]
+  /** The response to the last of the clients' requests. */
+  readonly response: TraceEvent | undefined
+}
+
 /**
- * Returns the steps from the script entry `action` to its response. Unless `isFirst`, only those two are told. It
- * simulates ahead, so it may be interrupted.
+ * Returns the steps from some simultaneous script entries to their response. Unless `isFirst`, only those two are told.
+ * It simulates ahead, so it may be interrupted.
  */
-export function followRequest(action: TraceEventOf<'script'>, timeline: Timeline, isFirst: boolean) {
+export function followRequest(actions: readonly [Action, ...Action[]], timeline: Timeline, isFirst: boolean) {
   const run = { plan: timeline.plan, trace: timeline.trace }
-  const { work, response } = simulateWork(action, timeline)
+  const work = simulateWork(actions, timeline)
 
-  const decisions = isFirst ? chooseDecisions(work, response, run) : []
-  const tell = (event: TraceEvent) => toEventSentence([event], narrateEvent(event, run))
-  const call = work.find(({ kind, at }) => kind === 'call' && at === action.at)
-  const request: Sentence = { ...tell(action), events: [call ?? action] }
-  const sentences = [request, ...[...decisions, ...(response ? [response] : [])].map(tell)]
+  const request = describeRequests(actions, work, run)
+  const events = [...(isFirst ? chooseDecisions(work, run) : []), ...(work.response ? [work.response] : [])]
+  const sentences = [request, ...events.map((event) => toEventSentence([event], narrateEvent(event, run)))]
 
-  const last = sentences.at(-1) ?? request
-  const ending = { at: findEndOfSentence(last, run), events: [] }
+  const ending = { at: findEndOfSentence(sentences.at(-1) ?? request, run), events: [] }
   const steps = fitSentences(sentences, BUDGET_MS, (fitted) => toSteps(fitted, ending, run))
   return steps.map((step): PlaybackStep => ({ ...step, resultAt: steps.at(-1)?.at }))
 }
 
-/** Returns the events that an action leads to through messages, and its response. A timeout begins something new. */
-function simulateWork(action: TraceEventOf<'script'>, timeline: Timeline) {
+function describeRequests(actions: readonly [Action, ...Action[]], work: Work, run: NarrationContext): Sentence {
+  const [first, ...others] = actions.map((action) => narrateEvent(action, run))
+  const rest = others.length > 1 ? [`${others.length} more requests are made at the same time.`] : others
+  const calls = work.events.filter(({ kind, at }) => kind === 'call' && at === actions[0].at)
+  return toEventSentence(calls.length > 0 ? calls : actions, [first, ...rest].join(' '))
+}
+
+function simulateWork(actions: readonly [Action, ...Action[]], timeline: Timeline): Work {
   const { plan, trace } = timeline
-  const toTime = (seconds: number) => action.at + msToMicros(seconds * plan.pace)
-  const entry = plan.script[action.line]
-  const hasClient = entry?.do === 'op' && entry.node === undefined
-  const horizon = toTime(hasClient ? HORIZON.seconds : UNANSWERED_SECONDS)
+  const [first] = actions
+  const toTime = (seconds: number) => first.at + msToMicros(seconds * plan.pace)
+  const open = listRequestIds(actions, timeline)
+  const horizon = toTime(open.size > 0 ? HORIZON.seconds : UNANSWERED_SECONDS)
 
-  const requestId = `${action.nodes[0]}@${entry?.atMs}`
-  const ids = new Set([action.id])
-  const work: TraceEvent[] = []
-  for (
-    let event = readEvent(timeline, action.id + 1, horizon);
-    event;
-    event = readEvent(timeline, event.id + 1, horizon)
-  ) {
-    if (event.step > action.step + HORIZON.steps) break
-
-    const call = work.find((other) => other.kind === 'call')
-    if (event.kind === 'return' && event.op === call?.op.id) return { work, response: event }
-
+  const events = new Set<TraceEvent>(actions)
+  for (const event of readEvents(timeline, first, horizon)) {
+    const parent = findParent(event, trace)
     // A request that has waited in its client's queue has another cause.
-    const isOwnCall = event.kind === 'call' && event.op.id === requestId
-    if (isOwnCall || (event.kind !== 'timer' && ids.has(findParent(event, trace)?.id ?? -1))) {
-      ids.add(event.id)
-      work.push(event)
-    }
+    const isOwnCall = event.kind === 'call' && open.has(event.op.id)
+    const isNextRound = event.kind === 'timer' && parent?.kind === 'timer' && parent.name === event.name
+    if (isOwnCall || (parent && events.has(parent) && !isNextRound) || concerns(event, first, open)) events.add(event)
+
+    if (event.kind === 'return' && open.delete(event.op) && open.size === 0)
+      return { events: [...events], response: event }
   }
-  return { work: work.filter(({ at }) => at <= toTime(UNANSWERED_SECONDS)), response: undefined }
+  return { events: [...events].filter(({ at }) => at <= toTime(UNANSWERED_SECONDS)), response: undefined }
 }
 
-/** Simulates until the trace has the event `id`. Returns `undefined` if that is after `horizon`. */
-function readEvent(timeline: Timeline, id: number, horizon: number): TraceEvent | undefined {
+/** Returns the id of each client's first request among `actions`. */
+function listRequestIds(actions: readonly Action[], { plan }: Timeline): Set<string> {
+  const ids = actions.flatMap(({ line, nodes: [client] }) => {
+    const entry = plan.script[line]
+    return entry?.do === 'op' && entry.node === undefined ? `${client}@${entry.atMs}` : []
+  })
+  return new Set(ids)
+}
+
+/** A command has no response. What its node decides later, as when the token arrives, takes that place. */
+const concerns = (event: TraceEvent, { nodes }: Action, open: ReadonlySet<string>): boolean =>
+  open.size === 0 && event.kind === 'note' && nodes.includes(event.node)
+
+/** Simulates the events after `start`, up to the time `horizon`. */
+function* readEvents(timeline: Timeline, start: TraceEvent, horizon: Micros): Generator<TraceEvent> {
   const second = msToMicros(timeline.plan.pace)
-  while (id >= timeline.trace.length && timeline.frontier.at < Math.min(horizon, timeline.limitAt)) {
-    timeline.advanceTo(timeline.frontier.at + second)
+  for (let id = start.id + 1; ; id++) {
+    while (id >= timeline.trace.length && timeline.frontier.at < Math.min(horizon, timeline.limitAt)) {
+      timeline.advanceTo(timeline.frontier.at + second)
+    }
+
+    const event = timeline.trace[id]
+    if (!event || event.at > horizon || event.step > start.step + HORIZON.steps) return
+    yield event
   }
-  const event = timeline.trace[id]
-  return event && event.at <= horizon ? event : undefined
 }
 
-/** Returns one note of each kind. Those on the way to the response come first, and the routine ones last. */
-function chooseDecisions(work: readonly TraceEvent[], response: TraceEvent | undefined, { trace }: NarrationContext) {
-  const path = response ? listCauses(response, trace) : []
+/** Returns one note of each kind, or else the arrivals of the messages that lead to the response. */
+function chooseDecisions({ events, response }: Work, { trace }: NarrationContext): readonly TraceEvent[] {
+  const from = events[0]?.id ?? Infinity
+  const path = response ? listCauses(response, trace).filter(({ id }) => id > from) : []
   const stepsOnPath = new Set(path.map(({ step }) => step))
-  const from = work[0]?.id ?? Infinity
-  const onPath = trace.slice(from, response?.id ?? from).filter(({ step }) => stepsOnPath.has(step))
+  const callers = new Set(events.flatMap((event) => (event.kind === 'call' ? event.node : [])))
 
-  const ranked = [...onPath.filter(isCaptionWorthy), ...work.filter(isCaptionWorthy), ...onPath]
-  const notes = ranked.filter((event) => event.kind === 'note').filter((note) => !isRetry(note))
-  const earlier = notes.filter(({ at }) => at < (response?.at ?? Infinity))
-  const distinct = uniqueBy(
-    uniqueBy(earlier, ({ note }) => note),
-    ({ step }) => step,
-  )
-  return distinct.slice(0, MAX_STEPS - 1).toSorted((a, b) => a.id - b.id)
+  const listNotes = (all: readonly TraceEvent[]) =>
+    all
+      .filter((event) => event.kind === 'note')
+      .filter((note) => !isRetry(note) && note.at < (response?.at ?? Infinity))
+  const ofWork = listNotes(events)
+  const main = response
+    ? listNotes(trace.slice(from, response.id).filter(({ step }) => stepsOnPath.has(step)))
+    : ofWork.filter(({ node }) => callers.has(node))
+
+  const ranked = [...main.filter(isCaptionWorthy), ...ofWork.filter(isCaptionWorthy), ...main]
+  const kinds = uniqueBy(ranked, ({ note }) => note)
+  const arrivals = path.filter(({ kind, step }) => kind === 'deliver' && step !== response?.step)
+  const chosen = kinds.length > 0 ? uniqueBy(kinds, ({ step }) => step) : arrivals
+  return chosen.slice(0, MAX_STEPS - 1).toSorted((a, b) => a.id - b.id)
 }

@@ -4,7 +4,6 @@ import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { getAddedInterventions, getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import { partitionPoint } from '#lib/lists.ts'
 import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
 import type { StepSource } from '#runtime/player/pacer.ts'
 import { getApplicablePausePoints } from '#runtime/player/pause-points.ts'
@@ -72,14 +71,16 @@ function tellEntry(entry: Intervention, run: Run, player: Player): readonly Play
   const moment = simulateToTime(timeline, at)
   if (timeline.worldAt(moment).isManual) return tellMove(at, run)
 
-  const line = plan.script.indexOf(entry)
-  const instant = timeline.trace.slice(partitionPoint(timeline.trace, (event) => event.at < at))
-  const event = instant.filter((other) => other.kind === 'script').find((other) => other.line === line)
-  if (!event) return NO_STEPS
+  const entries = listToldEntries(plan, player)
+  const together = entries.filter((other) => other.atMs === entry.atMs && other.do === entry.do)
+  const [first, ...others] = timeline.trace
+    .slice(timeline.traceCount(timeline.momentAt(at - 1)), timeline.traceCount(moment))
+    .filter((event) => event.kind === 'script')
+    .filter(({ line }) => together.some((other) => other === plan.script[line]))
+  if (!first) return NO_STEPS
 
-  if (!isFaultOrRepair(entry))
-    return followRequest(event, timeline, isFirstOfKind(entry, listToldEntries(plan, player)))
-  return [toActionStep(at, narrateSimultaneousEvents(event, { plan, trace: timeline.trace }), plan)]
+  if (!isFaultOrRepair(entry)) return followRequest([first, ...others], timeline, isFirstOfKind(entry, entries))
+  return [toActionStep(at, narrateSimultaneousEvents(others.at(-1) ?? first, { plan, trace: timeline.trace }), plan)]
 }
 
 const getKind = (entry: Intervention): string => (entry.do === 'op' ? entry.op : entry.do)

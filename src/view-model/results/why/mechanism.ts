@@ -1,10 +1,9 @@
 /** Chooses the events that show how an algorithm fails or copes after an action. */
 import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { uniqueBy } from '#lib/lists.ts'
 import { isRetry } from '#view-model/narration/steps/causes.ts'
 import { isFaultEvent } from '#view-model/narration/steps/event-importance.ts'
 import type { Context } from '../context.ts'
-import { MILD_KINDS, UNSAFE_KINDS, type Result } from '../result.ts'
+import { hasCauses, UNSAFE_KINDS, type Result } from '../result.ts'
 import { groupEvents, type Group } from './groups.ts'
 import { getEvents, getParent, getTrigger, isLost, readHistory, type History, type Note } from './history.ts'
 import { findInterrupted } from './interrupted.ts'
@@ -48,14 +47,15 @@ export function rankMechanism(results: readonly Result[], context: Context, hist
   const main = withFirstReaction(addNewKinds(deciding, leading.filter(aftermath.isUnusual)), aftermath)
   const interruptions = listInterruptions(aftermath)
   const unusual = addNewKinds([...main, ...interruptions], findSideNotes(main, aftermath), MAX_SIDE_STEPS)
-  const background = findBackground(
-    ofLast.map(({ group }) => group),
-    leading,
-    aftermath,
-  )
+  const told = withoutRepetitions(unusual)
+  const groups = ofLast.map(({ group }) => group)
+  return withBackground(told, groups, leading, aftermath).slice(0, Math.max(told.length, FEW_STEPS))
+}
 
-  const all = uniqueBy([...unusual, ...background], ([first]) => first.step)
-  return all.slice(0, Math.max(unusual.length, FEW_STEPS))
+/** Two results may have the same cause. */
+function withoutRepetitions(groups: readonly Group[]): readonly Group[] {
+  const overlaps = (a: Group, b: Group) => a.some(({ step }) => b.some((event) => event.step === step))
+  return groups.filter((group, index) => groups.slice(0, index).every((earlier) => !overlaps(earlier, group)))
 }
 
 /** The loss of a dropped message is the action itself. Other events of its instant may precede it. */
@@ -157,13 +157,18 @@ function turnsClientAway(note: Note, { history, result }: Aftermath): boolean {
   return result.subject.request === undefined && trigger.kind === 'deliver' && isClient(trigger.messageId.from)
 }
 
-/** Returns the message that is lost, the work that it belongs to, and the request. A harmless result needs none of them. */
-function findBackground(causes: readonly Group[], leading: readonly Note[], aftermath: Aftermath): readonly Group[] {
+/** Adds the message that is lost, the request, and the work that they belong to. A harmless result needs none of them. */
+function withBackground(
+  told: readonly Group[],
+  causes: readonly Group[],
+  leading: readonly Note[],
+  aftermath: Aftermath,
+): readonly Group[] {
   const { kind } = aftermath.result
-  if (MILD_KINDS.has(kind) && kind !== 'delayed') return []
+  if (!hasCauses(kind)) return told
 
   const holdUps = causes.filter(([first]) => isLost(first) || first.kind === 'deliver').slice(0, 1)
   const calls = causes.filter(([first]) => first.kind === 'call').slice(0, 1)
   const work = kind === 'delayed' ? [] : [...findLeadingNotes(holdUps.flat(), aftermath).slice(0, 1), ...leading]
-  return [...holdUps, ...calls, ...addNewKinds([], work)]
+  return addNewKinds(withoutRepetitions([...told, ...holdUps, ...calls]), work)
 }

@@ -2,12 +2,13 @@ import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
 import type { ResultKind } from '#core/engine/protocol/results.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import { getEditTime, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { getPlacedFault, isPlayheadAtEnd } from '#runtime/player/session.ts'
 import type { PlaybackStep } from '#runtime/player/steps.ts'
 import { getTrafficLog } from '#runtime/traffic/log.ts'
 import { getCaptionStep, getPlayerCaption, isSteppedTo } from '#view-model/narration/playback-caption.ts'
+import { getEndOfAction } from '#view-model/narration/steps/sequence.ts'
 import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
 import { hasActedSince } from '#view-model/results/moving-on.ts'
 import { UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#view-model/results/result.ts'
@@ -32,6 +33,8 @@ export function buildResultCaption(
 
   const step = findStepToResult(player)
   if (step) return toStepCaption(step, heading)
+  // The player gets the action's own step only after this caption is first shown.
+  if (!answer && isAtEdit(player, edit)) return toPending('', heading)
 
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
@@ -122,6 +125,10 @@ export function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: b
     describeEditWithDuration(edit, run, player.getState().moment, isFromLink),
     isMoved && 'The algorithm runs only once, so it runs again with this fault.',
   )
+}
+
+function isAtEdit(player: Player, edit: UserScriptEdit): boolean {
+  return player.getState().at < getEndOfAction(getEditTime(edit), player.run().plan)
 }
 
 function isPausedAt(player: Player, { intervention }: UserScriptEdit): boolean {
