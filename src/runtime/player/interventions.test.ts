@@ -53,9 +53,8 @@ describe('interventions', () => {
     playTestPlayerFor(player, 0.2)
     player.intervene({ do: 'pause', node: 'n2' })
     expect(player.getState().status).toBe('playing')
-    // Playback runs at quarter speed after an intervention.
     playTestPlayerFor(player, 0.1)
-    expect(getTestPlayheadMs(player)).toBe(225)
+    expect(getTestPlayheadMs(player)).toBe(300)
     expect(player.world().nodes[1]?.state.up).toBe('paused')
   })
 

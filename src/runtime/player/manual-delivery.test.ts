@@ -8,6 +8,7 @@ import { withAutomaticDelivery, withoutSeedSpecificDeliveries } from '#core/engi
 import { omit } from '#lib/omit.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { createStepSource } from '#view-model/narration/steps/source.ts'
 import { assignHotkeys, buildDeliveryChoices } from '#view-model/scene/network/delivery-choices.ts'
 import { Run } from '#runtime/run.ts'
 import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
@@ -107,6 +108,7 @@ describe('playback under manual delivery', () => {
     const vote = getCaption(player)
     playUntilPaused(deliver(player, 'requestVoteReply', 'n3'))
 
+    player.setStepSource(createStepSource(player))
     player.seek(0)
     player.play()
     const captions = Array.from({ length: 100 }, () => {

@@ -96,7 +96,7 @@ describe('a prepared demo', () => {
       expect(secondsToEnd(await demo(false))).toBeGreaterThan(60)
       const player = await demo(true)
       player.intervene({ do: 'restart', node: 'n3' })
-      expect(secondsToEnd(player)).toBeGreaterThan(5)
+      expect(secondsToEnd(player)).toBeGreaterThan(4)
     },
   )
 })

@@ -12,6 +12,7 @@ import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
 import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { createStepSource } from '#view-model/narration/steps/source.ts'
 import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
 import { getPseudocodeLines } from '#view-model/scene/pseudocode/parser.ts'
 import { createHighlightSelector, getPseudocodeHighlight, runToLine } from './highlight.ts'
@@ -154,6 +155,7 @@ test.each([
   const { player, code } = await openSandbox(slug)
   const select = createHighlightSelector(code, undefined)
   const litSteps = new Set<number>()
+  player.setStepSource(createStepSource(player))
   player.play()
   for (let frame = 0; frame < 300; frame++) {
     player.tick(50)

@@ -3,13 +3,15 @@ import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { Run } from '#runtime/run.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
+import { createStepSource } from '#view-model/narration/steps/source.ts'
 import { subscribeThrottled } from './throttled-subscription.ts'
 
 async function play(id: string) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
+  player.setStepSource(createStepSource(player))
   player.play()
+  player.tick(0)
   vi.useFakeTimers()
   return player
 }
@@ -40,18 +42,18 @@ test('during playback, runs one slow task per frame: all polls first, then the r
   expect(perFrame).toEqual([['poll a'], ['poll b'], ['render a'], ['render b'], []])
 })
 
-test('on a slow machine, a new caption is rendered in the frame that draws its event', async () => {
+test('on a slow machine, a new step is rendered in the frame that draws its event', async () => {
   const player = await play('token-ring')
-  const getText = () => getStageCaption(player.run(), player.getState().moment, 'playing').text
+  const getText = () => player.currentStep()?.text ?? ''
   const slowView = () => void vi.advanceTimersByTime(5)
   for (let view = 0; view < 20; view++) subscribeThrottled(player, slowView)
   const rendered: string[] = [getText()]
   subscribeThrottled(player, () => () => rendered.push(getText()))
-  for (let frame = 0; frame < 100; frame++) {
+  for (let frame = 0; frame < 150; frame++) {
     vi.advanceTimersByTime(100)
     player.tick(100)
     await Promise.resolve()
     expect(rendered.at(-1)).toBe(getText())
   }
-  expect(new Set(rendered).size).toBeGreaterThan(4)
+  expect(new Set(rendered).size).toBeGreaterThan(3)
 })

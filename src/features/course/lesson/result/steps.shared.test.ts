@@ -59,8 +59,7 @@ test.each([...groupBy(selectedSandboxSlugs, getSandboxProtocolId)])(
 
 afterAll(() => {
   const sorted = timesToResultMs.toSorted((a, b) => a - b)
-  const [median = 0, longest = 0] = [sorted[sorted.length >> 1], sorted.at(-1)]
-  console.info(
-    `Time to the result in ${sorted.length} runs: median ${formatSeconds(median)} s, longest ${formatSeconds(longest)} s`,
-  )
+  const median = formatSeconds(sorted[sorted.length >> 1] ?? 0)
+  const longest = formatSeconds(sorted.at(-1) ?? 0)
+  console.info(`Time to the result in ${sorted.length} runs: median ${median} s, longest ${longest} s`)
 })
