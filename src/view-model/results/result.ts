@@ -100,7 +100,7 @@ export interface Result {
   readonly remarks: readonly Remark[]
   /** True if it compares the ends of a scenario. Its name could then give away the answer to a question. */
   readonly isEnding: boolean
-  /** What playback tells on the way to it, if that is known. */
+  /** The steps of playback on the way to it, if they are known. */
   readonly told?: readonly ToldEvents[]
 }
 

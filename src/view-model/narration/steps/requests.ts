@@ -18,7 +18,7 @@ const UNANSWERED_SECONDS = 12
 /** In real time at normal speed. */
 const BUDGET_MS = 20_000
 
-/** What one click has set in motion. */
+/** The consequences of one click. */
 interface Work {
   /** The calls, and all that their messages and timers lead to. */
   readonly events: readonly TraceEvent[]

@@ -9,7 +9,7 @@ import { getEndOfRest, timeStep, type Interval } from './timing.ts'
 
 type Send = TraceEventOf<'send'>
 
-/** What a step says. An empty text means that the previous sentence stays. */
+/** The words of a step. An empty text means that the previous sentence stays. */
 export interface Sentence {
   readonly kind: StepKind
   /** The earliest time at which it is true. */
@@ -28,7 +28,7 @@ export const toEventSentence = (events: readonly TraceEvent[], text: string): Se
   events,
 })
 
-/** Of the messages that lead to the next step, only the last few are followed. */
+/** Only the last few messages that lead to the next step are followed. */
 const MAX_HOPS = { afterEvent: 2, inWait: 1 }
 /** An action's step covers this much playback at the run's pace, in ms. */
 const ACTION_MS = 20

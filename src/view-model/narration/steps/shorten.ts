@@ -6,7 +6,7 @@ export const MAX_STEPS = 5
 
 /** A note of at most this many words is never shortened. */
 const SHORT_NOTE_WORDS = 16
-/** What is left of a note must still say something. */
+/** A shortened note must still say something. */
 const MIN_WORDS = 5
 
 const countWords = (text: string): number => text.split(' ').length

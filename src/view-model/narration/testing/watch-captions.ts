@@ -20,7 +20,7 @@ export interface SeenCaption {
 export interface Watched {
   readonly captions: readonly SeenCaption[]
   readonly totalMs: number
-  /** What a viewer could not follow: a step that is cut short or early, or a message that is too fast. */
+  /** Each is a step that is cut short or early, or a message that is too fast. */
   readonly problems: readonly string[]
 }
 
@@ -49,7 +49,7 @@ export function watch(player: Player, isDone: () => boolean, getText = () => get
     if (step?.events.some((id) => (trace[id]?.at ?? Infinity) > at)) problems.add(`Before its event: ${text}`)
     for (const id of step?.sends ?? []) flightMs.set(id, (flightMs.get(id) ?? 0) + FRAME_MS)
 
-    // A synchronous run pauses by itself.
+    // A synchronous run pauses automatically.
     if (status !== 'playing') player.play()
     player.tick(FRAME_MS)
   }

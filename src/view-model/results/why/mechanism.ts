@@ -12,10 +12,10 @@ import { MAX_CAUSES, selectEvents } from './selection.ts'
 
 /** Events that only give the context are told if there would be fewer steps than this. */
 const FEW_STEPS = 3
-/** Of the unusual events that do not lead to the result, such as an attempt that fails, this many are told. */
+/** The most steps about unusual events that do not lead to the result, such as an attempt that fails. */
 const MAX_SIDE_STEPS = 2
 
-/** What is known about the time from an action to its last result. */
+/** The facts about the time from an action to its last result. */
 interface Aftermath {
   readonly context: Context
   readonly history: History

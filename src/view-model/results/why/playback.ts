@@ -35,7 +35,7 @@ export interface Interruptions {
   readonly nextActionAt: Micros
 }
 
-/** What happens between an action and its last result. */
+/** The fixed points between an action and its last result. */
 interface Course {
   readonly history: History
   readonly from: Micros

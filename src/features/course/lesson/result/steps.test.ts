@@ -144,7 +144,7 @@ describe('Why?', () => {
     expect(result.marks).not.toContainEqual(expect.objectContaining({ is: 'message', from: 'c1' }))
   })
 
-  test('tells what becomes of a write whose OK is lost in a failover', async () => {
+  test('tells the outcome of a write whose OK is lost in a failover', async () => {
     const user = await openRaft()
     write(user, 77)
     const ok = waitForMessage(user, 'response', 'n2')
