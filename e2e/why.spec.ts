@@ -7,6 +7,10 @@ import { killByKey } from './pages/stage.ts'
 /** S1 acknowledges a write, crashes, and rolls the write back after its restart. */
 const LOST_WRITE = 'algorithms/primary-backup/#AJ9O-5FGhBm1MPJnQJFLb2GQwtHu2ly-M_LFZHL2t3lGCXXASDZL64Qwq'
 
+/** A partition, two crashes and a wrong clock. The steps tell only the last crash. */
+const SEVERAL_FAULTS =
+  'algorithms/raft/#AO2duyJuXO95CQGYdCPlhDgx9l9X1BSRSUEbJydMOOZQ9L68sctsQD0Bc9hCB6nWzZfBslk2SWXhQPANJcV4'
+
 const steps = (page: Page) => why(page).getByRole('listitem').getByRole('button')
 const getFontPx = (page: Page, selector: string) =>
   page.locator(selector).evaluate((element) => parseFloat(getComputedStyle(element).fontSize))
@@ -51,6 +55,18 @@ for (const [name, device] of Object.entries({ laptop, phone })) {
     })
   })
 }
+
+test.describe('after several faults', () => {
+  test.use({ ...laptop, permissions: ['clipboard-read', 'clipboard-write'] })
+
+  test('Why? and its copy list the faults in force', async ({ page }) => {
+    await openApp(page, SEVERAL_FAULTS)
+    await openWhy(page)
+    await expect(why(page)).toContainText('In force: a partition separates')
+    await why(page).getByRole('button', { name: 'Copy' }).click()
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('S2 and S4 are down')
+  })
+})
 
 test.describe('after another fault', () => {
   test.use(laptop)

@@ -11,6 +11,8 @@ export interface Why {
   /** A scenario that ends without a violation has only steps. */
   readonly result: Result | undefined
   readonly steps: readonly Step[]
+  /** The faults in force and the user's last action, if the steps omit them. */
+  readonly omitted: string | undefined
   /** The session in which it was opened. Closing returns there from a step. */
   readonly origin: PlayerSession
   /** The index of the step that was chosen last. */

@@ -172,7 +172,7 @@ interface LinkTarget {
 type MessageIntervention = Extract<Intervention, { do: 'drop' | 'duplicate' | 'hold' | 'release' | 'tamper' }>
 
 /** Formats a link as `S1 ↔ S2` or `S1 → S2 for vote`. */
-function formatLink({ from, to, oneWay, type }: LinkTarget, plan: RunPlan): string {
+export function formatLink({ from, to, oneWay, type }: LinkTarget, plan: RunPlan): string {
   const link = `${getNodeName(plan, from)} ${oneWay ? '→' : '↔'} ${getNodeName(plan, to)}`
   return type ? `${link} for ${getIdLabel(plan.protocol, 'messages', type)}` : link
 }

@@ -44,7 +44,7 @@ export function WhyPanel({ why }: { why: Why }) {
             onChoose={(_, index) => chooseStep(why, index)}
           />
         )}
-        {listRemarks(why).map((text) => (
+        {listNotes(why).map((text) => (
           <p key={text}>
             <Prose text={text} />
           </p>
@@ -58,6 +58,9 @@ export function WhyPanel({ why }: { why: Why }) {
 const describeSubject = (result: Result, player: Player): string =>
   `${getResultName(result, player) ?? 'Result'} at ${formatTime(result.since, player.run().plan)}`
 
+/** Returns the paragraphs below the steps. */
+const listNotes = (why: Why): readonly string[] => [...(why.omitted ? [why.omitted] : []), ...listRemarks(why)]
+
 /** Leaves out what the steps already say, which includes the faults that a result needs. */
 function listRemarks({ player, result, steps }: Why): readonly string[] {
   const remarks = result ? getShownRemarks(result, player) : []
@@ -67,9 +70,9 @@ function listRemarks({ player, result, steps }: Why): readonly string[] {
 }
 
 function formatWhy(why: Why): string {
-  const { player, result, steps } = why
+  const { player, result, steps, omitted } = why
   const headline = result && (getResultName(result, player) ? result.text : result.sentence)
   const numbered = steps.map(({ text }, index) => `${index + 1}. ${text}`)
-  const paragraphs = [headline, numbered.join('\n'), listRemarks(why).join(' ')]
+  const paragraphs = [headline, numbered.join('\n'), omitted, listRemarks(why).join(' ')]
   return paragraphs.filter(Boolean).join('\n\n')
 }

@@ -1,0 +1,151 @@
+/** The faults and the action that the steps of Why? leave out. They are listed as facts, and not as causes. */
+import type { InterventionKind } from '#core/engine/faults/interventions.ts'
+import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { getEditInterventions, getUserEditsUpTo, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
+import { plural } from '#lib/format-text.ts'
+import { groupBy, uniqueBy } from '#lib/lists.ts'
+import { simulateToTime } from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
+import { formatNodeNames } from '#view-model/narration/phrases.ts'
+import type { FaultInterval } from '#view-model/scene/fault-intervals.ts'
+import type { Mark } from '#view-model/scene/highlight.ts'
+import { formatList, formatTime } from '#view-model/scene/text/format.ts'
+import { describeInterventionGroup, formatLink } from '#view-model/scene/text/intervention-labels.ts'
+import { findExplainedEdit, getExplainedPlan } from '../explained-edit.ts'
+import type { Result } from '../result.ts'
+import { getEntry, getEvents, readHistory, type History } from './history.ts'
+import { describeGroup } from './sentences.ts'
+import type { Step } from './steps.ts'
+
+type Fault = Pick<FaultInterval, 'intervention' | 'nodes' | 'sides' | 'startedBy'>
+
+/**
+ * Returns a line with all faults in force at a result, if the steps omit one of them. It also names the user's last
+ * action, unless a step or the list does. `placedAt` is the time of a fault that the user has just put in the past.
+ */
+export function describeOmittedFaults(
+  result: Result,
+  steps: readonly Step[],
+  run: Run,
+  placedAt?: Micros,
+): string | undefined {
+  const history = readHistory(run, simulateToTime(run.timeline, result.since))
+  // The last step is the result itself.
+  const isTold = (event: TraceEvent) => steps.slice(0, -1).some((step) => tells(step, event, history))
+
+  const faults = listFaultsInForce(history)
+  const starts = getEvents(
+    faults.map(({ startedBy }) => startedBy),
+    history,
+  )
+  const action = findLastAction(run, result.since, placedAt)
+  const isNamed = (edit: UserScriptEdit) => {
+    const events = getEventsOfEdit(edit, history)
+    return events.length > 0 && events.every((event) => starts.includes(event) || isTold(event))
+  }
+
+  const sentences = [
+    !starts.every(isTold) && `In force: ${describeFaults(faults, run.plan)}.`,
+    action && !isNamed(action) && `Last action: ${describeAction(action, run.plan)}.`,
+  ]
+  return sentences.filter(Boolean).join(' ') || undefined
+}
+
+function tells({ at, text, marks }: Step, event: TraceEvent, history: History): boolean {
+  if (marks.some((mark) => pointsAt(mark, event, history))) return true
+
+  return at >= event.at && text.includes(describeGroup([event], history))
+}
+
+/** A drop is told as the loss of its message. */
+function pointsAt(mark: Mark, { id }: TraceEvent, { lost }: History): boolean {
+  if (mark.is === 'label') return mark.event === id
+
+  return mark.is === 'message' && lost.some(({ send, cause }) => send === mark.send && cause === id)
+}
+
+function listFaultsInForce(history: History): readonly Fault[] {
+  const lasting = history.faults.filter(({ to, intervention }) => to === Infinity && intervention?.do !== 'remove')
+  return [...lasting, ...listTraitors(history)].toSorted((a, b) => a.startedBy - b.startedBy)
+}
+
+/** A Byzantine node stays faulty, whichever strategy it follows later. */
+function listTraitors(history: History): readonly Fault[] {
+  const traitors = history.actions
+    .map((event) => ({ intervention: getEntry(event, history), nodes: event.nodes, startedBy: event.id }))
+    .filter(({ intervention }) => intervention?.do === 'byzantine')
+  return uniqueBy(traitors, ({ nodes }) => nodes[0])
+}
+
+function findLastAction(run: Run, at: Micros, placedAt: Micros | undefined): UserScriptEdit | undefined {
+  const plan = getExplainedPlan(run.plan)
+  const explained = findExplainedEdit(run, at, placedAt, plan)
+  return explained && getUserEditsUpTo(plan, at)[explained.index]
+}
+
+function getEventsOfEdit(edit: UserScriptEdit, history: History): readonly TraceEvent[] {
+  const entries = getEditInterventions(edit)
+  return history.actions.filter((event) => entries.some((entry) => entry === getEntry(event, history)))
+}
+
+function describeAction(edit: UserScriptEdit, plan: RunPlan): string {
+  const label = `“${describeInterventionGroup(getEditInterventions(edit), plan)}”`
+  const time = 'sentAtMs' in edit.intervention ? '' : ` at ${formatTime(msToMicros(edit.intervention.atMs), plan)}`
+  return `${edit.isRemoved ? 'removing ' : ''}${label}${time}`
+}
+
+/** What is true of one node or link, and of several. */
+type Predicate = readonly [one: string, several: string]
+
+const DOWN: Predicate = ['is down', 'are down']
+const SLOW_CLOCK: Predicate = ['has a slow clock', 'have slow clocks']
+
+const PREDICATES: Partial<Record<InterventionKind, Predicate>> = {
+  crash: DOWN,
+  pause: ['is paused', 'are paused'],
+  slow: ['is slow', 'are slow'],
+  skew: ['has a skewed clock', 'have skewed clocks'],
+  drift: ['has a fast clock', 'have fast clocks'],
+  diskFull: ['has a full disk', 'have full disks'],
+  noFsync: ['has fsync off', 'have fsync off'],
+  byzantine: ['is Byzantine', 'are Byzantine'],
+  cut: ['is cut', 'are cut'],
+  lossy: ['loses messages', 'lose messages'],
+  slowLink: ['is slow', 'are slow'],
+  bandwidth: ['has limited bandwidth', 'have limited bandwidth'],
+}
+
+/** A fault without an intervention is a node that has stopped by itself. A partition has no predicate. */
+function getPredicate({ intervention }: Fault): Predicate | undefined {
+  if (!intervention) return DOWN
+
+  return intervention.do === 'drift' && intervention.driftPpm < 0 ? SLOW_CLOCK : PREDICATES[intervention.do]
+}
+
+/** Faults of one kind share a clause, and long lists are truncated, so the line stays short in a large cluster. */
+function describeFaults(faults: readonly Fault[], plan: RunPlan): string {
+  const clauses = [...groupBy(faults, getPredicate)].map(([predicate, alike]) =>
+    predicate ? `${nameTargets(alike, plan)} ${plural(alike.length, ...predicate)}` : describePartition(alike, plan),
+  )
+  return clauses.join('; ')
+}
+
+function nameTargets(faults: readonly Fault[], plan: RunPlan): string {
+  const links = faults.flatMap(({ intervention, nodes: [from = '', to] }) =>
+    to === undefined ? [] : formatLink({ ...intervention, from, to }, plan),
+  )
+  if (links.length > 0) return `the ${plural(links.length, 'link', 'links')} ${formatList(links)}`
+
+  const ids = plan.nodes.map(({ id }) => id)
+  const nodes = faults.flatMap((fault) => fault.nodes).toSorted((a, b) => ids.indexOf(a) - ids.indexOf(b))
+  return formatNodeNames(nodes, plan)
+}
+
+function describePartition([partition]: readonly Fault[], plan: RunPlan): string {
+  const sides = partition?.sides?.filter((side) => side.length > 0) ?? []
+  if (sides.length > 2) return `a partition splits the network into ${sides.length} groups`
+
+  return `a partition separates ${sides.map((side) => formatNodeNames(side, plan)).join(' from ')}`
+}
