@@ -118,3 +118,12 @@ test('a result says that a clock stands for speed only if the clock times some w
   expect(await getTags('n4')).toContain('Clock stands for speed')
   expect(await getTags('n5')).not.toContain('Clock stands for speed')
 })
+
+test('the result of a later fault does not say that a clock stands for speed', async () => {
+  const user = (await openAt('ricart-agrawala', 5)).skew('n1')
+  const getTags = () => getResult(user)?.remarks.map(({ tag }) => tag)
+  expect(getTags()).toContain('Clock stands for speed')
+
+  user.wait(20).cutOff(['n1', 'n4'])
+  expect(getTags()).not.toContain('Clock stands for speed')
+})

@@ -41,11 +41,12 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
 const CLOCK_SETS_SPEED =
   'in this model, a node’s clock speed also sets how fast it works. A real clock does not set a processor’s speed'
 
-/** Returns true if a drift before the result has changed the duration of a node's work. */
-function hasClockChangedWork({ kind, at }: Candidate, { rules, history }: Context): boolean {
+/** Returns true if a result is about a drift, or is blamed on one, that has changed the duration of a node's work. */
+function hasClockChangedWork({ kind, at, faults, context }: Candidate, { rules, history }: Context): boolean {
   const workTimers = rules?.workTimers
   if (!workTimers || kind === 'pending') return false
 
+  const subjects = [context.fault, ...context.simultaneous, ...context.repaired, ...faults]
   const worksAfter = (drift: AppliedAction) =>
     history.events.some(
       (event) =>
@@ -54,9 +55,9 @@ function hasClockChangedWork({ kind, at }: Candidate, { rules, history }: Contex
         drift.nodes.includes(event.node) &&
         workTimers.includes(event.name),
     )
-  return history.actions.some(
-    (action) => action.entry.do === 'drift' && !action.isRepair && action.at <= at && worksAfter(action),
-  )
+  return history.actions
+    .filter(({ entry, isRepair }) => entry.do === 'drift' && !isRepair && subjects.includes(entry))
+    .some((drift) => drift.at <= at && worksAfter(drift))
 }
 
 function describeAside(aside: Aside, context: Context): readonly Remark[] {
