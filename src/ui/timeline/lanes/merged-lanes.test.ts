@@ -28,3 +28,15 @@ test("keeps a leader's lane and merges the rest if there are still too many", ()
   expect(grouped.map(({ name }) => name)).toEqual(['S4', '3 others'])
   expect(grouped[1]?.nodes).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']))
 })
+
+test('a failover stays visible: the new leader has a lane, and the others show the former leader and a rival', () => {
+  const lanes = [
+    server(1, 'leader', 'down'),
+    server(2, 'up', 'up', 'candidate', 'up'),
+    server(3, 'up', 'up', 'candidate', 'leader'),
+  ]
+  const [leader, others] = mergeLanesToFit(lanes, 2)
+
+  expect(leader?.name).toBe('S3')
+  expect(others?.bands.map(({ role }) => role)).toEqual(['leader', 'up', 'candidate', 'up'])
+})

@@ -1,29 +1,49 @@
+import { startTimesToIntervals } from '#core/engine/run/role-history.ts'
 import { countWithNoun } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy, partitionPoint } from '#lib/lists.ts'
 import type { TimelineLane } from '#view-model/lanes/lanes.ts'
+import type { NodeRoleTimelineBand } from '#view-model/lanes/role-bands.ts'
 
 /**
  * Reduces the lanes to at most `maxLanes`. First merges all clients, and servers with identical roles; if that is not
- * enough, merges the least important lanes into one "others" lane.
+ * enough, merges the least important lanes into one "others" lane, which shows the most notable of their roles.
  */
 export function mergeLanesToFit(lanes: readonly TimelineLane[], maxLanes: number): readonly TimelineLane[] {
   if (lanes.length <= maxLanes) return lanes
   const groups = groupBy(lanes, ({ isClient, bands }) => (isClient ? '' : JSON.stringify(bands)))
   const merged = [...groups.values()].map((group) => mergeLanes(group, formatGroupName(group)))
   if (merged.length <= maxLanes) return merged
-  const byPriority = merged.toSorted((a, b) => getPriority(b) - getPriority(a))
+  const byPriority = merged.toSorted(
+    (a, b) => getPriority(b) - getPriority(a) || getLastTakeover(b) - getLastTakeover(a),
+  )
   const others = byPriority.slice(maxLanes - 1)
-  const count = others.flatMap(({ nodes }) => nodes).length
+  const name = countWithNoun(others.flatMap(({ nodes }) => nodes).length, 'other')
   return [
     ...merged.filter((lane) => !others.includes(lane)),
-    { ...mergeLanes(others, countWithNoun(count, 'other')), bands: [{ from: 0, to: Infinity, role: 'up' }] },
+    { ...mergeLanes(others, name), isClient: false, bands: mergeBands(others) },
   ]
 }
 
 function getPriority({ isClient, bands }: TimelineLane): number {
-  if (isClient || bands.some(({ role }) => role === 'leader' || role === 'holder')) return 2
+  if (isClient) return 3
+  if (bands.some(({ role }) => role === 'leader' || role === 'holder')) return 2
   const changesRole = bands.length > 1
   return changesRole ? 1 : 0
+}
+
+const getLastTakeover = ({ bands }: TimelineLane): number => bands.findLast(({ role }) => role === 'leader')?.from ?? -1
+
+/** The most notable role is first. A merged lane is down only while all its servers are. */
+const ROLE_ORDER = ['leader', 'holder', 'candidate', 'byzantine', 'up', 'paused', 'down'] as const
+
+function mergeBands(lanes: readonly TimelineLane[]): readonly NodeRoleTimelineBand[] {
+  const getRoleAt = (at: number) => {
+    const roles = new Set(lanes.map(({ bands }) => bands[partitionPoint(bands, ({ from }) => from <= at) - 1]?.role))
+    return ROLE_ORDER.find((role) => roles.has(role)) ?? 'up'
+  }
+  const times = new Set(lanes.flatMap(({ bands }) => bands.map(({ from }) => from)))
+  const changes = [...times].toSorted((a, b) => a - b).map((from) => ({ from, role: getRoleAt(from) }))
+  return startTimesToIntervals(changes, (a, b) => a.role === b.role)
 }
 
 function mergeLanes(lanes: readonly TimelineLane[], name: string): TimelineLane {
