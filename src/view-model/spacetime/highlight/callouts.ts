@@ -16,7 +16,7 @@ import {
   type PlacedDiagram,
   type Spot,
 } from '#view-model/scene/spacetime/mark-positions.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
 
 export interface Callout extends Spot {
   /** The node that it is about. That of a message has none. */
@@ -31,7 +31,7 @@ export interface Callout extends Spot {
   readonly hasRing: boolean
 }
 
-/** Returns the callouts in the order in which they get their places. */
+/** Returns the callouts in the order in which they get their places. Of the marks of one fact, only the first has words. */
 export function listCallouts(diagram: PlacedDiagram, marks: readonly Mark[]): readonly Callout[] {
   const losses = marks.filter((mark) => mark.is === 'loss')
   const labels = marks.filter((mark) => mark.is === 'label')
@@ -39,10 +39,30 @@ export function listCallouts(diagram: PlacedDiagram, marks: readonly Mark[]): re
 
   return [
     ...describeLosses(diagram, losses),
-    ...labels.map((mark) => describeLabel(diagram, mark)),
-    ...messages.map((mark) => describeMessage(diagram, mark)),
+    ...describeFacts(labels, getLabelFact, (mark, alike) => describeLabel(diagram, mark, alike)),
+    ...describeFacts(messages, getMessageFact, (mark, alike) => describeMessage(diagram, mark, alike)),
   ]
 }
+
+/** Each half of a violation is a fact of its own, and so is a mark without words. */
+const getLabelFact = (mark: LabelMark) =>
+  mark.look === 'wrong' || mark.text === '' ? mark : [mark.look, mark.text, mark.detail].join()
+
+/** The messages of one broadcast that end in the same way are one fact. */
+const getMessageFact = ({ from, text, fate }: MessageMark) => [from, text, fate].join()
+
+function describeFacts<Item>(
+  marks: readonly Item[],
+  getFact: (mark: Item) => unknown,
+  describe: (mark: Item, alike: readonly Item[]) => Callout,
+): readonly Callout[] {
+  return [...groupBy(marks, getFact).values()].flatMap((alike) =>
+    alike.map((mark, index) => ({ ...describe(mark, alike), ...(index > 0 && { text: '' }) })),
+  )
+}
+
+const formatNames = ({ model }: PlacedDiagram, nodes: readonly NodeId[]): string =>
+  formatList([...new Set(nodes)].map((node) => getNodeName(model.plan, node)))
 
 /** Earlier harm has at most one callout for each node. */
 export function listQuietCallouts(diagram: PlacedDiagram, earlier: readonly Mark[]): readonly Callout[] {
@@ -52,9 +72,14 @@ export function listQuietCallouts(diagram: PlacedDiagram, earlier: readonly Mark
 
 export const getMessageColor = ({ fate }: MessageMark): Callout['color'] => (fate === 'sent' ? 'ink' : 'warning')
 
-function describeLabel(diagram: PlacedDiagram, { look, node, text, detail, since, event }: LabelMark): Callout {
+function describeLabel(diagram: PlacedDiagram, mark: LabelMark, alike: readonly LabelMark[]): Callout {
+  const { look, node, text, detail, since, event } = mark
   const spot = locateOnLane(diagram, node, since, event)
-  const name = getNodeName(diagram.model.plan, node)
+  const names = formatNames(
+    diagram,
+    alike.map((other) => other.node),
+  )
+  const name = alike.length > 1 ? `Each of ${names}` : names
   const callout = { ...spot, node, detail, color: LOOK_COLORS[look], hasCrown: look === 'leader' }
 
   if (text === '') return { ...callout, hasRing: true, text: spot.y === undefined ? name : '' }
@@ -92,17 +117,21 @@ function describeLosses(diagram: PlacedDiagram, losses: readonly LossMark[]): re
 }
 
 /** If the arrow is not in view, the words name its ends. */
-function describeMessage(diagram: PlacedDiagram, mark: MessageMark): Callout {
+function describeMessage(diagram: PlacedDiagram, mark: MessageMark, alike: readonly MessageMark[]): Callout {
   const { model, coords } = diagram
+  const receivers = formatNames(
+    diagram,
+    alike.map(({ to }) => to),
+  )
   const callout = { color: getMessageColor(mark), text: formatMessageMark(mark), hasRing: false }
   const tip = locateMessage(diagram, mark).at(-1)
   if (tip && tip.x >= coords.repeatLabelX) {
     // Only an arrow that reaches a lane shows its receiver.
-    const text = mark.fate === 'sent' ? mark.text : `${mark.text} to ${getNodeName(model.plan, mark.to)}`
+    const text = mark.fate === 'sent' ? mark.text : `${mark.text} to ${receivers}`
     return { ...callout, ...tip, text: formatMessageMark({ ...mark, text }) }
   }
 
-  const route = [mark.from, mark.to].map((node) => getNodeName(model.plan, node)).join(' → ')
+  const route = `${getNodeName(model.plan, mark.from)} → ${receivers}`
   return { ...callout, ...(tip ?? locateOnlyEnd(diagram, mark)), text: `${route}: ${callout.text}` }
 }
 

@@ -48,6 +48,13 @@ test('a mark names its node, even if the node has no lane', async () => {
   expect(plates.map(({ text }) => text)).toEqual(['S1: chose X', 'Ben: chose X', 'S3 → Ben: response blocked'])
 })
 
+test('marks that state the same fact share a plate', async () => {
+  const wait = (node: string): Mark => ({ ...label(node), look: 'waiting', text: 'waits' })
+  const unsent = (to: string): Mark => ({ is: 'message', from: 'n1', to, text: 'Accept', fate: 'unsent', since: 0 })
+  const plates = listPlates(await markPaxos([wait('n2'), wait('n3'), unsent('n2'), unsent('n3')]))
+  expect(plates.map(({ text }) => text)).toEqual(['Each of S2 and S3: waits', 'Accept to S2 and S3 not sent'])
+})
+
 test('a dropped arrow names its receiver, with and without a mark', async () => {
   const opening = (await loadScenario('paxos')).script
   const send = (await markPaxos([], opening)).model.trace.find(
