@@ -73,6 +73,17 @@ export function paintColumns(pen: DrawingBackend, input: PaintInput, layout: Col
 }
 
 const NARROW_COLUMN_EM = 6.5
+const CROWDED_HEADING_COUNT = 3
+/** One row on each side of the lane. */
+const CROWDED_PILL_ROWS = 2
+
+/** Returns true for a narrow column with many kinds of message, whose arrows would vanish under all their labels. */
+function isCrowded(input: PaintInput, column: number): boolean {
+  const { model, coords } = input
+  if (model.options.isStandalone || coords.scale >= shrinkFont(input, 1) * NARROW_COLUMN_EM) return false
+
+  return (coords.columns?.columns[column]?.headings.length ?? 0) >= CROWDED_HEADING_COUNT
+}
 
 /** Fits a text into a width: by shrinking it a little, then by breaking it into lines, and last by truncating them. */
 function fitText(text: string, fontSize: number, width: number, input: PaintInput) {
@@ -183,7 +194,8 @@ function placeLaneLabels(
   // If the rows do not fit between the lanes, the last ones matter most.
   const rowHeight = area.fontSize * 1.45
   const height = mapHeight ? Math.min(coords.laneSpacing - mapHeight, coords.height - y) : coords.laneSpacing
-  const firstRow = Math.max(0, lastRow + 1 - Math.max(1, Math.floor(height / rowHeight)))
+  const maxRows = clamp(Math.floor(height / rowHeight), 1, isCrowded(input, stop.column) ? CROWDED_PILL_ROWS : Infinity)
+  const firstRow = Math.max(0, lastRow + 1 - maxRows)
   const fitting = pills.filter(({ row }) => row >= firstRow)
 
   /** Returns a pill's label if the row `laneRow` lies on the lane. */
@@ -351,11 +363,8 @@ interface LabeledArrow extends ArrowShape {
 export const formatMissedReceiver = ({ end, messageId }: MessageArrow, plan: RunPlan): string =>
   end?.outcome === 'dropped' || end?.outcome === 'lost' ? `to ${getNodeName(plan, messageId.to)}` : ''
 
-function describeArrow(
-  { model, coords, cone, textWidth }: PaintInput,
-  shape: ArrowShape,
-  fontSize: number,
-): readonly LabeledArrow[] {
+function describeArrow(input: PaintInput, shape: ArrowShape, fontSize: number): readonly LabeledArrow[] {
+  const { model, coords, cone, textWidth } = input
   const { plan } = model
   const { arrow, color } = shape
   const message = coords.columns?.messages.get(arrow.id)
@@ -374,7 +383,7 @@ function describeArrow(
     const subject = coords.lanes.length > MAX_LANES_FOR_ALL_LABELS ? `${from} ${sentAt} ${text}` : `${arrow.id}`
     return [{ ...shape, column, text, shortText: copy > 0 ? 'duplicate' : name, subject, isLie }]
   }
-  if (message.heading && !isLie) return []
+  if ((message.heading || isCrowded(input, column)) && !isLie) return []
 
   const values = withoutName(full, name)
   const isCryptic = values !== '' && values.length <= 8 && textWidth(full, fontSize) < coords.scale * 1.1
