@@ -55,7 +55,7 @@ export const spec = defineSpec({
       return { text, routine: false, carries: updates.map(({ id }) => id) }
     }),
     /** Tells the previous server in the chain that the tail has stored every update up to `index`. */
-    stored: message<{ epoch: number; index: number }>('ack', ({ index }) => `ack ${index}`),
+    stored: message<{ epoch: number; index: number }>('ack', ({ index }) => `ack, index ${index}`),
     /** A heartbeat to the master. Also requests the tail's lease, starting at `askedAt` on the sender's clock. */
     beat: message<{ askedAt: Micros; epoch: number; isCurrent: boolean }>('heartbeat', () => ({
       text: 'heartbeat',

@@ -60,8 +60,8 @@ export const spec = defineSpec({
       routine: true,
     })),
     shipAck: message<Ack>('replication ack', ({ answer, length, epoch }) => {
-      if (answer === 'has') return { text: `ack ${length}`, routine: true }
-      return answer === 'differs' ? `mismatch after ${length}` : `rejected, term ${epoch}`
+      if (answer === 'has') return { text: `ack, index ${length}`, routine: true }
+      return answer === 'differs' ? `mismatch after index ${length}` : `rejected, term ${epoch}`
     }),
     requestVote: message<VoteRequest>(
       'vote request',

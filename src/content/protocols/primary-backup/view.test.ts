@@ -85,13 +85,13 @@ test('labels each message type', () => {
   })
   const labels = new Set(run.events('send').map(({ message }) => protocol.label(message).text))
   expect([...labels].toSorted()).toEqual([
-    'ack 0',
-    'ack 1',
-    'ack 2',
-    'ack 3',
+    'ack, index 0',
+    'ack, index 1',
+    'ack, index 2',
+    'ack, index 3',
     'heartbeat, term 1',
     'heartbeat, term 2',
-    'mismatch after 1',
+    'mismatch after index 1',
     'ok',
     'ok 1',
     'pre-vote, term 2',
