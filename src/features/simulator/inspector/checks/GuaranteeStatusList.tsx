@@ -5,7 +5,7 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { seekToViolationEvidence } from '#ui/state/actions/inspector.ts'
 import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { getGuaranteeGroups, type GuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
+import { getGuaranteeGroups, type GuaranteeGroups, type GuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { linearizationAt } from '#runtime/verdicts.ts'
 import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
@@ -17,21 +17,54 @@ import { Prose } from '#ui/components/Prose.tsx'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
 import { WhyButton } from '#features/course/lesson/why/WhyButton.tsx'
 import { toViolationResult } from '#view-model/results/violation-result.ts'
+import { describeStakesSoFar, isAboutStakes } from './stakes.ts'
 
 export function GuaranteeStatusList() {
-  const { primary, rest, hasStarted, showsStatus, hasEnded } = usePlayerSelector(getGuaranteeGroups)
+  const groups = usePlayerSelector(getGuaranteeGroups)
+  const leadsWithStakes = usePlayerSelector((player) => isAboutStakes(player.run().plan.scenario))
+  const isViolated = groups.primary.some(({ holds }) => holds === false)
+  return leadsWithStakes && !isViolated ? <Stakes {...groups} /> : <MainGuarantees {...groups} />
+}
+
+/** The guarantees are folded, because a list of check marks beside an outage would suggest that all is well. */
+function Stakes({ primary, rest, hasStarted, showsStatus, hasEnded }: GuaranteeGroups) {
+  const sentence = usePlayerSelector(describeStakesSoFar)
+  const guarantees = [...primary, ...rest]
+  return (
+    <>
+      {!hasStarted && <StartHint />}
+      {showsStatus && sentence && (
+        <TitledSection title={hasEnded ? 'Outcome' : 'Outcome so far'}>
+          <p className="border-t border-line py-2 font-semibold">{sentence}</p>
+        </TitledSection>
+      )}
+      {guarantees.length > 0 && (
+        <Collapsible id="guarantees" title="Guarantees">
+          <GuaranteeList guarantees={guarantees} showsStatus={showsStatus} isOver={hasEnded} />
+        </Collapsible>
+      )}
+    </>
+  )
+}
+
+function StartHint() {
   const hasGoal = useLearnerGoalText() !== undefined
+  if (hasGoal) return null
+  return (
+    <IfEditable>
+      <p className="border-line pt-4 text-muted not-first:border-t first:pb-4">
+        Press Play, or click a server or a message to inject a fault.
+      </p>
+    </IfEditable>
+  )
+}
+
+function MainGuarantees({ primary, rest, hasStarted, showsStatus, hasEnded }: GuaranteeGroups) {
   if (primary.length === 0 && (rest.length === 0 || !showsStatus)) return null
   return (
     <TitledSection title={showsStatus || rest.length === 0 ? 'Guarantees' : 'Main guarantees'}>
       <GuaranteeList guarantees={primary} showsStatus={showsStatus} isOver={hasEnded} />
-      {!hasStarted && !hasGoal && (
-        <IfEditable>
-          <p className="border-t border-line pt-4 text-muted">
-            Press Play, or click a server or a message to inject a fault.
-          </p>
-        </IfEditable>
-      )}
+      {!hasStarted && <StartHint />}
       {showsStatus && rest.length > 0 && (
         <Collapsible
           id="guarantees"
