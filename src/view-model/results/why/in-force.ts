@@ -96,7 +96,7 @@ function describeAction(edit: UserScriptEdit, plan: RunPlan): string {
   return `${edit.isRemoved ? 'removing ' : ''}${label}${time}`
 }
 
-/** What is true of one node or link, and of several. */
+/** The verb phrases for one node or link, and for several. */
 type Predicate = readonly [one: string, several: string]
 
 const DOWN: Predicate = ['is down', 'are down']
@@ -117,7 +117,7 @@ const PREDICATES: Partial<Record<InterventionKind, Predicate>> = {
   bandwidth: ['has limited bandwidth', 'have limited bandwidth'],
 }
 
-/** A fault without an intervention is a node that has stopped by itself. A partition has no predicate. */
+/** A fault without an intervention is a crash that the script did not cause. A partition has no predicate. */
 function getPredicate({ intervention }: Fault): Predicate | undefined {
   if (!intervention) return DOWN
 

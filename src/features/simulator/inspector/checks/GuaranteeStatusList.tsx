@@ -17,7 +17,7 @@ import { Prose } from '#ui/components/Prose.tsx'
 import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
 import { WhyButton } from '#features/course/lesson/why/WhyButton.tsx'
 import { toViolationResult } from '#view-model/results/violation-result.ts'
-import { describeStakesSoFar, isAboutStakes } from './stakes.ts'
+import { describeCurrentStakes, isAboutStakes } from './stakes.ts'
 
 export function GuaranteeStatusList() {
   const groups = usePlayerSelector(getGuaranteeGroups)
@@ -26,15 +26,15 @@ export function GuaranteeStatusList() {
   return leadsWithStakes && !isViolated ? <Stakes {...groups} /> : <MainGuarantees {...groups} />
 }
 
-/** The guarantees are folded, because a list of check marks beside an outage would suggest that all is well. */
+/** The guarantees are folded, because a list of check marks beside an outage would suggest a healthy system. */
 function Stakes({ primary, rest, hasStarted, showsStatus, hasEnded }: GuaranteeGroups) {
-  const sentence = usePlayerSelector(describeStakesSoFar)
+  const sentence = usePlayerSelector(describeCurrentStakes)
   const guarantees = [...primary, ...rest]
   return (
     <>
       {!hasStarted && <StartHint />}
       {showsStatus && sentence && (
-        <TitledSection title={hasEnded ? 'Outcome' : 'Outcome so far'}>
+        <TitledSection title="At this moment">
           <p className="border-t border-line py-2 font-semibold">{sentence}</p>
         </TitledSection>
       )}

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
-import { describeStakesSoFar, isAboutStakes } from './stakes.ts'
+import { describeCurrentStakes, isAboutStakes } from './stakes.ts'
 
 test('an outage that violates no guarantee is described by its stakes, up to the playhead', async () => {
   const run = await runLibraryScenario('A1')
-  const describeAt = (at: number) => describeStakesSoFar(createPlayer({ run, at }))
+  const describeAt = (at: number) => describeCurrentStakes(createPlayer({ run, at }))
 
   expect(isAboutStakes(run.plan.scenario)).toBe(true)
   expect(describeAt(6_000_000)).toBe('No healthy drone is idle.')

@@ -8,8 +8,8 @@ import { toSentence } from '#view-model/scene/text/event-sentences.ts'
 export const isAboutStakes = ({ stakes, expect, sandbox }: Scenario): boolean =>
   stakes !== undefined && !sandbox && expect.length > 0 && expect.every((expectation) => !('check' in expectation))
 
-/** Returns a sentence on the stakes so far, such as “Six healthy drones are idle.” */
-export function describeStakesSoFar(player: Player): string | undefined {
+/** Returns a sentence on the stakes at the playhead, such as “Six healthy drones are idle.” */
+export function describeCurrentStakes(player: Player): string | undefined {
   const run = player.run()
   const count = getImpactMetricAt(run, player.getState().moment)
   return count === null ? undefined : toSentence(describeImpactMetric(run.plan.scenario.stakes?.now, count))
