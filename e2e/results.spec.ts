@@ -1,8 +1,11 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
-import { pause, pauseButton, play, seek } from './pages/playback.ts'
+import { narration } from './pages/narration.ts'
+import { pause, pauseButton, play, previousEvent, seek } from './pages/playback.ts'
 import { drag, getCenter, killByKey, node } from './pages/stage.ts'
+
+const KILLED_LEADER = 'algorithms/raft/#AFqC3yJuXO94yomH7x7F4mqQKYBCLiGwOCA'
 
 const result = (page: Page, kind: string) => page.locator(`[data-result="${kind}"]`)
 
@@ -48,4 +51,17 @@ test('Drop gets a message in a graph that has paused because nothing happens', a
   await toolTargets(page).first().waitFor()
   await page.keyboard.press('1')
   await expect(result(page, 'delayed')).toBeVisible()
+})
+
+test('the steps after a fault can be skipped, stepped through and played again', async ({ page }) => {
+  await openApp(page, KILLED_LEADER)
+  await narration(page).getByRole('button', { name: 'Skip to the result' }).click()
+  await expect(result(page, 'failover')).toContainText('S5 took over')
+
+  await previousEvent(page)
+  await expect(result(page, 'pending')).toContainText('S4 is a candidate too')
+  await page.keyboard.press('=')
+  await narration(page).getByRole('button', { name: 'Replay' }).click()
+  await expect(pauseButton(page)).toBeVisible()
+  await expect(narration(page).getByRole('button', { name: 'Skip to the result' })).toBeVisible()
 })

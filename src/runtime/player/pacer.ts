@@ -86,11 +86,11 @@ export class Pacer {
     const { exactAt, speed } = session
     const { plan, timeline } = getShownRunEntry(session).run
     this.updateSteps(session)
-    if (this.holdMs > 0) return { us: elapsedMs * SPEED_DURING_ANIMATION, elapsedMs, fastForward: 1 }
 
     const { steps } = this
     const step = findStepAt(steps, exactAt)
-    const fastIntervals = step ? [] : this.findFastIntervals(session)
+    const isHeld = this.holdMs > 0
+    const fastIntervals = step || isHeld ? [] : this.findFastIntervals(session)
 
     // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
     const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals: [], fastIntervals })
@@ -100,10 +100,11 @@ export class Pacer {
     const slowIntervals =
       step?.kind === 'action' ? [] : [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
     const wantedUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals, fastIntervals })
-    const end = Math.min(exactAt + wantedUs, this.findLimit(plan, exactAt, step))
+    const us = isHeld ? Math.min(wantedUs, elapsedMs * SPEED_DURING_ANIMATION) : wantedUs
+    const end = Math.min(exactAt + us, this.findLimit(plan, exactAt, step))
 
     const factor = fastIntervals.find(({ from, to }) => from <= end && end < to)?.factor
-    return { us: end - exactAt, elapsedMs, fastForward: factor ?? getWaitFactor(steps, end, plan) }
+    return { us: end - exactAt, elapsedMs, fastForward: isHeld ? 1 : (factor ?? getWaitFactor(steps, end, plan)) }
   }
 
   /** Records that a frame is played. */

@@ -39,8 +39,16 @@ export function getPlayerCaption(player: Player): StageCaption {
   const isPacedForReading = getCaptionCues(run.plan).length > 0 || player.world().isManual
   if (isPacedForReading || (!step && status !== 'playing')) return getStageCaption(run, moment, status)
 
-  const begun = player.steps().filter(({ at }) => at <= moment.at)
-  return findViolationCaption(player, begun) ?? (step ? toCaption(step) : describeRest(player, begun))
+  const begun = listBegunSteps(player)
+  const last = begun.findLast(({ text }) => text !== '')
+  return findViolationCaption(player, begun) ?? (step && last ? toCaption(last) : describeRest(player, last))
+}
+
+/** Returns the steps up to the playhead that belong to the latest action or request, or to the opening. */
+function listBegunSteps(player: Player): readonly PlaybackStep[] {
+  const begun = player.steps().filter(({ at }) => at <= player.getState().at)
+  const ordered = begun.toSorted((a, b) => a.at - b.at)
+  return ordered.filter(({ followsAction }) => followsAction === ordered.at(-1)?.followsAction)
 }
 
 /** A failure ends the steps that have led to it. Any other violation waits until they are over. */
@@ -58,10 +66,9 @@ function toCaption({ text, events }: PlaybackStep): StageCaption {
 }
 
 /** A run returns to its summary. An edited one has none, and keeps its last step. */
-function describeRest(player: Player, begun: readonly PlaybackStep[]): StageCaption {
+function describeRest(player: Player, last: PlaybackStep | undefined): StageCaption {
   const run = player.run()
   const { moment } = player.getState()
-  const last = begun.toSorted((a, b) => a.at - b.at).at(-1)
   if (last && !isCaptionStale(run, { at: last.until }, moment)) return toCaption(last)
 
   const summary = findSummary(run.plan, moment.at)

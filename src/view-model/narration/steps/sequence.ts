@@ -30,6 +30,8 @@ export const toEventSentence = (events: readonly TraceEvent[], text: string): Se
 
 /** Only the last few messages that lead to the next step are followed. */
 const MAX_HOPS = { afterEvent: 2, inWait: 1 }
+/** In a large cluster, all nodes may send to all others. */
+const MAX_SENDS = 256
 /** An action's step covers this much playback at the run's pace, in ms. */
 const ACTION_MS = 20
 
@@ -55,8 +57,8 @@ export function toSteps(
     const next = spaced[index + 1] ?? ending
     const period = { from: sentence.at, to: next.at }
     const hops = sentence.kind === 'wait' ? MAX_HOPS.inWait : MAX_HOPS.afterEvent
-    const candidates = [...listOwnSends(sentence, run), ...listSendsTo(next, hops, run), ...inFlight]
-    inFlight = [...new Set(candidates)].filter((send) => fliesDuring(send, period))
+    const candidates = [...listSendsTo(next, hops, run), ...listOwnSends(sentence, run), ...inFlight]
+    inFlight = [...new Set(candidates)].filter((send) => fliesDuring(send, period)).slice(0, MAX_SENDS)
     return toStep(sentence, next, inFlight, run)
   })
 }
