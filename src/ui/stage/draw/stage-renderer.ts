@@ -19,6 +19,7 @@ import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
 import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
 import { buildStageScene, type StageScene, type SceneNode, type ScenePacket } from '#view-model/scene/stage-scene.ts'
 import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import { NodeLayoutController } from './layout-controller.ts'
 import { CachedSvgElement } from './svg/cached-element.ts'
 import { PartitionLayer, addHatchPatterns } from './network/partition-layer.ts'
@@ -189,6 +190,17 @@ export class StageRenderer {
     const adjustments = { zoom: this.layoutZoom, movedNodes: this.previewedMovedNodes ?? movedNodes }
     this.layoutController.update(world, plan, figure?.placement, diff?.isLive ?? false, adjustments)
     this.paint(diff)
+  }
+
+  /** Converts a position in the window to the coordinates of the layout. */
+  toLayoutPoint({ x, y }: Point): Point {
+    const local = getLocalPoint({ clientX: x, clientY: y }, this.svg)
+    return DOMPoint.fromPoint(local).matrixTransform(this.content.node.getCTM()?.inverse())
+  }
+
+  /** Returns the message at or just beside a position in the window, or the one that has just passed it. */
+  findMessageNear(pointer: Point): MessageId | undefined {
+    return this.packets.findNear(this.toLayoutPoint(pointer), this.frame?.isPlaying ?? false)
   }
 
   dragMessage(messageId: MessageId, offset: Point | undefined): void {

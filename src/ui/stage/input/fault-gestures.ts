@@ -1,13 +1,12 @@
 import type { MessageId } from '#core/engine/trace.ts'
 import { getToolWorld } from '#runtime/player/edit-rules.ts'
 import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
-import { distanceToRect, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#view-model/scene/layout/geometry.ts'
 import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { interventionForTool } from '../tools/fault-tools.ts'
-import { getElementStageTarget } from './element-targets.ts'
 import { buildManualDelivery, findDroppableMessage } from './interventions.ts'
 import { drawnLineToInterventions, type DrawnPartitionStroke } from './partition-stroke.ts'
 
@@ -18,7 +17,7 @@ export interface StageGestureHandlers {
   /** Whether the run rejects faults, so that a dragged message must stay on its link. */
   isReadOnly(): boolean
   getActiveTool(): FaultTool | null
-  /** Returns what the user meant to press: `hit`, which is under the pointer, or a message beside it. */
+  /** Returns what the user meant to press: `hit`, which is under the pointer, or a message beside or ahead of it. */
   aim(hit: StageClickTarget | undefined, pointer: Point): StageClickTarget | undefined
   /** Makes a message wait for the click that may follow. */
   pointAt(target: StageClickTarget | undefined): void
@@ -34,8 +33,6 @@ export interface StageGestureHandlers {
   applyStroke(stroke: DrawnPartitionStroke): void
 }
 
-/** A press within this distance of a message hits it. During playback, it does so even on a link. */
-const MESSAGE_REACH_PX = 24
 /** Longer than a long press. */
 const MESSAGE_HOLD_MS = 700
 
@@ -61,8 +58,10 @@ export function createFaultGestures(
       openMenu(target, getShapeBounds(renderer.highlighter.getElement(target)) ?? pointer)
     },
     aim(hit, pointer) {
-      const mayBeMiss = hit === undefined || (hit.kind === 'link' && isPlaying())
-      return mayBeMiss ? (findMessageNear(renderer, pointer) ?? hit) : hit
+      // The transparent margin of one message may cover another.
+      const mayBeMiss = hit === undefined || hit.kind === 'message' || (hit.kind === 'link' && isPlaying())
+      const messageId = mayBeMiss ? renderer.findMessageNear(pointer) : undefined
+      return messageId ? { kind: 'message', messageId } : hit
     },
     pointAt(target) {
       if (target?.kind === 'message' && isPlaying()) player.holdPlayback(MESSAGE_HOLD_MS)
@@ -89,14 +88,4 @@ export function createFaultGestures(
 function getShapeBounds(element: Element | undefined): DOMRect | undefined {
   const bounds = element?.querySelector('.node .outer, .packet .body')?.getBoundingClientRect()
   return bounds && bounds.width > 0 ? bounds : undefined
-}
-
-function findMessageNear({ highlighter }: StageRenderer, pointer: Point): StageClickTarget | undefined {
-  const elements = highlighter.getFocusGroups().flat()
-  const messages = elements.flatMap((element) => {
-    const target = getElementStageTarget(element)
-    const bounds = target?.kind === 'message' && getShapeBounds(element)
-    return bounds ? { target, gap: distanceToRect(bounds, pointer) } : []
-  })
-  return messages.toSorted((a, b) => a.gap - b.gap).find(({ gap }) => gap <= MESSAGE_REACH_PX)?.target
 }

@@ -26,7 +26,7 @@ export function attachPointerInput(
     const target = handlers.aim(hit, from)
     handlers.closeMenu()
     handlers.pointAt(target)
-    gesture.press({ from, hit, target })
+    gesture.press({ from, hit: hit?.kind === 'message' ? target : hit, target })
   }
 
   /** The free space in a row of settings above the graph looks like a part of it, so a line may start there. */
@@ -52,7 +52,11 @@ export function attachPointerInput(
   function openMenu(event: MouseEvent): void {
     const hit = findEnclosingStageTarget(event.target)
     const hasPosition = event.clientX !== 0 || event.clientY !== 0
-    if (hit) handlers.openMenu(hit.target, hasPosition ? toSample(event) : getElementCenter(hit.element))
+    if (!hit) return
+
+    const isAimed = hasPosition && event.type === 'contextmenu'
+    const pointer = hasPosition ? toSample(event) : getElementCenter(hit.element)
+    handlers.openMenu((isAimed && handlers.aim(hit.target, pointer)) || hit.target, pointer)
   }
 
   function onHover(event: PointerEvent): void {

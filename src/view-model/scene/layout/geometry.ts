@@ -79,3 +79,17 @@ export function segmentTouchesRect(rect: Rect, a: Point, b: Point): boolean {
   const rising = intersectSegments(a, b, { x: left, y: bottom }, { x: right, y: top })
   return falling !== undefined || rising !== undefined
 }
+
+export function distanceToPolyline(points: readonly Point[], point: Point): number {
+  let minDistance = Infinity
+  for (const [i, end] of points.entries()) {
+    const start = points[i - 1] ?? end
+    const dx = end.x - start.x
+    const dy = end.y - start.y
+    const lengthSquared = dx * dx + dy * dy
+    const along = lengthSquared === 0 ? 0 : ((point.x - start.x) * dx + (point.y - start.y) * dy) / lengthSquared
+    const fraction = Math.min(1, Math.max(0, along))
+    minDistance = Math.min(minDistance, distance(lerpPoint(start, end, fraction), point))
+  }
+  return minDistance
+}

@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { partitionPoint } from '#lib/lists.ts'
 import { getNextColumn, type ColumnLayout, type LaneStop } from './columns.ts'
-import { distance, lerpPoint, type Point } from '../layout/geometry.ts'
+import { distanceToPolyline, lerpPoint, type Point } from '../layout/geometry.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 import { isRoutineTimer } from './event-labels.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
@@ -228,18 +228,4 @@ export function findEventAtPoint(
     consider(event.id, Math.hypot(x - point.x, y - point.y) - MARK_BIAS_PX)
   }
   return nearest
-}
-
-export function distanceToPolyline(points: readonly Point[], point: Point): number {
-  let minDistance = Infinity
-  for (const [i, end] of points.entries()) {
-    const start = points[i - 1] ?? end
-    const dx = end.x - start.x
-    const dy = end.y - start.y
-    const lengthSquared = dx * dx + dy * dy
-    const along = lengthSquared === 0 ? 0 : ((point.x - start.x) * dx + (point.y - start.y) * dy) / lengthSquared
-    const fraction = Math.min(1, Math.max(0, along))
-    minDistance = Math.min(minDistance, distance(lerpPoint(start, end, fraction), point))
-  }
-  return minDistance
 }

@@ -11,7 +11,6 @@ import { CachedSvgElement } from '../svg/cached-element.ts'
 import { formatSvgPoint } from '#view-model/drawing/rounding.ts'
 import { CROWDED_PACKET_HIT_SIZE, getPacketTailLength } from './packet-layer.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
-import { getLocalPoint } from '#ui/browser/page-scale.ts'
 import './message-dots.css'
 
 /** Up to this many messages, each has its own element. */
@@ -28,7 +27,7 @@ export function attachBatchedMessageDots(
   player: Player,
   signal: AbortSignal,
 ): void {
-  const dots = new DotLayer(svg, renderer, player)
+  const dots = new DotLayer(renderer, player)
   renderer.drawMessageDots = (packets, sizes) => dots.draw(packets, sizes)
 
   const options = { signal, capture: true }
@@ -43,7 +42,6 @@ export function attachBatchedMessageDots(
 }
 
 class DotLayer {
-  private readonly svg: SVGSVGElement
   private readonly renderer: StageRenderer
   private readonly player: Player
   private readonly layer = new CachedSvgElement('g', 'message-dots')
@@ -56,8 +54,7 @@ class DotLayer {
   /** The keys of the messages that keep their element until they arrive. */
   private pinned = new Set<string>()
 
-  constructor(svg: SVGSVGElement, renderer: StageRenderer, player: Player) {
-    this.svg = svg
+  constructor(renderer: StageRenderer, player: Player) {
     this.renderer = renderer
     this.player = player
   }
@@ -104,8 +101,7 @@ class DotLayer {
   }
 
   private pinNearest(event: MouseEvent): void {
-    const toLayer = this.layer.node.getCTM()?.inverse()
-    const pointer = DOMPoint.fromPoint(getLocalPoint(event, this.svg)).matrixTransform(toLayer)
+    const pointer = this.renderer.toLayoutPoint({ x: event.clientX, y: event.clientY })
     const [nearest] = this.dots.toSorted((a, b) => distance(a, pointer) - distance(b, pointer))
     if (!nearest) return
 

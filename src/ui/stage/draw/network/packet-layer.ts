@@ -1,4 +1,5 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import { distanceToRect, rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { MessageId } from '#core/engine/trace.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { MessageFlightPath } from '#view-model/scene/network/flight-path.ts'
 import type { PacketModel } from '#view-model/scene/network/packet-model.ts'
@@ -10,6 +11,7 @@ import { pauseGlyph, hourglassGlyph } from '#view-model/drawing/glyphs.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
 import { addShownTextToLabel, getAriaLabel } from '../aria-labels.ts'
+import { Trail } from './trail.ts'
 
 export class PacketLayer {
   private readonly renderers: KeyedJoin<LabeledPacket, PacketRenderer>
@@ -38,7 +40,23 @@ export class PacketLayer {
   /** Draws the packets. `isFalling` returns whether a vanished packet was just dropped and should fall off its link. */
   draw(packets: readonly LabeledPacket[], sizes: StageElementSizes, isFalling: (key: string) => boolean): void {
     this.isFalling = isFalling
-    this.renderers.join(packets, (renderer, packet) => renderer.draw(packet, sizes))
+    const now = performance.now()
+    this.renderers.join(packets, (renderer, packet) => {
+      renderer.draw(packet, sizes)
+      renderer.trail.add(packet, now)
+    })
+  }
+
+  /** Returns the visible message that is nearest to a point, if it is within reach. With `isMoving`, its trail counts too. */
+  findNear(point: Point, isMoving: boolean): MessageId | undefined {
+    const now = performance.now()
+    const visible = [...this.renderers.views.values()].filter(({ isUnderLabel }) => !isUnderLabel)
+    const gaps = visible.map(({ model, position, size, trail }) => {
+      const toBody = distanceToRect(rectAround(position, size.width / 2, size.height / 2), point)
+      const toTrail = isMoving ? trail.distanceTo(point, now) : Infinity
+      return { model, gap: Math.min(toBody, toTrail) }
+    })
+    return gaps.toSorted((a, b) => a.gap - b.gap).find(({ gap }) => gap <= REACH_PX)?.model?.messageId
   }
 
   private exit(renderer: PacketRenderer, key: string): void {
@@ -60,6 +78,8 @@ export class PacketLayer {
   }
 }
 
+/** A press within this distance of a message hits it. */
+const REACH_PX = 24
 /** Minimum size of a packet's touch target, in pixels. */
 const MIN_HIT_SIZE = 44
 /** A smaller touch target for crowded stages, where a large one would cover its neighbours. */
@@ -80,6 +100,9 @@ const GRAVITY = 0.00135
 export class PacketRenderer {
   model: PacketModel | undefined
   position = { x: 0, y: 0 }
+  /** True while the packet is not drawn, because it would lie under the label of another. */
+  isUnderLabel = false
+  readonly trail = new Trail()
   private dragOffset: Point = { x: 0, y: 0 }
   private readonly group = new CachedSvgElement('g', 'target packet').setAll({ role: 'button', tabindex: -1 })
   private readonly tail = this.group.add('line', 'tail')
@@ -125,6 +148,7 @@ export class PacketRenderer {
   draw(packet: LabeledPacket, sizes: StageElementSizes): void {
     const { model, path, x, y, text, labelOffset, numberOffset, halfSize, isDimmed, isUnderLabel = false } = packet
     this.position = { x, y }
+    this.isUnderLabel = isUnderLabel
     this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-dimmed', String(isDimmed))
     if (model !== this.model || sizes !== this.sizes || halfSize.x * 2 !== this.size.width) this.restyle(packet, sizes)
     this.group.set('data-under', String(isUnderLabel))
