@@ -8,7 +8,7 @@ import { attachStageInput } from './input/stage-input.ts'
 import { FaultAnimations } from './draw/animations/faults.ts'
 import { attachPredictionCallout } from './draw/annotations/prediction-callout.ts'
 import { addResponseCards } from './draw/annotations/response-cards.ts'
-import { attachCaptionFocus, attachHighlight } from './draw/highlight/player-highlight.ts'
+import { attachFocus, attachHighlight } from './draw/highlight/player-highlight.ts'
 import './stage.css'
 
 interface StageProps {
@@ -71,7 +71,7 @@ function mountStage(
     }),
     attachStageInput(svg, renderer, player, { hasNavigation: isGraph }),
     attachHighlight(renderer, player),
-    attachCaptionFocus(renderer, player),
+    attachFocus(renderer, player),
     attachPredictionCallout(renderer, player),
   ]
   return () => {

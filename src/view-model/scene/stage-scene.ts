@@ -1,6 +1,5 @@
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
-import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
 import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
 import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
@@ -45,6 +44,8 @@ import type { AckedWriteRiskByOp } from './nodes/stored-items.ts'
 import { buildWriteReceipts, type AtRiskWritesCard } from './clients/write-cards.ts'
 import { getLastContactedServers } from './clients/contacted-servers.ts'
 import { getMarkedNodes, type Mark } from './highlight.ts'
+import { getAwaitedTimer, isOutsideFocus, type Focus } from './focus/focus.ts'
+import { toFocusedPacket } from './focus/focused-packets.ts'
 import { getNodesWithHiddenState } from './hidden-nodes.ts'
 import {
   getPacketPosition,
@@ -64,11 +65,17 @@ export interface SceneNode extends Point {
   /** True if the highlight draws a ring around the node. */
   readonly isRinged: boolean
   readonly isDimmed: boolean
+  /** True if a step of playback is about the node, and not only about a message that it sends or receives. */
+  readonly isSubject: boolean
+  /** Its rank, if it is one of the step's rivals. */
+  readonly rival: number | undefined
 }
 
 export interface ScenePacket extends Point {
   readonly model: PacketModel
   readonly path: MessageFlightPath
+  /** How far along its path it is drawn, from 0 to 1. */
+  readonly progress: number
   readonly isDimmed: boolean
 }
 
@@ -105,7 +112,7 @@ export interface StageSceneInput {
   /** Leaves out the links that have neither a message nor a fault. */
   readonly hidesLinks?: boolean | undefined
   /** The elements to highlight. All others are dimmed. */
-  readonly focus?: CaptionFocus | undefined
+  readonly focus?: Focus | undefined
   /** The marks that are drawn on the scene. A marked message needs no icon of its own. */
   readonly marks?: readonly Mark[]
   readonly layout: StageLayout
@@ -132,7 +139,7 @@ export function buildStageScene(input: StageSceneInput): StageScene {
     links: stepData.links,
     bends: layout.sizes.crowded ? [] : stepData.links.map(({ a, b }) => getPath(a, b)?.bend),
     receipts: stepData.receipts,
-    packets: getScenePackets(stepData.packets, input, getPath),
+    packets: getScenePackets(getFocusedPackets(stepData, input), input, getPath),
     markers: buildUndeliveredMarkers(undelivered, at, markerLifetimeUs(plan), plan.protocol, nameOf, getPath),
     partitionLabel: since === undefined ? '' : `cut at ${formatTime(since, plan)}`,
     partitionLabelSlots: listPartitionLabelSlots(layout, clients),
@@ -163,21 +170,36 @@ function getSceneNodes(models: readonly NodeViewModel[], input: StageSceneInput)
   const ringed = marks.filter(({ is }) => is !== 'message').flatMap(getMarkedNodes)
   const showsClocks = !input.hidesClocks || layout.box.isSmall
   const formatClock = plan.scenario.stage?.clocks ? describeClockSkew : formatNodeClock
+  const awaited = getAwaitedTimer(focus, world, at, plan)
 
   return models.flatMap((model) => {
     const position = positions.get(model.id)
     if (!position) return []
+
+    const timer = awaited?.node === model.id && !input.hidden?.has(model.id) ? awaited : undefined
+    const isRinged = ringed.includes(model.id)
     return {
-      model,
+      model: timer ? { ...model, isMainTimer: true, timerLabel: timer.text } : model,
       x: position.x,
       y: position.y,
-      timerFractionLeft: getTimerFractionLeft(model, at, world.at),
+      timerFractionLeft: timer?.fractionLeft ?? getTimerFractionLeft(model, at, world.at),
       countdown: getCountdownAt(model, at, world.at),
       clock: showsClocks ? formatClock(model, at, plan) : '',
-      isRinged: ringed.includes(model.id),
-      isDimmed: isOutsideSpotlight(focus, model.id),
+      isRinged,
+      isDimmed: isOutsideFocus(focus, model.id) && !(isRinged && focus?.step),
+      isSubject: focus?.step?.subjects.includes(model.id) ?? false,
+      rival: focus?.step?.rivalNodes.get(model.id),
     }
   })
+}
+
+const focusedPackets = createWeakCache<readonly PacketModel[]>()
+
+function getFocusedPackets({ packets, nameOf }: StepData, { focus, plan }: StageSceneInput): readonly PacketModel[] {
+  if (!focus?.step) return packets
+  return focusedPackets(packets, [focus], () =>
+    packets.map((model) => toFocusedPacket(model, focus, plan.protocol, nameOf)),
+  )
 }
 
 function getScenePackets(
@@ -202,7 +224,8 @@ function getScenePackets(
     const progress = getPacketProgress(model, at)
     const shown = waiting.get(model) ?? (motion ? easePacketProgress(progress) : getQueuedProgress(model, progress))
     const { x, y } = getPacketPosition(path, shown, model.isBlocked, half)
-    return { model, path, x, y, isDimmed: isOutsideSpotlight(focus, from, to) }
+    const isDimmed = focus?.step ? model.isOutsideStep === true : isOutsideFocus(focus, from, to)
+    return { model, path, x, y, progress: shown, isDimmed }
   })
 }
 
@@ -213,10 +236,6 @@ function getPacketHalfSize(model: PacketModel, path: MessageFlightPath, { sizes 
   const isTooWide = getBoxExtentAlongLink(path, halfSize) * 2 > path.length
   return isTooWide ? estimatePacketHalfSize('', true, sizes) : halfSize
 }
-
-/** Returns true if some nodes are highlighted and at least one of `ids` is not among them. */
-export const isOutsideSpotlight = (focus: CaptionFocus | undefined, ...ids: readonly NodeId[]): boolean =>
-  focus !== undefined && !ids.every((id) => focus.nodes?.includes(id))
 
 const markerLifetimeUs = ({ pace }: RunPlan): Micros => MARKER_SECONDS * pace * 1000
 

@@ -1,11 +1,12 @@
 import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import type { MessageId } from '#core/engine/trace.ts'
-import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
+import type { Focus } from '#view-model/scene/focus/focus.ts'
 import { NO_HIGHLIGHT, type Highlight } from '#view-model/scene/highlight.ts'
 import { getCrackAreas, listCracks } from '#view-model/scene/layout/partition/crack-areas.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
+import { LabelTracks } from '#view-model/scene/network/label-tracks.ts'
 import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
 import {
   placePacketLabels,
@@ -47,6 +48,8 @@ type DrawHook = (
   frame: StageFrame,
 ) => readonly OccupiedStageArea[]
 
+const hasStepLabel = ({ model }: ScenePacket): boolean => model.stepLabels !== undefined
+
 /** Maximum speed of a flung message, in pixels per millisecond. */
 const MAX_FLING_SPEED = 0.7
 
@@ -83,6 +86,7 @@ export class StageRenderer {
   private previewedMovedNodes: readonly DraggedNodePosition[] | undefined
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
+  private readonly labelTracks = new LabelTracks()
   private readonly undelivered: LostMessageLayer
   private readonly requestCounter: RequestCountLayer
   private readonly figure: FigureLayer
@@ -93,8 +97,8 @@ export class StageRenderer {
   private frame: StageFrame | undefined
   /** Simulated time between the last two frames during playback. */
   private elapsedUs: Micros = 0
-  private captionFocus: CaptionFocus | undefined
-  private hoverFocus: CaptionFocus | undefined
+  private captionFocus: Focus | undefined
+  private hoverFocus: Focus | undefined
   private hidesRows = false
   private sizes: StageElementSizes | undefined
   private readonly drawHooks: DrawHook[] = []
@@ -220,8 +224,8 @@ export class StageRenderer {
     this.updateLayout()
   }
 
-  /** Sets the elements that the caption refers to. Everything else is dimmed, unless a result is highlighted. */
-  setFocus(focus: CaptionFocus | undefined): void {
+  /** Sets the elements that the caption refers to. Everything else is dimmed. */
+  setFocus(focus: Focus | undefined): void {
     if (focus === this.captionFocus) return
     this.captionFocus = focus
     this.paint()
@@ -241,8 +245,10 @@ export class StageRenderer {
     this.paint()
   }
 
-  private get focus(): CaptionFocus | undefined {
-    return this.hoverFocus ?? (this.highlight.marks.length > 0 ? undefined : this.captionFocus)
+  private get focus(): Focus | undefined {
+    // A result's marks take the place of an authored focus. A step may be about what follows the result.
+    const isReplaced = this.highlight.marks.length > 0 && !this.captionFocus?.step
+    return this.hoverFocus ?? (isReplaced ? undefined : this.captionFocus)
   }
 
   /** Adds a drawing step that runs in every paint, after the nodes and links. */
@@ -339,7 +345,9 @@ export class StageRenderer {
     const { markers, occupied } = placeUndeliveredMarkers(scene.markers, [...reserved, ...areas], layout, textWidth)
 
     const isQueued = (packet: ScenePacket) => queued.some(({ model }) => model === packet.model)
-    const moving = scene.packets.filter((packet) => this.isSlowEnoughToSee(packet) && !isQueued(packet))
+    const moving = scene.packets.filter(
+      (packet) => (hasStepLabel(packet) || this.isSlowEnoughToSee(packet)) && !isQueued(packet),
+    )
     const single = this.drawMessageDots?.(moving, sizes) ?? moving
 
     const isFalling = (key: string) => (diff?.isLive ?? false) && scene.markers.some((marker) => marker.key === key)
@@ -363,7 +371,16 @@ export class StageRenderer {
   }
 
   private labelPackets(packets: readonly ScenePacket[], layout: StageLayout, occupied: readonly OccupiedStageArea[]) {
-    const labeled = placePacketLabels(packets, occupied, layout, textWidth, !this.frame?.isPlaying)
+    const { box, sizes } = layout
+    const tracked = this.labelTracks.place(box.isSmall ? [] : packets.filter(hasStepLabel), {
+      box,
+      sizes,
+      measure: textWidth,
+      motion: !this.isMotionReduced(),
+      getObstacles: () => [...occupied, ...(sizes.crowded ? this.nodes.getCrowdedAreas(layout) : [])],
+    })
+    const others = packets.filter((packet) => !tracked.some(({ model }) => model === packet.model))
+    const labeled = placePacketLabels(others, occupied, layout, textWidth, !this.frame?.isPlaying, tracked)
     return this.isMotionReduced() ? placePacketOrderNumbers(labeled, occupied, layout, textWidth) : labeled
   }
 

@@ -1,13 +1,14 @@
 import { memo, useEffect, useLayoutEffect, useRef } from 'react'
 import type { Micros } from '#core/engine/protocol.ts'
-import { captionCueAt } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
+import { getRestingEnd } from '#runtime/player/revealed-run.ts'
 import type { Highlight } from '#view-model/scene/highlight.ts'
 import type { Rect } from '#view-model/scene/layout/geometry.ts'
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
 import type { SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { getFocus, subscribeFocus } from '#ui/state/focus.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import { createPaintInput, SpaceTimePainter } from './paint/canvas-painter.ts'
@@ -40,8 +41,9 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
   const paintedAt = useRef(0)
   const palette = useDiagramPalette()
   const getInput = () => {
-    const { status, at } = player.getState()
-    const focus = coords.isFigure && status === 'playing' ? captionCueAt(model.plan, at)?.focus?.nodes : undefined
+    // The focus is about the playhead. A selected event has its own highlight.
+    const endsAtPlayhead = coords.isFigure && !getRestingEnd(player)
+    const focus = endsAtPlayhead && !cone ? getFocus(player) : undefined
     return (
       palette &&
       createPaintInput(player, {
@@ -58,12 +60,15 @@ export const DiagramCanvas = memo(function DiagramCanvas(props: DiagramCanvasPro
       })
     )
   }
-  useLayoutEffect(() => {
+  const repaint = () => {
     const input = getInput()
     if (!canvas.current || !input || coords.right <= coords.left) return
     painter.current ??= new SpaceTimePainter(canvas.current)
     painter.current.repaint(input)
-  })
+  }
+  useLayoutEffect(repaint)
+  const onFocusChange = useStableCallback(() => player.getState().status === 'playing' || repaint())
+  useEffect(() => subscribeFocus(player, onFocusChange), [player, onFocusChange])
   const onFrame = useStableCallback(() => {
     const now = performance.now()
     if (player.getState().status !== 'playing' || now - paintedAt.current < PAINT_INTERVAL_MS) return

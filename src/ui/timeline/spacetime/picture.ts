@@ -1,7 +1,8 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros } from '#core/engine/protocol.ts'
 import type { RunMoment } from '#core/engine/timeline.ts'
 import type { Player } from '#runtime/player/player.ts'
 import type { Run } from '#runtime/run.ts'
+import type { Focus } from '#view-model/scene/focus/focus.ts'
 import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
 import { findRunHighlight } from '#view-model/results/highlight.ts'
 import type { MountedEssayFigure } from '#ui/stage/essay-figure.ts'
@@ -43,7 +44,7 @@ export function renderStaticDiagram(
 
 /** Keeps the diagram of a player's run in `svg`, as a figure in an essay. */
 export function mountEssayDiagram(svg: SVGSVGElement, player: Player): MountedEssayFigure {
-  let focus: readonly NodeId[] | undefined
+  let focus: Focus | undefined
   let highlight = getHighlight(player)
   const { redraw, dispose } = bindDiagramToPlayer(svg, player, (run, moment, box, options) =>
     drawDiagram(run, moment, box, { ...options, focus, highlight }),
@@ -56,7 +57,7 @@ export function mountEssayDiagram(svg: SVGSVGElement, player: Player): MountedEs
   svg.dataset['figure'] = 'static'
   return {
     pointAt(node) {
-      focus = node === undefined ? undefined : [node]
+      focus = node === undefined ? undefined : { nodes: [node] }
       redraw()
     },
     unmount() {

@@ -14,12 +14,18 @@ import { bendPoint } from './link-curve.ts'
 
 type StageMetrics = Pick<StageLayout, 'box' | 'sizes'>
 
+export interface LabelMetrics extends StageMetrics {
+  readonly measure: TextWidthMeasurer
+}
+
 export interface LabeledPacket extends ScenePacket {
   /** The message's label. Empty if the message is drawn as a plain dot. */
   readonly text: string
   /** Offset from the message's dot to its label, or `undefined` if the label is inside the shape. */
   readonly labelOffset: Point | undefined
   readonly halfSize: Point
+  /** Half the size of a step's label beside a dot. Such a label may be far enough to need a line to its dot. */
+  readonly labelHalfSize?: Point
   readonly isUnderLabel?: boolean
   /** Offset to the center of the message's number, if it has one. */
   readonly numberOffset?: Point
@@ -31,7 +37,7 @@ const TERM_SUFFIX = /, (?:term|epoch|view) \d+\??$/
 export const stripTermNumberSuffix = (text: string): string => text.replace(TERM_SUFFIX, '')
 
 /** Returns a message's label and its shorter forms: without the term, then only the name, such as `AppendEntries`. */
-function getLabelVariants(text: string): readonly string[] {
+export function getLabelVariants(text: string): readonly string[] {
   const brief = stripTermNumberSuffix(text)
   const name = /^[A-Z][A-Za-z-]+(?=\()/.exec(brief)?.[0] ?? brief
   return [...new Set([text, brief, name])].filter(({ length }) => length <= MAX_LABEL_CHARS)
@@ -47,6 +53,7 @@ const MAX_LABEL_CHARS = 60
  * Decides how to draw each message in flight: as a pill with its label inside if that fits, else as a dot with its
  * label beside it, else as a plain dot. Only a few messages get labels, and only one on a phone.
  * During playback, a pill becomes a plain dot while it passes an obstacle, because a jumping label is unreadable.
+ * The `placed` messages already have their labels, and the result has them last.
  */
 export function placePacketLabels(
   packets: readonly ScenePacket[],
@@ -54,6 +61,7 @@ export function placePacketLabels(
   { box, sizes }: StageMetrics,
   measure: TextWidthMeasurer,
   isPaused: boolean,
+  placed: readonly LabeledPacket[] = [],
 ): readonly LabeledPacket[] {
   const lines = fixed.filter(isLineArea)
   const solids = fixed.filter((area) => !isLineArea(area))
@@ -61,6 +69,7 @@ export function placePacketLabels(
     ? 1
     : Math.max(MIN_LABELS, Math.floor(box.width / (LABEL_WIDTH_EM * sizes.pill)))
   const space: LabelSpace = { box, sizes, measure, isPaused, lines, solids, occupied: [...solids], labelsLeft }
+  space.occupied.push(...placed.map(getLabelRect))
 
   // Routine messages get the room that the others leave.
   const first = packets.map((packet) => (packet.model.routine ? undefined : labelPacket(packet, space)))
@@ -68,12 +77,21 @@ export function placePacketLabels(
 
   const isUnderLabel = (packet: LabeledPacket) =>
     packet.text === '' && overlapsLabel(rectAround(packet, packet.halfSize.x, packet.halfSize.y), space)
-  return all.map((packet) => (isUnderLabel(packet) ? { ...packet, isUnderLabel: true } : packet))
+  return [...all.map((packet) => (isUnderLabel(packet) ? { ...packet, isUnderLabel: true } : packet)), ...placed]
+}
+
+export function getLabelRect({
+  x,
+  y,
+  labelOffset = NO_OFFSET,
+  halfSize,
+  labelHalfSize = halfSize,
+}: LabeledPacket): Rect {
+  return rectAround({ x: x + labelOffset.x, y: y + labelOffset.y }, labelHalfSize.x, labelHalfSize.y)
 }
 
 /** The room for labels in one frame. Each placed label uses up a part of it. */
-interface LabelSpace extends StageMetrics {
-  readonly measure: TextWidthMeasurer
+interface LabelSpace extends LabelMetrics {
   readonly isPaused: boolean
   readonly lines: readonly OccupiedStageArea[]
   readonly solids: readonly OccupiedStageArea[]
@@ -117,10 +135,11 @@ function labelPacket(packet: ScenePacket, space: LabelSpace): LabeledPacket {
 
 function mayHaveLabel({ model }: ScenePacket, { box, isPaused, labelsLeft }: LabelSpace): boolean {
   if (box.isSmall || model.isRepeated) return false
+  if (model.isOutsideStep && model.heldAt === undefined) return false
   return model.routine ? isPaused && !isPhoneWidthStage(box) : labelsLeft !== 0
 }
 
-const toPill = (text: string, { sizes: { pill, unit }, measure }: LabelSpace): PacketShape => ({
+export const toPill = (text: string, { sizes: { pill, unit }, measure }: LabelMetrics): PacketShape => ({
   text,
   labelOffset: undefined,
   halfSize: { x: measure(text, pill) / 2 + 13 * unit, y: pill * 0.95 },
@@ -190,7 +209,7 @@ export const getMessageDotRadius = (isRoutine: boolean, { unit }: StageElementSi
   Math.max(5.5 * unit, 4) + (isRoutine ? 0 : 2)
 
 /** Directions to try for a label: above, below, right, left, then the corners. */
-const LABEL_DIRECTIONS = [
+export const LABEL_DIRECTIONS = [
   [0, -1],
   [0, 1],
   [1, 0],

@@ -14,6 +14,8 @@ import { easePacketProgress } from './flight-path.ts'
 export interface PacketModel {
   readonly key: string
   readonly messageId: MessageId
+  /** The trace id of its `send` event. */
+  readonly sendId: number
   readonly sentAt: Micros
   readonly arrivesAt: Micros
   readonly heldAt: Micros | undefined
@@ -33,6 +35,12 @@ export interface PacketModel {
   readonly order: number
   readonly name: string
   readonly title: string
+  /** True if a step of playback is about other messages. This one then has no label. */
+  readonly isOutsideStep?: boolean
+  /** The forms of the label that it carries for the step's messages of its kind, longest first. */
+  readonly stepLabels?: readonly string[]
+  /** The rank of the rival to whose exchange it belongs. */
+  readonly rival?: number | undefined
 }
 
 export const messageIdToKey = ({ from, to, type, sentAt, k, copy }: MessageId): string =>
@@ -78,6 +86,7 @@ export function buildPacketModels(world: WorldSnapshot, plan: RunPlan, nameOf: N
     return {
       key,
       messageId,
+      sendId: inFlight.sendId,
       sentAt: messageId.sentAt,
       arrivesAt: inFlight.arrivesAt,
       heldAt,

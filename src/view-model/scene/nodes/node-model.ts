@@ -54,6 +54,8 @@ export interface NodeViewModel {
   readonly timer: TimerSnapshot | undefined
   /** True if the protocol's view names the timer. Other timers are drawn only shortly before they fire. */
   readonly isMainTimer: boolean
+  /** The name of the timer, while playback is waiting for it. */
+  readonly timerLabel?: string
   /** A timer that the protocol asks to show, such as a lease, with its label. */
   readonly countdown: { readonly text: string; readonly timer: TimerSnapshot } | undefined
   /** The node's clock. Set if it differs from simulation time, or if the scenario shows all servers' clocks. */
@@ -82,6 +84,7 @@ export const isSameNodeIgnoringTime = (a: NodeViewModel, b: NodeViewModel | unde
     a.store === b.store &&
     a.storageWarning === b.storageWarning &&
     a.faultLabel === b.faultLabel &&
+    a.timerLabel === b.timerLabel &&
     a.title === b.title)
 
 const NO_OPTIONS: StageDisplayOptions = {}
@@ -352,10 +355,10 @@ function isSaved(state: NodeState, disk: unknown): boolean {
 /** Returns the remaining fraction of the node's next timer, from 1 to 0. A paused node's timer is frozen. */
 export function getTimerFractionLeft({ timer, up }: NodeViewModel, at: Micros, stepAt: Micros): number | undefined {
   if (!timer || timer.dueAt <= timer.startedAt) return undefined
-  return fractionLeft(timer, up === 'paused' ? stepAt : at)
+  return getTimeLeftFraction(timer, up === 'paused' ? stepAt : at)
 }
 
-const fractionLeft = ({ startedAt, dueAt }: TimerSnapshot, now: Micros): number =>
+export const getTimeLeftFraction = ({ startedAt, dueAt }: TimerSnapshot, now: Micros): number =>
   Math.min(1, Math.max(0, (dueAt - now) / Math.max(1, dueAt - startedAt)))
 
 /** Returns the node's countdown at time `at`: its label and its remaining fraction, from 1 to 0. */
@@ -368,7 +371,7 @@ export function getCountdownAt(
   const now = up === 'paused' ? stepAt : at
   const time = formatDuration(Math.max(0, countdown.timer.dueAt - now))
   return {
-    fractionLeft: fractionLeft(countdown.timer, now),
+    fractionLeft: getTimeLeftFraction(countdown.timer, now),
     text: countdown.text.includes('{time}')
       ? fillTemplate(countdown.text, { time })
       : `${countdown.text}, ${time} left`,

@@ -1,9 +1,10 @@
 import { getNodeName } from '#view-model/scene/text/format.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import { isOutsideStep } from '#view-model/scene/focus/focus.ts'
 import { getMessageLabel, formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
 import { lerpPoint, rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
-import { getMessageArrowPixels, getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
+import { getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLabelKind } from '#view-model/scene/spacetime/event-labels.ts'
 import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
 import { getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
@@ -15,9 +16,11 @@ import type { DiagramPalette } from './palette.ts'
 import { circle, rectToPolygon, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
 import {
   DIAGRAM_FADED_OPACITY,
+  getArrowPoints,
   getDiagramIconScale,
   getVisibleArrows,
   lanesHaveRoomForLabels,
+  OUTSIDE_STEP_OPACITY,
   shrinkFont,
   type PaintInput,
 } from './input.ts'
@@ -39,7 +42,7 @@ export function paintMessageArrows(
   labels: LabelPlacer,
   marks: HighlightLayout,
 ): void {
-  const { cone, coords, dirtyX, now } = input
+  const { cone, coords, dirtyX, now, focus } = input
   const [from, to] = getTimeRange(coords, coords.left, coords.right)
   const inView = getVisibleArrows(input, from, Math.min(now, to))
   const isCrowded = inView.length > CROWDED_ARROW_COUNT
@@ -48,7 +51,13 @@ export function paintMessageArrows(
   const all = getArrowShapes(input, candidates)
   const shapes = all.filter(({ points }) => (points.at(-1)?.x ?? 0) >= dirtyX)
   const recedes = shouldRecede(input, marks)
-  if (!cone) paintShapes(pen, input, shapes, recedes)
+  const hasStep = focus?.step?.dimsRest === true
+  const isOfStep = ({ arrow }: ArrowShape) => focus?.step?.messages.has(arrow.id)
+  if (hasStep) {
+    const others = shapes.filter((shape) => !isOfStep(shape))
+    paintShapes(pen, input, others, OUTSIDE_STEP_OPACITY.arrow)
+    paintShapes(pen, input, shapes.filter(isOfStep))
+  } else if (!cone) paintShapes(pen, input, shapes, recedes ? RECEDED_OPACITY.line : undefined)
   else {
     const related = shapes.filter(({ arrow }) => cone.includesArrow(arrow))
     const concurrent = shapes.filter(({ arrow }) => !cone.includesArrow(arrow))
@@ -61,10 +70,22 @@ export function paintMessageArrows(
 
   reserveLossGlyphs(input, labels, all)
   for (const { points } of marks.arrows) labels.reserveLine(points)
-  labels.setOpacity(recedes ? RECEDED_OPACITY.label : 1)
-  if (coords.columns) labelColumnArrows(input, labels, all)
-  else labelArrows(input, labels, all)
+  labels.setOpacity(hasStep ? OUTSIDE_STEP_OPACITY.label : recedes ? RECEDED_OPACITY.label : 1)
+  const unlabeled = all.filter((shape) => !isOfStep(shape))
+  if (coords.columns) labelColumnArrows(input, labels, unlabeled)
+  else labelArrows(input, labels, unlabeled)
   labels.setOpacity(1)
+}
+
+/** Returns the arrows that carry the labels of a step, in the order in which they were sent. */
+export function getLabeledStepArrows(input: PaintInput): readonly ArrowShape[] {
+  const { focus, coords, now } = input
+  const labeled = focus?.step?.labeled
+  if (!labeled?.size) return []
+
+  const [from] = getTimeRange(coords, coords.left, coords.right)
+  const arrows = getVisibleArrows(input, from, now).filter(({ id }) => labeled.has(id))
+  return getArrowShapes(input, arrows)
 }
 
 function reserveLossGlyphs(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
@@ -84,11 +105,11 @@ export function paintPreviewArrows(pen: DrawingBackend, input: PaintInput): void
   const { preview: model, now } = input
   if (!model || input.isDense) return
   const coords = { ...input.coords, ...(input.coords.columns && { columns: model.columns }) }
-  const ahead = { ...input, model, coords, cone: undefined, now: Infinity }
+  const ahead = { ...input, model, coords, cone: undefined, focus: undefined, now: Infinity }
   const [, to] = getTimeRange(coords, coords.left, coords.right)
   const arrows = getVisibleArrows(ahead, now, to).filter(({ end }) => end && end.id >= input.model.order.size)
   if (arrows.length > CROWDED_ARROW_COUNT) return
-  pen.setOpacity(PREVIEW_OPACITY)
+  pen.setOpacity(input.focus?.step?.dimsRest ? PREVIEW_OPACITY / 2 : PREVIEW_OPACITY)
   paintShapes(pen, ahead, getArrowShapes(ahead, arrows))
   pen.setOpacity(1)
 }
@@ -97,13 +118,13 @@ const MAX_AVOIDED_ARROWS = 100
 
 /** Returns the arrows that a figure's labels should avoid. */
 export function getAvoidedArrows(input: PaintInput): readonly (readonly Point[])[] {
-  const { coords, now } = input
+  const { coords } = input
   const arrows = coords.isFigure ? getVisibleArrows(input, ...getTimeRange(coords, coords.left, coords.right)) : []
-  return arrows.length > MAX_AVOIDED_ARROWS ? [] : arrows.map((arrow) => getMessageArrowPixels(arrow, coords, now))
+  return arrows.length > MAX_AVOIDED_ARROWS ? [] : arrows.map((arrow) => getArrowPoints(arrow, input))
 }
 
 function getArrowShapes(
-  { model, coords, now, palette }: PaintInput,
+  { model, coords, now, palette, focus }: PaintInput,
   arrows: readonly MessageArrow[],
 ): readonly ArrowShape[] {
   const { plan } = model
@@ -116,9 +137,14 @@ function getArrowShapes(
     const kind = getLaneRoleAt(spans.get(from), sentAt)?.kind
     return kind === 'leader' || kind === 'candidate' ? palette[`node-${kind}`] : palette.neutral
   }
+  const hasOwnColors = haveRivalsOwnColors(model, focus)
   return arrows.flatMap((arrow): ArrowShape[] => {
-    const points = getMessageArrowPixels(arrow, coords, now)
+    const points = getArrowPoints(arrow, { coords, now })
     if (points.length === 0) return []
+    const rival = focus?.step?.rivals.get(arrow.id)?.rank
+    const color = rival !== undefined && !hasOwnColors ? getThreadColor(rival, palette) : colorOf(arrow)
+    if (focus?.step?.messages.has(arrow.id)) return [{ arrow, points, isRoutine: false, color, rival }]
+
     const reaction = arrow.end?.outcome === 'arrived' ? model.trace[arrow.end.id + 1] : undefined
     const isIgnored = reaction !== undefined && getLabelKind(reaction, model) === 'ignored'
     // With colors by type, heartbeats are the subject, but the responses to them are not.
@@ -126,40 +152,60 @@ function getArrowShapes(
     const isSubject = plan.scenario.stage?.colorsByType && !isResponse
     const isRoutine =
       isIgnored || (!coords.columns && !isSubject && getMessageLabel(plan.protocol, arrow.message).routine)
-    return [{ arrow, points, isRoutine, color: colorOf(arrow) }]
+    return [{ arrow, points, isRoutine, color, rival }]
   })
 }
 
-/** Paints arrows, batching those with the same stroke into one draw call. */
-function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[], recedes = false): void {
+/** Rivals that serve different requests already differ in color. So do types, if the scenario colors by type. */
+function haveRivalsOwnColors({ columns, plan }: PaintInput['model'], focus: PaintInput['focus']): boolean {
+  if (!focus?.step || plan.scenario.stage?.colorsByType) return true
+
+  const drawn = [...focus.step.rivals].filter(([id]) => columns.messages.has(id))
+  const threads = new Set(drawn.map(([id]) => columns.messages.get(id)?.thread))
+  const ranks = new Set(drawn.map(([, { rank }]) => rank))
+  return threads.size >= ranks.size && !threads.has('none')
+}
+
+/** Paints arrows, batching those with the same stroke into one draw call. The cross of a lost one ignores `opacity`. */
+function paintShapes(pen: DrawingBackend, input: PaintInput, shapes: readonly ArrowShape[], opacity?: number): void {
   const { cone, isDense } = input
   const batches = new Map<string, { readonly stroke: StrokeStyle; readonly lines: (readonly Point[])[] }>()
-  for (const { arrow, points, isRoutine, color } of shapes) {
+  for (const { arrow, points, isRoutine, color, rival } of shapes) {
     const isSelected = arrow.id === cone?.id
-    const stroke = getArrowStroke(input, arrow, isRoutine || (isDense && !isSelected), color)
+    const stroke = getArrowStroke(input, arrow, isRoutine || (isDense && !isSelected), color, rival)
     const key = JSON.stringify(stroke)
     const batch = batches.get(key) ?? { stroke, lines: [] }
     batches.set(key, batch)
     batch.lines.push(points)
   }
 
-  if (recedes) pen.setOpacity(RECEDED_OPACITY.line)
+  if (opacity) pen.setOpacity(opacity)
   for (const { stroke, lines } of batches.values()) pen.lines(lines, stroke)
   if (!input.isDense) paintHeads(pen, input, shapes)
-  if (recedes) pen.setOpacity(1)
-  for (const shape of shapes) paintEnd(pen, input, shape)
+  // A result leaves the dots of messages in flight as they are, but a step dims them.
+  const isDimmed = ({ arrow }: ArrowShape) => !arrow.end && isOutsideStep(input.focus, arrow.id)
+  for (const shape of shapes.filter(isDimmed)) paintEnd(pen, input, shape)
+  if (opacity) pen.setOpacity(1)
+  for (const shape of shapes) if (!isDimmed(shape)) paintEnd(pen, input, shape)
 }
 
+/** The dashes of the second and the third rival. The dots of a lost message are shorter. */
+const RIVAL_DASHES = [undefined, [11, 6], [14, 5, 1, 5]]
+
 function getArrowStroke(
-  { palette, cone, fontSize }: PaintInput,
+  { palette, cone, fontSize, focus }: PaintInput,
   { id, end }: MessageArrow,
   isRoutine: boolean,
   color: string,
+  rival = 0,
 ): StrokeStyle {
   const isSelected = id === cone?.id
-  const widthPx = (isRoutine ? 0.75 : Math.max(1.3, fontSize / 9.5)) + (isSelected ? 1.75 : 0)
-  if (!end || end.outcome === 'arrived') return { color: isRoutine && !isSelected ? palette.border : color, widthPx }
-  return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
+  const extraPx = isSelected ? 1.75 : focus?.step?.messages.has(id) ? 0.9 : 0
+  const widthPx = (isRoutine ? 0.75 : Math.max(1.3, fontSize / 9.5)) + extraPx
+  if (end && end.outcome !== 'arrived') return { color: lossColor(end.outcome, palette), widthPx, dash: [2, 4] }
+
+  const dash = RIVAL_DASHES[rival]
+  return { color: isRoutine && !isSelected ? palette.border : color, widthPx, ...(dash && { dash }) }
 }
 
 const lossColor = (outcome: keyof typeof undeliveredGlyphs, palette: DiagramPalette): string =>

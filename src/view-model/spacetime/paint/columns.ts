@@ -23,6 +23,8 @@ export interface ArrowShape {
   readonly points: readonly Point[]
   readonly isRoutine: boolean
   readonly color: string
+  /** The rank of the rival to whose exchange it belongs. */
+  readonly rival?: number | undefined
 }
 
 export function getThreadColor(thread: Thread, palette: DiagramPalette): string {
@@ -427,7 +429,7 @@ function getArrowLabels(input: PaintInput, labeled: LabeledArrow, fontSize: numb
 }
 
 /** Where a label may lie on its arrow, in distances between lanes from the sender. The middle of a gap is best. */
-const LABEL_STOPS = [0.5, 1.5, 2.5, 0.32, 0.68, 1.32, 1.68, 0.58, 1.42, 2.32]
+export const LABEL_STOPS = [0.5, 1.5, 2.5, 0.32, 0.68, 1.32, 1.68, 0.58, 1.42, 2.32]
 
 /** `PREPARE(v0, #1, A)` under the heading PREPARE is `v0, #1, A`. */
 function withoutName(text: string, name: string): string {

@@ -1,7 +1,12 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros } from '#core/engine/protocol.ts'
+import type { AwaitedTimerModel, Focus } from '#view-model/scene/focus/focus.ts'
 import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
 import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
-import { isHiddenAsRoutine, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import {
+  getMessageArrowPixels,
+  isHiddenAsRoutine,
+  type SpaceTimeCoordinates,
+} from '#view-model/scene/spacetime/coordinates.ts'
 import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
 import type { Highlight } from '#view-model/scene/highlight.ts'
 import type { Rect } from '#view-model/scene/layout/geometry.ts'
@@ -19,8 +24,9 @@ export interface PaintInput {
   readonly drawsCut?: boolean | undefined
   /** The rest of the run, which a figure draws faintly. */
   readonly preview?: SpaceTimeDiagramModel | undefined
-  /** The nodes that the caption is about. */
-  readonly focus?: readonly NodeId[] | undefined
+  readonly focus?: Focus | undefined
+  /** The timer of the `focus`, as it is now. */
+  readonly timer?: AwaitedTimerModel | undefined
   readonly highlight?: Highlight | undefined
   /** The areas of the faults' handles, which lie above the picture. */
   readonly handles?: readonly Rect[] | undefined
@@ -37,19 +43,32 @@ export interface PaintInput {
   readonly cone: CausalCone | undefined
 }
 
-/** Returns the arrows to draw between two times. In real time, the selected message is drawn even if it is routine. */
+/**
+ * Returns the arrows to draw between two times. A routine message is drawn if it is a step's, in columns only while it is
+ * in flight. In real time, so is the selected message.
+ */
 export function getVisibleArrows(
-  { model, coords, cone }: Pick<PaintInput, 'model' | 'coords' | 'cone'>,
+  { model, coords, cone, focus }: Pick<PaintInput, 'model' | 'coords' | 'cone' | 'focus'>,
   from: Micros,
   to: Micros,
 ): readonly MessageArrow[] {
   const { columns } = coords
   const arrows = model.arrows.between(from, to)
-  if (columns) return arrows.filter(({ id }) => columns.messages.has(id))
+  const isOfStep = (id: number) => focus?.step?.messages.has(id)
+  if (columns) return arrows.filter(({ id, end }) => columns.messages.has(id) || (isOfStep(id) && !end))
 
+  const isSelected = ({ id, end }: MessageArrow) => cone && [id, end?.id].includes(cone.id)
   return arrows.filter(
-    ({ id, end }) => !isHiddenAsRoutine(model.trace[id], model, coords) || (cone && [id, end?.id].includes(cone.id)),
+    (arrow) => !isHiddenAsRoutine(model.trace[arrow.id], model, coords) || isOfStep(arrow.id) || isSelected(arrow),
   )
+}
+
+/** Returns the polyline of one of the visible arrows at the time `now`. */
+export function getArrowPoints(arrow: MessageArrow, { coords, now }: Pick<PaintInput, 'coords' | 'now'>) {
+  const { columns } = coords
+  const isLeftOut = columns && !columns.messages.has(arrow.id)
+  const hiddenStop = isLeftOut ? columns.stopNear(arrow.messageId.from, arrow.sentAt) : undefined
+  return getMessageArrowPixels(arrow, coords, now, hiddenStop)
 }
 
 /** Returns the visible part of the diagram. No label leaves it. */
@@ -72,3 +91,4 @@ export const getDiagramIconScale = ({ fontSize, coords }: PaintInput): number =>
   Math.min(fontSize / 13, coords.laneSpacing / 26)
 
 export const DIAGRAM_FADED_OPACITY = 0.16
+export const OUTSIDE_STEP_OPACITY = { arrow: 0.25, label: 0.4, lane: 0.45 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
+import { isOutsideFocus } from '#view-model/scene/focus/focus.ts'
 import { getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
 import { getLaneY, getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
 import { getLaneRoleSpans, type LaneRoleAndStatus, type LaneRoleSpan } from '#view-model/scene/spacetime/role-spans.ts'
@@ -8,7 +9,7 @@ import { getAxisTickInterval } from '#view-model/drawing/axis-ticks.ts'
 import type { LabelPlacer } from './label-placer.ts'
 import type { DiagramPalette } from './palette.ts'
 import { lineSegment, type DrawingBackend, type StrokeStyle } from '#view-model/drawing/backend.ts'
-import { DIAGRAM_FADED_OPACITY, shrinkFont, type PaintInput } from './input.ts'
+import { DIAGRAM_FADED_OPACITY, OUTSIDE_STEP_OPACITY, shrinkFont, type PaintInput } from './input.ts'
 
 /** Paints each node's lane with its roles, and ticks for its local clock if that is skewed. */
 export function paintLanes(pen: DrawingBackend, input: PaintInput, labels: LabelPlacer): void {
@@ -46,6 +47,7 @@ function paintSpan(
   y: number,
   { from, to, state }: LaneRoleSpan,
 ): void {
+  const subjects = focus?.step?.subjects ?? focus?.nodes
   const line = (begin: number, end: number) => {
     const left = Math.max(coords.left, getTimeX(coords, Math.max(from, begin), node))
     const right = Math.min(
@@ -57,11 +59,12 @@ function paintSpan(
     const stroke = getLaneStroke(state, palette, coords.isFigure)
     pen.lines(
       [lineSegment(left, y, right, y)],
-      focus?.includes(node) ? { ...stroke, color: palette.ink, widthPx: 3 } : stroke,
+      subjects?.includes(node) ? { ...stroke, color: palette.ink, widthPx: 3 } : stroke,
     )
   }
   const bounds = cone?.boundsOf(node)
-  pen.setOpacity(bounds ? DIAGRAM_FADED_OPACITY : 1)
+  const recedes = focus?.step && state.up === 'up' && isOutsideFocus(focus, node)
+  pen.setOpacity(bounds ? DIAGRAM_FADED_OPACITY : recedes ? OUTSIDE_STEP_OPACITY.lane : 1)
   line(0, Infinity)
   if (!bounds) return
   pen.setOpacity(1)

@@ -4,7 +4,7 @@ import { getAxisTickInterval, getAxisTicks } from '#view-model/drawing/axis-tick
 import { layOutHighlight } from '../highlight/layout.ts'
 import { paintMarkLines, paintMarkSymbols } from '../highlight/paint.ts'
 import { LabelPlacer } from './label-placer.ts'
-import { getAvoidedArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
+import { getAvoidedArrows, getLabeledStepArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
 import { paintBars, paintClockIntervals } from './bars.ts'
 import { paintColumns } from './columns.ts'
 import { paintCuts, paintRollbacks } from './cuts.ts'
@@ -12,6 +12,7 @@ import { paintLanes } from './lanes.ts'
 import { paintNodeEvents, placeNoteLabels } from './events.ts'
 import { listFixedAreas } from './fixed-areas.ts'
 import { labelPartitionSides, paintPartitions } from './partitions.ts'
+import { paintAwaitedTimer, paintStepRoutes, placeStepLabels, placeTimerLabel } from './step.ts'
 import { lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
 import { getViewRect, shrinkFont, type PaintInput } from './input.ts'
 
@@ -22,6 +23,9 @@ export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): v
   const labels = new LabelPlacer(getViewRect(input), getAvoidedArrows(input), input.textWidth)
   for (const area of [...marks.areas, ...listFixedAreas(input, input.now)]) labels.reserve(area)
   reserveCrashMap(input, labels)
+  const stepArrows = getLabeledStepArrows(input)
+  placeTimerLabel(input, labels)
+  placeStepLabels(input, labels, stepArrows)
 
   if (columns) paintColumns(pen, input, columns, labels)
   else {
@@ -35,12 +39,14 @@ export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): v
   paintBars(pen, input, labels)
   paintLanes(pen, input, labels)
   paintPreviewArrows(pen, input)
+  paintStepRoutes(pen, input, stepArrows)
   paintCuts(pen, input, labels)
   if (!input.isDense) paintMessageArrows(pen, input, labels, marks)
   paintRollbacks(pen, input)
   paintMarkLines(pen, input, marks)
   paintNodeEvents(pen, input, labels)
   labelPartitionSides(input, labels)
+  paintAwaitedTimer(pen, input)
   labels.draw(pen, input.dirtyX)
   paintMarkSymbols(pen, input, marks)
 }

@@ -1,4 +1,4 @@
-import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
+import { isOutsideFocus, type Focus } from '#view-model/scene/focus/focus.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '#view-model/scene/figures/figure.ts'
 import { drawLegibleMarks, getMarkArea } from '#view-model/scene/figures/marks.ts'
 import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
@@ -30,7 +30,7 @@ export class FigureLayer {
   draw(
     figure: Figure | undefined,
     canvas: Omit<FigureCanvas, 'textWidth'>,
-    focus?: CaptionFocus,
+    focus?: Focus,
   ): readonly OccupiedStageArea[] {
     const { box, sizes, positions, nodeAreas, cracks, highlight, at } = canvas
     const obstacles = figure && JSON.stringify([nodeAreas, cracks])
@@ -39,7 +39,7 @@ export class FigureLayer {
     this.inputs = inputs
 
     const marks = drawLegibleMarks(figure, { ...canvas, textWidth }).map((mark) =>
-      isOutsideFocus(mark, focus) ? { ...mark, isDimmed: true } : mark,
+      isMarkDimmed(mark, focus) ? { ...mark, isDimmed: true } : mark,
     )
     this.label.show(figure !== undefined).set('aria-label', figure?.description ?? '')
     this.drawMarks(marks)
@@ -56,8 +56,11 @@ export class FigureLayer {
   }
 }
 
-const isOutsideFocus = ({ key }: Mark, focus: CaptionFocus | undefined): boolean =>
-  focus !== undefined && key !== undefined && !focus.marks?.includes(key)
+/** A scenario's caption names its marks. A step of playback has the marks of its nodes. */
+function isMarkDimmed({ key, node }: Mark, focus: Focus | undefined): boolean {
+  if (focus?.step) return node !== undefined && isOutsideFocus(focus, node)
+  return focus !== undefined && key !== undefined && !focus.marks?.includes(key)
+}
 
 function updateText(svg: CachedSvgElement, { text, x, y, sizePx, anchor = 'middle', isBold }: TextMark): void {
   svg.setTextAt(text, x, y + sizePx * 0.35, sizePx)

@@ -1,7 +1,6 @@
-import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
+import { isOutsideFocus, type Focus } from '#view-model/scene/focus/focus.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import type { RegionLabel } from '#view-model/scene/layout/annotations/region-labels.ts'
-import { isOutsideSpotlight } from '#view-model/scene/stage-scene.ts'
 import { setElementStageTarget } from '../../input/element-targets.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { truncateToWidth } from '../svg/text-width.ts'
@@ -16,7 +15,7 @@ export class RegionLabelLayer {
     this.layer = layer
   }
 
-  draw({ regionLabels, sizes: { small } }: StageLayout, focus?: CaptionFocus): void {
+  draw({ regionLabels, sizes: { small } }: StageLayout, focus?: Focus): void {
     this.regions = regionLabels
     while (this.labels.length < regionLabels.length) {
       const group = this.layer.add('g', 'target region').setAll({ role: 'button', tabindex: -1 })
@@ -31,7 +30,7 @@ export class RegionLabelLayer {
       setElementStageTarget(group.node, { kind: 'region', name, nodes })
       group.setAll({
         'aria-label': getAriaLabel(group, `Region ${name}`),
-        'data-dimmed': String(isOutsideSpotlight(focus, ...nodes)),
+        'data-dimmed': String(isOutsideFocus(focus, ...nodes)),
       })
       hit.setRounded({ x: left, y: top, width: right - left, height: bottom - top, rx: 6 })
       text.setTextAt(truncateToWidth(name, small, right - left), (left + right) / 2, (top + bottom) / 2 + small * 0.34)

@@ -1,6 +1,7 @@
 import { captionCueAt } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
+import { getFocus, subscribeFocus } from '#ui/state/focus.ts'
 import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
 import type { Highlight } from '#view-model/scene/highlight.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
@@ -31,11 +32,8 @@ export function attachHighlight(renderer: StageRenderer, player: Player): () => 
   })
 }
 
-/** During playback, dims all that a scripted caption does not refer to. Returns a cleanup function. */
-export function attachCaptionFocus(renderer: StageRenderer, player: Player): () => void {
-  const update = (): void => renderer.setFocus(isPlaying(player) ? getCue(player)?.focus : undefined)
-  update()
-
-  const cleanups = [player.subscribe(update), player.onFrame(update)]
-  return () => cleanups.forEach((cleanup) => cleanup())
+/** Shows the player's focus on the graph. Returns a cleanup function. */
+export function attachFocus(renderer: StageRenderer, player: Player): () => void {
+  renderer.setFocus(getFocus(player))
+  return subscribeFocus(player, (focus) => renderer.setFocus(focus))
 }

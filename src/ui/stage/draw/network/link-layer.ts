@@ -1,5 +1,5 @@
 import type { NodeId } from '#core/engine/protocol.ts'
-import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
+import { isOutsideFocus, type Focus } from '#view-model/scene/focus/focus.ts'
 import { intersectSegments, lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
 import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
 import { getTextSlotRect } from '#view-model/scene/layout/nodes/reserved-space.ts'
@@ -7,7 +7,7 @@ import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
 import { findLinkLabelSlot, getFaultIconPosition } from '#view-model/scene/layout/annotations/link-labels.ts'
 import { unorderedNodePairKey, type LinkViewModel } from '#view-model/scene/network/link-model.ts'
 import { bendPoint, NO_BEND } from '#view-model/scene/network/link-curve.ts'
-import { isOutsideSpotlight, type StageScene } from '#view-model/scene/stage-scene.ts'
+import type { StageScene } from '#view-model/scene/stage-scene.ts'
 import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
 import { formatSvgPoint, roundToTenth } from '#view-model/drawing/rounding.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
@@ -22,7 +22,7 @@ export class LinkLayer {
   private readonly renderers: KeyedJoin<LinkViewModel, LinkRenderer>
   private links: readonly LinkViewModel[] | undefined
   private positions: NodePositions | undefined
-  private focus: CaptionFocus | undefined
+  private focus: Focus | undefined
   private showsIdle = false
 
   /** `layer` holds the link lines. `iconLayer` holds their fault icons and labels, above any partition line. */
@@ -39,7 +39,7 @@ export class LinkLayer {
     scene: StageScene,
     positions: NodePositions,
     layout: StageLayout,
-    focus?: CaptionFocus,
+    focus?: Focus,
     occupied: readonly OccupiedStageArea[] = [],
   ): readonly OccupiedStageArea[] {
     const isUpToDate = scene.links === this.links && positions === this.positions && focus === this.focus
@@ -47,7 +47,7 @@ export class LinkLayer {
     return this.drawLabels(layout, occupied)
   }
 
-  private drawLines({ links, bends }: StageScene, positions: NodePositions, layout: StageLayout, focus?: CaptionFocus) {
+  private drawLines({ links, bends }: StageScene, positions: NodePositions, layout: StageLayout, focus?: Focus) {
     this.focus = focus
     this.links = links
     this.positions = positions
@@ -57,7 +57,7 @@ export class LinkLayer {
       const b = positions.get(link.b)
       if (!a || !b) return
       renderer.place(a, b, bends[links.indexOf(link)] ?? NO_BEND)
-      renderer.draw(link, layout, this.showsIdle, isOutsideSpotlight(focus, link.a, link.b))
+      renderer.draw(link, layout, this.showsIdle, isOutsideFocus(focus, link.a, link.b))
     })
   }
 

@@ -69,7 +69,9 @@ class DotLayer {
     const isBulk = sizes.crowded && isMany && !useUiStore.getState().tool && !this.reducedMotion.matches
     if (!isBulk && this.dots.length === 0) return packets
 
-    const isDot = ({ model }: ScenePacket) => isBulk && model.heldAt === undefined && !this.pinned.has(model.key)
+    const needsElement = ({ model }: ScenePacket) =>
+      model.heldAt !== undefined || model.stepLabels !== undefined || this.pinned.has(model.key)
+    const isDot = (packet: ScenePacket) => isBulk && !needsElement(packet)
     this.dots = packets.filter(isDot)
     this.drawGroups(sizes, isResting)
     return packets.filter((packet) => !isDot(packet))
@@ -122,7 +124,7 @@ class DotLayer {
 }
 
 const getStyleKey = ({ model, isDimmed }: ScenePacket): string =>
-  `${model.tone} ${model.routine} ${model.carriesItems} ${isDimmed}`
+  `${model.tone} ${model.routine} ${model.carriesItems} ${model.rival} ${isDimmed}`
 
 /** The dots that look the same as one message. */
 class DotGroup {
@@ -131,10 +133,10 @@ class DotGroup {
   private readonly fill: CachedSvgElement<'path'>
   private readonly isRoutine: boolean
 
-  constructor(layer: CachedSvgElement, { model: { tone, routine, carriesItems }, isDimmed }: ScenePacket) {
+  constructor(layer: CachedSvgElement, { model: { tone, routine, carriesItems, rival }, isDimmed }: ScenePacket) {
     const group = layer.add('g', 'dot-group')
     group.setAll({ 'data-tone': tone, 'data-routine': String(routine), 'data-dimmed': String(isDimmed) })
-    group.set('stroke-linecap', carriesItems ? 'square' : 'round')
+    group.set('data-rival', rival ?? '').set('stroke-linecap', carriesItems || rival === 1 ? 'square' : 'round')
     this.tails = group.add('path', 'tail')
     this.outline = group.add('path', 'dot-outline')
     this.fill = group.add('path', 'dot-fill')

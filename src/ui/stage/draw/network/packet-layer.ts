@@ -1,4 +1,11 @@
-import { distanceToRect, rectAround, type Point } from '#view-model/scene/layout/geometry.ts'
+import {
+  distance,
+  distanceToRect,
+  getNearestPoint,
+  lerpPoint,
+  rectAround,
+  type Point,
+} from '#view-model/scene/layout/geometry.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { MessageFlightPath } from '#view-model/scene/network/flight-path.ts'
@@ -97,6 +104,12 @@ interface Fling {
 const DEFAULT_FLING: Fling = { from: { x: 0, y: 0 }, velocity: { x: -0.12, y: -0.42 } }
 const GRAVITY = 0.00135
 
+/** The second and third rivals have corners. `stage.css` turns the second's dots into diamonds. */
+function getCornerRadius({ rival = 0, carriesItems }: PacketModel, height: number): number {
+  if (rival > 0) return 1
+  return carriesItems ? Math.min(6, height * 0.2) : height / 2
+}
+
 export class PacketRenderer {
   model: PacketModel | undefined
   position = { x: 0, y: 0 }
@@ -106,6 +119,7 @@ export class PacketRenderer {
   private dragOffset: Point = { x: 0, y: 0 }
   private readonly group = new CachedSvgElement('g', 'target packet').setAll({ role: 'button', tabindex: -1 })
   private readonly tail = this.group.add('line', 'tail')
+  private readonly labelLine = this.group.addLazy('line', 'label-line')
   private readonly hit = this.group.add('rect', 'hit')
   private readonly body = this.group.add('rect', 'body')
   private readonly text = this.group.add('text', 'pill')
@@ -153,6 +167,7 @@ export class PacketRenderer {
     if (model !== this.model || sizes !== this.sizes || halfSize.x * 2 !== this.size.width) this.restyle(packet, sizes)
     this.group.set('data-under', String(isUnderLabel))
     this.drawTail(path, x, y)
+    this.drawLabelLine(packet)
     this.text.show(text !== '')
     if (text !== '')
       this.text.setTextAt(text, labelOffset?.x ?? 0, (labelOffset?.y ?? 0) + sizes.pill * 0.34, sizes.pill)
@@ -163,6 +178,17 @@ export class PacketRenderer {
     const labelKey = `${model.title} ${model.waitsFor} ${text} ${numberOffset && model.order}`
     if (labelKey !== this.labelKey) addShownTextToLabel(this.element)
     this.labelKey = labelKey
+  }
+
+  /** Connects a dot with the nearest edge of its label. */
+  private drawLabelLine({ halfSize, labelOffset, labelHalfSize }: LabeledPacket): void {
+    this.labelLine.show(labelHalfSize !== undefined)
+    if (!labelOffset || !labelHalfSize) return
+
+    const center = { x: 0, y: 0 }
+    const edge = getNearestPoint(rectAround(labelOffset, labelHalfSize.x, labelHalfSize.y), center)
+    const rim = lerpPoint(center, edge, halfSize.x / Math.max(halfSize.x, distance(center, edge)))
+    this.labelLine.setRounded({ x1: rim.x, y1: rim.y, x2: edge.x, y2: edge.y })
   }
 
   /** Draws the tail behind the packet along its link, no longer than the distance travelled. */
@@ -193,10 +219,12 @@ export class PacketRenderer {
       'data-tone': model.tone,
       'data-routine': String(model.routine),
       'data-dot': String(labelOffset !== undefined),
+      'data-rival': model.rival ?? '',
+      'data-step-label': String(model.stepLabels !== undefined),
       'data-held': String(held),
       'data-waiting': String(model.waitsFor !== undefined),
     })
-    const rx = model.carriesItems ? Math.min(6, height * 0.2) : height / 2
+    const rx = getCornerRadius(model, height)
     this.body.setAll({ x: -width / 2, y: -height / 2, width, height, rx })
     const minSize = sizes.crowded ? CROWDED_PACKET_HIT_SIZE : MIN_HIT_SIZE
     const hitSize = { width: Math.max(width, minSize), height: Math.max(height, minSize) }

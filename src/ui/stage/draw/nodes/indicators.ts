@@ -13,14 +13,20 @@ export class NodeTimerArc {
     if (!client) this.arc.set('transform', 'rotate(-90)')
   }
 
-  draw(remaining: number | undefined, radius: number, { up, isMainTimer }: NodeViewModel): void {
+  draw(remaining: number | undefined, radius: number, { up, isMainTimer, timerLabel }: NodeViewModel): void {
     const isShown = remaining !== undefined && remaining > 0.004 && (isMainTimer || remaining <= TIMER_VISIBLE_FRACTION)
     this.arc.show(isShown)
     if (!isShown) return
     // Round to about half a pixel, to avoid invisible DOM updates.
     this.arc.set('stroke-dasharray', `${Math.round(remaining * 500) / 5} 100`)
     this.arc.set('data-paused', String(up === 'paused')).set('data-main', String(isMainTimer))
-    if (this.arc.node instanceof SVGCircleElement) this.arc.set('r', radius)
-    else this.arc.setAll({ x: -radius, y: -radius, width: radius * 2, height: radius * 2, rx: radius * 0.42 })
+    this.arc.set('data-awaited', String(timerLabel !== undefined))
+    setRingRadius(this.arc, radius)
   }
+}
+
+/** Sizes a circle around a server, or a rounded square around a client. */
+export function setRingRadius(ring: CachedSvgElement, radius: number): void {
+  if (ring.node instanceof SVGCircleElement) ring.set('r', radius)
+  else ring.setAll({ x: -radius, y: -radius, width: radius * 2, height: radius * 2, rx: radius * 0.42 })
 }

@@ -23,6 +23,7 @@ export class NodeLabels {
     this.group.show(lines.length > 0)
     if (placed) this.group.moveTo(placed.slot.x, placed.slot.y).set('text-anchor', placed.slot.anchor)
     this.group.set('data-kind', model.kind).set('data-detailed', String(isDetailed))
+    this.group.set('data-faulty', String(model.faultLabel !== '' || model.up !== 'up'))
     this.group.set('data-risk', String(model.faultLabel === '' && model.storageWarning !== ''))
     while (this.lines.length < lines.length) this.lines.push(this.group.add('text', ''))
     for (const [i, text] of this.lines.entries()) {
@@ -44,9 +45,10 @@ export function getLabelLines(
   isTiny: boolean,
 ): readonly NodeCaptionLine[] {
   const { small } = sizes
+  const warning = model.faultLabel || model.storageWarning
   const texts = isTiny
     ? { info: inside.name ? '' : model.name }
-    : { info: getSideLabel(model, inside, sizes), warning: model.faultLabel || model.storageWarning, clock }
+    : { info: getSideLabel(model, inside, sizes), awaited: model.timerLabel ?? '', warning, clock }
   // On a slide, a detail cannot shrink to fit the disc. It is the first line to be left out.
   const isDetailOutside =
     sizes.minFontPx && !sizes.crowded && !model.client && !inside.detail && !texts.info.includes(model.detail)

@@ -30,7 +30,7 @@ import type { Animator } from '../animations/animator.ts'
 import type { StageFrameDiff } from '../frame-diff.ts'
 import { getOccupiedAreas, type CellsLayout } from './collection-renderer.ts'
 import { layOutWrappedCollections, layOutNodeCollections, NodeCollectionsRenderer } from './collections.ts'
-import { NodeTimerArc } from './indicators.ts'
+import { NodeTimerArc, setRingRadius } from './indicators.ts'
 import { ArrivalPulse } from '../animations/arrival-pulse.ts'
 import { addShownTextToLabel, getAriaLabel } from '../aria-labels.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
@@ -167,6 +167,8 @@ class NodeRenderer {
   /** The node's stored data. Kept outside the button element, whose centre must stay on the node for clicks. */
   private readonly store: CachedSvgElement<'g'>
   private readonly timerRing: NodeTimerArc
+  /** A wide, pale ring around a node that a step of playback is about. */
+  private readonly halo: CachedSvgElement
   readonly countdown: CountdownRenderer
   private readonly pulse: ArrivalPulse
   private readonly clockFace: ClockSkewDial
@@ -186,6 +188,7 @@ class NodeRenderer {
     this.group = new CachedSvgElement('g', 'target node').setAll({ role: 'button', tabindex: -1 })
     this.hit = this.group.addLazy('path', 'hit')
     this.timerRing = new NodeTimerArc(this.group, model.client)
+    this.halo = this.group.addLazy(model.client ? 'rect' : 'circle', 'halo')
     this.pulse = new ArrivalPulse(this.group, createAnimator())
     this.shape = model.client ? new ClientSvgShape(this.group) : new ServerSvgShape(this.group, createAnimator)
     this.clockFace = new ClockSkewDial(this.group, createAnimator())
@@ -236,6 +239,7 @@ class NodeRenderer {
     const deliveredOps = isLive ? deliveries.get(model.id) : undefined
     if (isMoved) for (const part of [this.group, this.store]) part.moveTo(node.x, node.y)
     this.drawHighlight(node, last)
+    this.drawHalo(node, sizes)
     this.drawTimerAndClock(node, sizes, isDetailed, isLive)
     if (deliveredOps) this.playPulse(model, sizes, isDetailed)
 
@@ -261,12 +265,22 @@ class NodeRenderer {
     if (isRinged !== last?.isRinged) this.element.toggleAttribute('data-ringed', isRinged)
   }
 
+  private drawHalo({ model, isSubject, isRinged, rival }: SceneNode, sizes: StageElementSizes): void {
+    const isShown = (isSubject || rival !== undefined) && !isRinged
+    this.halo.show(isShown)
+    if (!isShown) return
+
+    this.halo.set('data-rival', rival ?? '').set('data-subject', String(isSubject))
+    setRingRadius(this.halo, getRadius(model, sizes) + 7 * sizes.unit)
+  }
+
   private drawTimerAndClock(node: SceneNode, sizes: StageElementSizes, isDetailed: boolean, isLive: boolean): void {
     const { model, timerFractionLeft } = node
     const rim = getRadius(model, sizes)
 
     // Rings on many small nodes would slow down every frame, so a large cluster shows them only when zoomed in.
-    const hasRing = !sizes.crowded || isDetailed || (model.isMainTimer && rim > 2.2 * sizes.small)
+    const isLarge = !sizes.crowded || (model.isMainTimer && rim > 2.2 * sizes.small)
+    const hasRing = isLarge || isDetailed || model.timerLabel !== undefined
     this.timerRing.draw(hasRing ? timerFractionLeft : undefined, rim + 6 * sizes.unit, model)
 
     const offset = model.clock && model.clock.wall - model.clock.at
@@ -357,7 +371,7 @@ class NodeRenderer {
 
   /** Returns how far the node reaches from its centre, including its ring, its badge and its stored data. */
   private getExtent({ model, isRinged, x, y }: SceneNode, sizes: StageElementSizes) {
-    const rimWidth = isRinged ? getRingExtent(sizes) + 2 : NODE_RIM_WIDTH * sizes.unit
+    const rimWidth = isRinged || model.timerLabel ? getRingExtent(sizes) + 2 : NODE_RIM_WIDTH * sizes.unit
     const rim = getRadius(model, sizes) + rimWidth
     const above = Math.max(rim, ...[...this.occupancy, ...this.badgeAreas].map(({ top }) => -top))
     const below = Math.max(rim, ...this.occupancy.map(({ bottom }) => bottom)) + 1

@@ -11,11 +11,11 @@ const MAX_CELLS = 2
 /** Fixed width for a clock label such as `124.26 s +50 ms`, whose text changes constantly. */
 const CLOCK_WIDTH_EM = 8
 
-const RANK = { none: 0, faulty: 1, leader: 2 }
+const RANK = { none: 0, faulty: 1, leader: 2, awaited: 3 }
 
 /**
  * In a large cluster, chooses which nodes get room for their labels and data, and where. Hovered nodes come first, then
- * leaders, then nodes that are down or paused, until the space runs out.
+ * a node whose timer playback is waiting for, then leaders, then nodes that are down or paused, until the space runs out.
  */
 export function allocateRingLabelSpace(
   models: readonly NodeViewModel[],
@@ -41,8 +41,9 @@ export function allocateRingLabelSpace(
   return details
 }
 
-function getRank({ id, kind, up }: NodeViewModel, hovered: readonly NodeId[]): number {
-  if (hovered.includes(id)) return RANK.leader + hovered.length - hovered.indexOf(id)
+function getRank({ id, kind, up, timerLabel }: NodeViewModel, hovered: readonly NodeId[]): number {
+  if (hovered.includes(id)) return RANK.awaited + hovered.length - hovered.indexOf(id)
+  if (timerLabel) return RANK.awaited
   if (kind === 'leader') return RANK.leader
   return up === 'up' ? RANK.none : RANK.faulty
 }
@@ -64,7 +65,7 @@ function placeDetails(model: NodeViewModel, showsData: boolean, layout: StageLay
 
 function measureDetails(model: NodeViewModel, showsData: boolean, { sizes }: StageLayout) {
   const inside = model.client ? {} : layOutNodeText(model, sizes, textWidth)
-  const lines = [getNodeOverflowLabel(model, inside), model.faultLabel].filter((line) => line !== '')
+  const lines = [getNodeOverflowLabel(model, inside), model.timerLabel ?? '', model.faultLabel].filter(Boolean)
   const widths = lines.map((line) => textWidth(line, sizes.small) * 1.05)
   if (model.clock) widths.push(sizes.small * CLOCK_WIDTH_EM)
 

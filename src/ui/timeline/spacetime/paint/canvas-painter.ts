@@ -1,4 +1,5 @@
 import type { Player } from '#runtime/player/player.ts'
+import { getAwaitedTimer } from '#view-model/scene/focus/focus.ts'
 import { getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
 import { getVisibleArrows, lanesHaveRoomForLabels, type PaintInput } from '#view-model/spacetime/paint/input.ts'
 import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
@@ -22,6 +23,7 @@ export function createPaintInput(
   return {
     ...base,
     textWidth,
+    timer: base.focus && getAwaitedTimer(base.focus, player.world(), player.getState().at, base.model.plan),
     now: getDrawnMoment(player, base.coords.isFigure).at,
     // The playhead is an element behind the canvas, so that it can move without a paint.
     isStill: !base.coords.columns,

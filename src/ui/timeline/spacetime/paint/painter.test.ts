@@ -53,7 +53,8 @@ describe('a diagram at rest', () => {
     const run = await createRun(await loadScenario('two-phase-commit'))
     const input = getInput(run, run.plan.endsAt)
     const changes: readonly Partial<PaintInput>[] = [
-      { focus: ['n1'] },
+      { focus: { nodes: ['n1'] } },
+      { timer: { node: 'n1', text: 'vote timer', fractionLeft: 0.5 } },
       { highlight: { marks: [], earlier: [] } },
       { palette: createPalette() },
       { handles: [{ left: 0, right: 38, top: 0, bottom: 24 }] },

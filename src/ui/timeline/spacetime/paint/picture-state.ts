@@ -1,8 +1,9 @@
 import type { TraceEvent } from '#core/engine/trace.ts'
-import { getMessageArrowPixels, getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
+import { getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
 import { hasSpaceTimeMarker } from '#view-model/scene/spacetime/drawn-events.ts'
 import { isWaitingMark } from '#view-model/spacetime/highlight/paint.ts'
-import { getVisibleArrows, type PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { getArrowPoints, getVisibleArrows, type PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { TIMER_STEPS } from '#view-model/spacetime/paint/step.ts'
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */
 export const OVERHANG_PX = 240
@@ -20,7 +21,7 @@ export function getPictureState(input: PaintInput): PictureState {
   const { model, coords, palette, fontSize, preview, focus, highlight, cone, isDense } = input
   const view = [...Object.values(coords), palette, fontSize, isDense, input.mapHeight, JSON.stringify(input.handles)]
   const run = [model, model.roleChanges, model.partitions, preview]
-  const highlights = [focus?.join(), highlight, cone, ...coords.lanes.map((node) => cone?.boundsOf(node).from)]
+  const highlights = [focus, highlight, cone, ...coords.lanes.map((node) => cone?.boundsOf(node).from)]
   return { settings: [...view, ...run, ...highlights], motion: describeMotion(input), eventCount: model.order.size }
 }
 
@@ -34,22 +35,24 @@ export function isSamePicture(before: PictureState, after: PictureState, input: 
 }
 
 function describeMotion(input: PaintInput): string {
-  const { model, coords, now, highlight } = input
+  const { model, coords, now, highlight, timer } = input
   const nowX = Math.floor(Math.min(getNowX(coords, now), coords.right + OVERHANG_PX))
   // The lanes of the timeline's diagram end at the current time.
   if (!coords.isFigure) return `${nowX}`
 
   const openBars = model.bars.all.filter(({ end }) => !end || end.at > now)
   const hasOpenPartition = model.partitions.some(({ to }) => to > now)
-  const reachesNow = openBars.length > 0 || hasOpenPartition || highlight?.marks.some(isWaitingMark)
+  const reachesNow =
+    openBars.length > 0 || hasOpenPartition || timer !== undefined || highlight?.marks.some(isWaitingMark)
 
   const inFlight = getVisibleArrows(input, now, now).filter(({ end }) => !end)
   const arrows = inFlight.flatMap((arrow) => {
-    const points = getMessageArrowPixels(arrow, coords, now).map(({ x, y }) => [Math.floor(x), Math.floor(y)] as const)
+    const points = getArrowPoints(arrow, input).map(({ x, y }) => [Math.floor(x), Math.floor(y)] as const)
     const isInView = points.some(([x]) => x <= coords.right + OVERHANG_PX)
     return isInView ? [[arrow.id, (arrow.heldAt ?? now) < now, points]] : []
   })
-  return JSON.stringify([reachesNow && nowX, model.bars.all.length, openBars.length, arrows])
+  const timerStep = timer && Math.ceil(timer.fractionLeft * TIMER_STEPS)
+  return JSON.stringify([reachesNow && nowX, timerStep, model.bars.all.length, openBars.length, arrows])
 }
 
 /** Returns false for an event that adds nothing to the view, such as a hidden heartbeat. */

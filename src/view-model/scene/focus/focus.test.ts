@@ -1,0 +1,101 @@
+import { describe, expect, test } from 'vitest'
+import { protocol as raft } from '#content/protocols/raft/protocol.ts'
+import { scenario } from '#content/protocols/raft/scenarios/raft-leader-election.ts'
+import { groupBy } from '#lib/lists.ts'
+import { Run } from '#runtime/run.ts'
+import { rectsOverlap } from '../layout/geometry.ts'
+import { circularOccupiedArea, isStageRectUnoccupied } from '../layout/occupied-areas.ts'
+import { layOutSmallCluster } from '../layout/stage-layout.ts'
+import type { StageViewport } from '../layout/stage-sizes.ts'
+import { LabelTracks } from '../network/label-tracks.ts'
+import { getLabelRect } from '../network/packet-labels.ts'
+import { buildStageScene } from '../stage-scene.ts'
+import { testStageViewports } from '../testing/layout-overlaps.ts'
+import { buildStepFocus, type Focus } from './focus.ts'
+import type { Send } from './step-messages.ts'
+
+const { timeline, plan } = Run.create(scenario, raft)
+timeline.advanceTo(plan.endsAt)
+const { trace } = timeline
+
+const sends = trace.filter((event) => event.kind === 'send')
+const requests = sends.filter(({ message }) => raft.label(message).text.startsWith('RequestVote'))
+const elections = [...groupBy(requests, ({ message }) => raft.label(message).text).values()]
+/** The requests of an election with two candidates, after the leader has crashed. */
+const splitVote = elections.find((all) => new Set(all.map(({ node }) => node)).size === 2) as [Send, ...Send[]]
+const [firstRequest] = splitVote
+
+const getTrigger = ({ cause }: Send) => {
+  const delivery = trace[cause]
+  return delivery?.kind === 'deliver' ? trace[delivery.send] : undefined
+}
+const votes = sends.filter((send) => splitVote.some((request) => request === getTrigger(send)))
+
+const focusOn = (messages: readonly Send[]) =>
+  buildStepFocus({ at: firstRequest.at, nodes: [], sends: messages.map(({ id }) => id) }, trace, plan)
+
+function sceneAt(at: number, focus: Focus | undefined, layout = layOutSmallCluster(plan.nodes, [], laptop)) {
+  const moment = timeline.momentAt(at)
+  const frame = { world: timeline.worldAt(moment), at, plan, trace, eventCount: timeline.traceCount(moment) }
+  return buildStageScene({ ...frame, risks: new Map(), layout, positions: layout.positions, motion: true, focus })
+}
+
+const { laptop, phone, projector } = testStageViewports
+
+describe('the focus of a step', () => {
+  test('is absent if the step has no nodes, messages or timer', () => {
+    expect(focusOn([])).toBeUndefined()
+  })
+
+  test('dims all but its messages and their endpoints', () => {
+    const { nodes, packets } = sceneAt(firstRequest.at, focusOn([firstRequest]))
+    const { from, to } = firstRequest.messageId
+    expect(new Set(nodes.filter(({ isDimmed }) => !isDimmed).map(({ model }) => model.id))).toEqual(new Set([from, to]))
+    expect(packets.filter(({ isDimmed }) => !isDimmed).map(({ model }) => model.sendId)).toEqual([firstRequest.id])
+  })
+
+  test('labels one request of each candidate, and that one arrives', () => {
+    const labeled = splitVote.filter(({ id }) => focusOn(splitVote)?.step?.labeled.has(id))
+    expect(new Set(labeled.map(({ node }) => node)).size).toBe(2)
+    expect(labeled.map((request) => votes.some((vote) => getTrigger(vote) === request))).toEqual([true, true])
+  })
+
+  test('gives a reply the look of its candidate, also in a later step', () => {
+    const [ofRequests, ofVotes] = [splitVote, votes].map((messages) => focusOn(messages)?.step)
+    expect(ofVotes?.rivalNodes).toEqual(ofRequests?.rivalNodes)
+    expect(votes.map(({ id }) => ofVotes?.rivals.get(id)?.node)).toEqual(votes.map(({ messageId }) => messageId.to))
+  })
+
+  test('names the awaited timer, and dims nothing for it alone', () => {
+    const timer = { node: firstRequest.node, name: 'election' }
+    const focus = buildStepFocus({ at: 0, nodes: [], sends: [], timer }, trace, plan)
+    const { nodes } = sceneAt(firstRequest.at - 1000, focus)
+    expect(nodes.some(({ isDimmed }) => isDimmed)).toBe(false)
+    expect(nodes.filter(({ isSubject }) => isSubject)).toMatchObject([{ model: { timerLabel: 'election timer' } }])
+  })
+})
+
+test.each(Object.entries<StageViewport>({ laptop, phone, projector }))(
+  'on a %s, a label keeps its text for the whole flight, and covers no node and no label',
+  (_, box) => {
+    const layout = layOutSmallCluster(plan.nodes, [], box)
+    const discs = [...layout.positions.values()].map((center) => circularOccupiedArea(center, layout.sizes.radius - 2))
+    const measure = (text: string, px: number) => (text.length * px) / 2
+    const space = { ...layout, measure, motion: true, getObstacles: () => discs }
+    const focus = focusOn(splitVote)
+    const tracks = new LabelTracks()
+    const forms = new Set<string>()
+
+    const end = Math.max(...splitVote.map(({ arrivesAt }) => arrivesAt))
+    for (let at = firstRequest.at; at < end; at += Math.ceil((end - firstRequest.at) / 40)) {
+      const packets = sceneAt(at, focus, layout).packets.filter(({ model }) => model.stepLabels)
+      const placed = tracks.place(packets, space)
+      const rects = placed.map(getLabelRect)
+      expect(placed).toHaveLength(packets.length)
+      expect(rects.filter((rect) => !isStageRectUnoccupied(rect, discs, box))).toEqual([])
+      expect(rects.filter((rect) => rects.some((other) => other !== rect && rectsOverlap(rect, other)))).toEqual([])
+      for (const { model, text, labelOffset } of placed) forms.add(`${model.key} ${text} ${!labelOffset}`)
+    }
+    expect(forms.size).toBe(2)
+  },
+)
