@@ -188,7 +188,7 @@ function getSceneNodes(models: readonly NodeViewModel[], input: StageSceneInput)
       isRinged,
       isDimmed: isOutsideFocus(focus, model.id) && !(isRinged && focus?.step),
       isSubject: focus?.step?.subjects.includes(model.id) ?? false,
-      rival: focus?.step?.rivalNodes.get(model.id),
+      rival: model.up === 'down' ? undefined : focus?.step?.rivalNodes.get(model.id),
     }
   })
 }

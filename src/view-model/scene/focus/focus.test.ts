@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { protocol as raft } from '#content/protocols/raft/protocol.ts'
 import { scenario } from '#content/protocols/raft/scenarios/raft-leader-election.ts'
-import { groupBy } from '#lib/lists.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 import { Run } from '#runtime/run.ts'
 import { rectsOverlap } from '../layout/geometry.ts'
 import { circularOccupiedArea, isStageRectUnoccupied } from '../layout/occupied-areas.ts'
@@ -14,22 +14,25 @@ import { testStageViewports } from '../testing/layout-overlaps.ts'
 import { buildStepFocus, type Focus } from './focus.ts'
 import type { Send } from './step-messages.ts'
 
-const { timeline, plan } = Run.create(scenario, raft)
-timeline.advanceTo(plan.endsAt)
+/** The leader crashes, and S1 and S2 start an election. */
+const script: Scenario['script'] = [
+  ...scenario.script,
+  { atMs: 1010, do: 'timeout', node: 'n1', timer: 'election' },
+  { atMs: 1011, do: 'timeout', node: 'n2', timer: 'election' },
+]
+const { timeline, plan } = Run.create({ ...scenario, script }, raft)
+timeline.advanceTo(1_050_000)
 const { trace } = timeline
 
 const sends = trace.filter((event) => event.kind === 'send')
-const requests = sends.filter(({ message }) => raft.label(message).text.startsWith('RequestVote'))
-const elections = [...groupBy(requests, ({ message }) => raft.label(message).text).values()]
-/** The requests of an election with two candidates, after the leader has crashed. */
-const splitVote = elections.find((all) => new Set(all.map(({ node }) => node)).size === 2) as [Send, ...Send[]]
-const [firstRequest] = splitVote
+const requests = sends.filter(({ at, messageId }) => messageId.type === 'requestVote' && at > 1_000_000)
+const firstRequest = requests[0] as Send
 
 const getTrigger = ({ cause }: Send) => {
   const delivery = trace[cause]
   return delivery?.kind === 'deliver' ? trace[delivery.send] : undefined
 }
-const votes = sends.filter((send) => splitVote.some((request) => request === getTrigger(send)))
+const votes = sends.filter((send) => requests.some((request) => request === getTrigger(send)))
 
 const focusOn = (messages: readonly Send[]) =>
   buildStepFocus({ at: firstRequest.at, nodes: [], sends: messages.map(({ id }) => id) }, trace, plan)
@@ -55,13 +58,13 @@ describe('the focus of a step', () => {
   })
 
   test('labels one request of each candidate, and that one arrives', () => {
-    const labeled = splitVote.filter(({ id }) => focusOn(splitVote)?.step?.labeled.has(id))
+    const labeled = requests.filter(({ id }) => focusOn(requests)?.step?.labeled.has(id))
     expect(new Set(labeled.map(({ node }) => node)).size).toBe(2)
     expect(labeled.map((request) => votes.some((vote) => getTrigger(vote) === request))).toEqual([true, true])
   })
 
   test('gives a reply the look of its candidate, also in a later step', () => {
-    const [ofRequests, ofVotes] = [splitVote, votes].map((messages) => focusOn(messages)?.step)
+    const [ofRequests, ofVotes] = [requests, votes].map((messages) => focusOn(messages)?.step)
     expect(ofVotes?.rivalNodes).toEqual(ofRequests?.rivalNodes)
     expect(votes.map(({ id }) => ofVotes?.rivals.get(id)?.node)).toEqual(votes.map(({ messageId }) => messageId.to))
   })
@@ -82,11 +85,11 @@ test.each(Object.entries<StageViewport>({ laptop, phone, projector }))(
     const discs = [...layout.positions.values()].map((center) => circularOccupiedArea(center, layout.sizes.radius - 2))
     const measure = (text: string, px: number) => (text.length * px) / 2
     const space = { ...layout, measure, motion: true, getObstacles: () => discs }
-    const focus = focusOn(splitVote)
+    const focus = focusOn(requests)
     const tracks = new LabelTracks()
     const forms = new Set<string>()
 
-    const end = Math.max(...splitVote.map(({ arrivesAt }) => arrivesAt))
+    const end = Math.max(...requests.map(({ arrivesAt }) => arrivesAt))
     for (let at = firstRequest.at; at < end; at += Math.ceil((end - firstRequest.at) / 40)) {
       const packets = sceneAt(at, focus, layout).packets.filter(({ model }) => model.stepLabels)
       const placed = tracks.place(packets, space)

@@ -23,7 +23,7 @@ export interface StepFocus {
   readonly labeled: ReadonlySet<number>
   /** Also has the rivals' messages that are not the step's. */
   readonly rivals: ReadonlyMap<number, Rival>
-  /** The rank of each rival. */
+  /** The rank of each rival that has started its exchange. */
   readonly rivalNodes: ReadonlyMap<NodeId, number>
   /** The timer that playback is waiting for. */
   readonly timer: { readonly node: NodeId; readonly name: string } | undefined
@@ -48,7 +48,9 @@ export function buildStepFocus(step: Step, trace: readonly TraceEvent[], { proto
   const subjects = timer ? [...nodes, timer.node] : nodes
   const endpoints = sends.flatMap(({ messageId }) => [messageId.from, messageId.to])
   const rivals = findRivals(sends, trace)
-  const rivalNodes = new Map([...rivals.values()].map(({ node, rank }) => [node, rank]))
+  const lastSentAt = Math.max(step.at, ...sends.map(({ at }) => at))
+  const started = [...rivals].filter(([id]) => (trace[id]?.at ?? Infinity) <= lastSentAt)
+  const rivalNodes = new Map(started.map(([, { node, rank }]) => [node, rank]))
   const messages = new Set(sends.map(({ id }) => id))
   const labeled = pickLabeledSends(sends, { stepAt: step.at, rivals, trace, protocol })
   return {

@@ -1,6 +1,7 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
 import { groupBy, partitionPoint } from '#lib/lists.ts'
+import { stripTermNumberSuffix } from '../network/packet-labels.ts'
 import { listSiblings, type Send } from './step-messages.ts'
 
 /** One of several nodes that start the same exchange at about the same time, such as two candidates. */
@@ -74,5 +75,8 @@ export function nameRival(
   const name = nameOf(rival.node)
   if (label.split(/\W+/).includes(name)) return label
   if (rival.node === from) return `${name}: ${label}`
-  return rival.node === to ? `${label} to ${name}` : label
+  if (rival.node !== to) return label
+
+  const brief = stripTermNumberSuffix(label)
+  return `${brief} to ${name}${label.slice(brief.length)}`
 }

@@ -1,4 +1,4 @@
-import type { Micros, Protocol } from '#core/engine/protocol.ts'
+import type { Micros, NodeId, Protocol } from '#core/engine/protocol.ts'
 import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
 import { groupBy, partitionPoint } from '#lib/lists.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
@@ -35,7 +35,7 @@ export function withBundles(sends: readonly Send[], trace: readonly TraceEvent[]
 
 interface LabelContext {
   readonly stepAt: Micros
-  readonly rivals: ReadonlyMap<number, { readonly rank: number }>
+  readonly rivals: ReadonlyMap<number, { readonly node: NodeId; readonly rank: number }>
   readonly trace: readonly TraceEvent[]
   readonly protocol: Protocol
 }
@@ -64,9 +64,13 @@ export function pickLabeledSends(sends: readonly Send[], context: LabelContext):
     return sameType.every((other) => getText(other) !== getText(send))
   }
 
+  const rivalNodes = new Set([...rivals.values()].map(({ node }) => node))
+  // The labels of two rivals would meet on the link between them.
+  const isBetweenRivals = ({ messageId: { from, to } }: Send) => rivalNodes.has(from) && rivalNodes.has(to)
+  const getDrawback = (send: Send) => (isLost(send) ? 2 : Number(isBetweenRivals(send)))
   const bestFirst = sends
     .filter((send) => !isLeftOver(send))
-    .toSorted((a, b) => Number(isLost(a)) - Number(isLost(b)) || a.at - b.at || b.arrivesAt - a.arrivesAt)
+    .toSorted((a, b) => getDrawback(a) - getDrawback(b) || a.at - b.at || b.arrivesAt - a.arrivesAt)
   const labeled: Send[] = []
   for (const send of bestFirst) if (hasRoom(send, labeled)) labeled.push(send)
   return new Set(labeled.map(({ id }) => id))

@@ -138,7 +138,7 @@ function listShapes({ model }: ScenePacket, space: TrackSpace): readonly LabelSh
 
   const radius = getMessageDotRadius(false, sizes)
   const listBeside = (text: string, gapEm: number) => {
-    const halfSize = { x: measure(text, sizes.pill) / 2 + 2, y: sizes.pill * 0.7 }
+    const halfSize = { x: measure(text, sizes.pill) / 2 + sizes.pill * 0.4, y: sizes.pill * 0.75 }
     const gap = radius + gapEm * sizes.pill
     const toOffset = (right: number, down: number) => ({ x: right * (halfSize.x + gap), y: down * (halfSize.y + gap) })
     return LABEL_DIRECTIONS.map(([right, down]) => ({ text, halfSize, offset: toOffset(right, down) }))

@@ -5,14 +5,16 @@ import {
   lerpPoint,
   rectAround,
   type Point,
+  type Rect,
 } from '#view-model/scene/layout/geometry.ts'
 import type { MessageId } from '#core/engine/trace.ts'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { MessageFlightPath } from '#view-model/scene/network/flight-path.ts'
 import type { PacketModel } from '#view-model/scene/network/packet-model.ts'
-import type { LabeledPacket } from '#view-model/scene/network/packet-labels.ts'
+import { getLabelRect, type LabeledPacket } from '#view-model/scene/network/packet-labels.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { rectToPolygon } from '#view-model/drawing/backend.ts'
+import { formatSvgPoint, roundToTenth } from '#view-model/drawing/rounding.ts'
 import { KeyedJoin } from '../svg/keyed-join.ts'
 import { pauseGlyph, hourglassGlyph } from '#view-model/drawing/glyphs.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
@@ -58,10 +60,11 @@ export class PacketLayer {
   findNear(point: Point, isMoving: boolean): MessageId | undefined {
     const now = performance.now()
     const visible = [...this.renderers.views.values()].filter(({ isUnderLabel }) => !isUnderLabel)
-    const gaps = visible.map(({ model, position, size, trail }) => {
+    const gaps = visible.map(({ model, position, size, label, trail }) => {
       const toBody = distanceToRect(rectAround(position, size.width / 2, size.height / 2), point)
+      const toLabel = label ? distanceToRect(label, point) : Infinity
       const toTrail = isMoving ? trail.distanceTo(point, now) : Infinity
-      return { model, gap: Math.min(toBody, toTrail) }
+      return { model, gap: Math.min(toBody, toLabel, toTrail) }
     })
     return gaps.toSorted((a, b) => a.gap - b.gap).find(({ gap }) => gap <= REACH_PX)?.model?.messageId
   }
@@ -115,11 +118,13 @@ export class PacketRenderer {
   position = { x: 0, y: 0 }
   /** True while the packet is not drawn, because it would lie under the label of another. */
   isUnderLabel = false
+  /** The area of its label, if that has a frame of its own. */
+  label: Rect | undefined
   readonly trail = new Trail()
   private dragOffset: Point = { x: 0, y: 0 }
   private readonly group = new CachedSvgElement('g', 'target packet').setAll({ role: 'button', tabindex: -1 })
   private readonly tail = this.group.add('line', 'tail')
-  private readonly labelLine = this.group.addLazy('line', 'label-line')
+  private readonly labelFrame = this.group.addLazy('path', 'label-frame')
   private readonly hit = this.group.add('rect', 'hit')
   private readonly body = this.group.add('rect', 'body')
   private readonly text = this.group.add('text', 'pill')
@@ -163,11 +168,12 @@ export class PacketRenderer {
     const { model, path, x, y, text, labelOffset, numberOffset, halfSize, isDimmed, isUnderLabel = false } = packet
     this.position = { x, y }
     this.isUnderLabel = isUnderLabel
+    this.label = packet.labelHalfSize && getLabelRect(packet)
     this.group.moveTo(x + this.dragOffset.x, y + this.dragOffset.y).set('data-dimmed', String(isDimmed))
     if (model !== this.model || sizes !== this.sizes || halfSize.x * 2 !== this.size.width) this.restyle(packet, sizes)
     this.group.set('data-under', String(isUnderLabel))
     this.drawTail(path, x, y)
-    this.drawLabelLine(packet)
+    this.drawLabelFrame(packet)
     this.text.show(text !== '')
     if (text !== '')
       this.text.setTextAt(text, labelOffset?.x ?? 0, (labelOffset?.y ?? 0) + sizes.pill * 0.34, sizes.pill)
@@ -180,15 +186,19 @@ export class PacketRenderer {
     this.labelKey = labelKey
   }
 
-  /** Connects a dot with the nearest edge of its label. */
-  private drawLabelLine({ halfSize, labelOffset, labelHalfSize }: LabeledPacket): void {
-    this.labelLine.show(labelHalfSize !== undefined)
+  /** Draws a frame around a step's label beside a dot, and a line from the dot to it. */
+  private drawLabelFrame({ halfSize, labelOffset, labelHalfSize }: LabeledPacket): void {
+    this.labelFrame.show(labelHalfSize !== undefined)
     if (!labelOffset || !labelHalfSize) return
 
     const center = { x: 0, y: 0 }
-    const edge = getNearestPoint(rectAround(labelOffset, labelHalfSize.x, labelHalfSize.y), center)
+    const rect = rectAround(labelOffset, labelHalfSize.x, labelHalfSize.y)
+    const edge = getNearestPoint(rect, center)
     const rim = lerpPoint(center, edge, halfSize.x / Math.max(halfSize.x, distance(center, edge)))
-    this.labelLine.setRounded({ x1: rim.x, y1: rim.y, x2: edge.x, y2: edge.y })
+    const outline = rectToPolygon(rect).map(formatSvgPoint).join(' ')
+    this.labelFrame.set('d', `M${formatSvgPoint(rim)} ${formatSvgPoint(edge)}M${outline}Z`)
+    // The frame is added when it is first shown, and must not cover the text.
+    if (this.labelFrame.node.nextSibling !== this.text.node) this.text.node.before(this.labelFrame.node)
   }
 
   /** Draws the tail behind the packet along its link, no longer than the distance travelled. */
