@@ -211,7 +211,7 @@ function describeFigure(timeline: Timeline, model: SpaceTimeDiagramModel, isCaus
   const hasFaintArrows = hasPreview(plan) && countDrawn(getPreviewDiagram(timeline)) > countDrawn(model)
   return [
     plan.scenario.stage?.legend ?? (hasColumnHint && 'Columns show causal order, not time.'),
-    hasFaintArrows && 'Faint arrows ahead are in the future.',
+    hasFaintArrows && 'Faint arrows ahead come later.',
     hasColumnHint && columns.hasHidden && 'Routine messages and repeated retries are hidden.',
   ]
     .filter(Boolean)

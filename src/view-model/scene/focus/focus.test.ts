@@ -35,7 +35,7 @@ const getTrigger = ({ cause }: Send) => {
 const votes = sends.filter((send) => requests.some((request) => request === getTrigger(send)))
 
 const focusOn = (messages: readonly Send[]) =>
-  buildStepFocus({ at: firstRequest.at, nodes: [], sends: messages.map(({ id }) => id) }, trace, plan)
+  buildStepFocus({ at: firstRequest.at, events: [], nodes: [], sends: messages.map(({ id }) => id) }, trace, plan)
 
 function sceneAt(at: number, focus: Focus | undefined, layout = layOutSmallCluster(plan.nodes, [], laptop)) {
   const moment = timeline.momentAt(at)
@@ -71,7 +71,7 @@ describe('the focus of a step', () => {
 
   test('names the awaited timer, and dims nothing for it alone', () => {
     const timer = { node: firstRequest.node, name: 'election' }
-    const focus = buildStepFocus({ at: 0, nodes: [], sends: [], timer }, trace, plan)
+    const focus = buildStepFocus({ at: 0, events: [], nodes: [], sends: [], timer }, trace, plan)
     const { nodes } = sceneAt(firstRequest.at - 1000, focus)
     expect(nodes.some(({ isDimmed }) => isDimmed)).toBe(false)
     expect(nodes.filter(({ isSubject }) => isSubject)).toMatchObject([{ model: { timerLabel: 'election timer' } }])

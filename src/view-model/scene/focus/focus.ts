@@ -33,15 +33,17 @@ export interface StepFocus {
 
 interface Step {
   readonly at: Micros
+  readonly events: readonly number[]
   readonly nodes: readonly NodeId[]
   readonly sends: readonly number[]
   readonly timer?: StepFocus['timer']
 }
 
-/** Returns the focus of a step of playback, or `undefined` if the step points at nothing. */
+/** Returns the focus of a step of playback, with the messages whose loss it tells. A step may have none. */
 export function buildStepFocus(step: Step, trace: readonly TraceEvent[], { protocol }: RunPlan): Focus | undefined {
   const { nodes, timer } = step
-  const sends = withBundles(getSends(step.sends, trace), trace, protocol)
+  const lost = step.events.map((id) => trace[id]).filter((event) => event?.kind === 'undelivered')
+  const sends = withBundles(getSends([...step.sends, ...lost.map(({ send }) => send)], trace), trace, protocol)
   const dimsRest = nodes.length + sends.length > 0
   if (!dimsRest && !timer) return undefined
 

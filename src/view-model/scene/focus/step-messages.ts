@@ -35,7 +35,7 @@ export function withBundles(sends: readonly Send[], trace: readonly TraceEvent[]
 
 interface LabelContext {
   readonly stepAt: Micros
-  readonly rivals: ReadonlyMap<number, { readonly node: NodeId; readonly rank: number }>
+  readonly rivals: ReadonlyMap<number, { readonly node: NodeId }>
   readonly trace: readonly TraceEvent[]
   readonly protocol: Protocol
 }
@@ -46,34 +46,50 @@ const MAX_LABELS_PER_TYPE = 2
 
 /** Picks the messages that carry a label for their whole flight. At any time, each kind in flight has at most one. */
 export function pickLabeledSends(sends: readonly Send[], context: LabelContext): ReadonlySet<number> {
-  const { stepAt, rivals, trace, protocol } = context
+  const compare = createPreference(sends, context)
+  const fresh = sends.filter((send) => !isLeftOver(send, compare, context))
+  const candidates = fresh.length > 0 ? fresh : sends
+
+  const labeled: Send[] = []
+  for (const send of candidates.toSorted(compare)) if (hasRoomForLabel(send, labeled, context)) labeled.push(send)
+  return new Set(labeled.map(({ id }) => id))
+}
+
+type Preference = (a: Send, b: Send) => number
+
+/** Prefers a message that arrives, then the earliest, and then the one that flies longest. */
+function createPreference(sends: readonly Send[], { rivals, trace }: LabelContext): Preference {
   const lost = findLostSends(sends, trace)
-  const isLost = ({ id }: Send) => lost.has(id)
-  // The label of its broadcast has arrived with another message, and must not jump to this one.
-  const isLeftOver = (send: Send) => isLost(send) && send.at < stepAt && !listSiblings(send, trace).every(isLost)
-
-  const getType = ({ id, messageId }: Send) => `${rivals.get(id)?.rank} ${messageId.type}`
-  const getText = ({ message }: Send) => {
-    const { text, bundleName = text } = getMessageLabel(protocol, message)
-    return bundleName
-  }
-  const hasRoom = (send: Send, labeled: readonly Send[]): boolean => {
-    const concurrent = labeled.filter((other) => other.at < send.arrivesAt && send.at < other.arrivesAt)
-    const sameType = concurrent.filter((other) => getType(other) === getType(send))
-    if (concurrent.length >= MAX_LABELS || sameType.length >= MAX_LABELS_PER_TYPE) return false
-    return sameType.every((other) => getText(other) !== getText(send))
-  }
-
   const rivalNodes = new Set([...rivals.values()].map(({ node }) => node))
   // The labels of two rivals would meet on the link between them.
   const isBetweenRivals = ({ messageId: { from, to } }: Send) => rivalNodes.has(from) && rivalNodes.has(to)
-  const getDrawback = (send: Send) => (isLost(send) ? 2 : Number(isBetweenRivals(send)))
-  const bestFirst = sends
-    .filter((send) => !isLeftOver(send))
-    .toSorted((a, b) => getDrawback(a) - getDrawback(b) || a.at - b.at || b.arrivesAt - a.arrivesAt)
-  const labeled: Send[] = []
-  for (const send of bestFirst) if (hasRoom(send, labeled)) labeled.push(send)
-  return new Set(labeled.map(({ id }) => id))
+  const getDrawback = (send: Send) => (lost.has(send.id) ? 2 : Number(isBetweenRivals(send)))
+
+  return (a, b) => getDrawback(a) - getDrawback(b) || a.at - b.at || b.arrivesAt - a.arrivesAt
+}
+
+/** Returns true if the label of this broadcast has arrived before the step. It must not jump to another message. */
+function isLeftOver(send: Send, compare: Preference, { stepAt, trace, protocol }: LabelContext): boolean {
+  const hasTakenLabel = (other: Send) =>
+    other.arrivesAt <= stepAt && compare(other, send) < 0 && getKind(other, protocol) === getKind(send, protocol)
+  return send.at < stepAt && listSiblings(send, trace).some(hasTakenLabel)
+}
+
+function hasRoomForLabel(send: Send, labeled: readonly Send[], { rivals, protocol }: LabelContext): boolean {
+  const concurrent = labeled.filter((other) => other.at < send.arrivesAt && send.at < other.arrivesAt)
+  if (concurrent.length >= MAX_LABELS) return false
+
+  const getType = ({ id, messageId }: Send) => `${rivals.get(id)?.node} ${messageId.type}`
+  const sameType = concurrent.filter((other) => getType(other) === getType(send))
+  if (sameType.length >= MAX_LABELS_PER_TYPE) return false
+
+  return sameType.every((other) => getKind(other, protocol) !== getKind(send, protocol))
+}
+
+/** A granted and a denied vote have one type, but are two kinds. */
+function getKind({ message }: Send, protocol: Protocol): string {
+  const { text, bundleName } = getMessageLabel(protocol, message)
+  return bundleName ?? text
 }
 
 /** Returns the ids of the messages that end undelivered while any of `sends` or their siblings is in flight. */

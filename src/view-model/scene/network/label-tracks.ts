@@ -1,5 +1,5 @@
 import type { Micros } from '#core/engine/protocol.ts'
-import { rectAround, rectsOverlap, type Point, type Rect } from '../layout/geometry.ts'
+import { distanceToRect, rectAround, rectsOverlap, type Point, type Rect } from '../layout/geometry.ts'
 import { isLineArea, isStageRectUnoccupied, type OccupiedStageArea } from '../layout/occupied-areas.ts'
 import type { ScenePacket } from '../stage-scene.ts'
 import { easePacketProgress, getPacketPosition, type MessageFlightPath } from './flight-path.ts'
@@ -166,19 +166,23 @@ function findFreeStretch(
   return longest
 }
 
-/** Counts the sampled moments of a flight at which its label overlaps another. */
+/** Counts the sampled moments of a flight at which its label overlaps another, or its own dot. */
 function countCollisions(own: TrackedPacket, others: readonly TrackedPacket[], { motion }: TrackSpace): number {
-  const getRectAt = ({ packet, track }: TrackedPacket, at: Micros): Rect => {
-    const progress = getPacketProgress(packet.model, at)
-    const shown = motion ? easePacketProgress(progress) : getReducedMotionProgress(progress, 0)
-    return rectAround(getLabelCenter(packet, track, shown), track.halfSize.x + 1, track.halfSize.y + 1)
+  const getProgressAt = ({ model }: ScenePacket, at: Micros): number => {
+    const progress = getPacketProgress(model, at)
+    return motion ? easePacketProgress(progress) : getReducedMotionProgress(progress, 0)
   }
+  const getRectAt = ({ packet, track }: TrackedPacket, at: Micros): Rect =>
+    rectAround(getLabelCenter(packet, track, getProgressAt(packet, at)), track.halfSize.x + 1, track.halfSize.y + 1)
   const isInFlight = ({ packet: { model } }: TrackedPacket, at: Micros) =>
     model.sentAt <= at && (at <= model.arrivesAt || model.heldAt !== undefined)
 
-  const { sentAt, arrivesAt } = own.packet.model
-  const times = SAMPLES.map((fraction) => sentAt + fraction * (arrivesAt - sentAt))
-  return times.filter((at) =>
-    others.some((other) => isInFlight(other, at) && rectsOverlap(getRectAt(own, at), getRectAt(other, at))),
-  ).length
+  const { path, model } = own.packet
+  const collidesAt = (at: Micros): boolean => {
+    const label = getRectAt(own, at)
+    const dot = getPacketPosition(path, getProgressAt(own.packet, at), model.isBlocked)
+    if (own.track.offset && distanceToRect(label, dot) === 0) return true
+    return others.some((other) => isInFlight(other, at) && rectsOverlap(label, getRectAt(other, at)))
+  }
+  return SAMPLES.filter((fraction) => collidesAt(model.sentAt + fraction * (model.arrivesAt - model.sentAt))).length
 }
