@@ -88,7 +88,7 @@ export function getLabeledStepArrows(input: PaintInput): readonly ArrowShape[] {
   return getArrowShapes(input, arrows)
 }
 
-function reserveLossGlyphs(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
+export function reserveLossGlyphs(input: PaintInput, labels: LabelPlacer, shapes: readonly ArrowShape[]): void {
   const radius = LOSS_GLYPH_RADIUS_PX * getDiagramIconScale(input)
   for (const { arrow, points, isRoutine } of shapes) {
     const tip = points.at(-1)

@@ -4,7 +4,13 @@ import { getAxisTickInterval, getAxisTicks } from '#view-model/drawing/axis-tick
 import { layOutHighlight } from '../highlight/layout.ts'
 import { paintMarkLines, paintMarkSymbols } from '../highlight/paint.ts'
 import { LabelPlacer } from './label-placer.ts'
-import { getAvoidedArrows, getLabeledStepArrows, paintMessageArrows, paintPreviewArrows } from './arrows.ts'
+import {
+  getAvoidedArrows,
+  getLabeledStepArrows,
+  paintMessageArrows,
+  paintPreviewArrows,
+  reserveLossGlyphs,
+} from './arrows.ts'
 import { paintBars, paintClockIntervals } from './bars.ts'
 import { paintColumns } from './columns.ts'
 import { paintCuts, paintRollbacks } from './cuts.ts'
@@ -24,6 +30,7 @@ export function paintSpaceTimeDiagram(pen: DrawingBackend, input: PaintInput): v
   for (const area of [...marks.areas, ...listFixedAreas(input, input.now)]) labels.reserve(area)
   reserveCrashMap(input, labels)
   const stepArrows = getLabeledStepArrows(input)
+  reserveLossGlyphs(input, labels, stepArrows)
   placeTimerLabel(input, labels)
   placeStepLabels(input, labels, stepArrows)
 

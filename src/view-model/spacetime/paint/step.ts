@@ -33,7 +33,7 @@ function listTexts({ id, messageId, message }: MessageArrow, { model: { plan }, 
   return texts.map((text) => nameRival(text, messageId, focus?.step?.rivals.get(id), nameOf))
 }
 
-function listPlaces(text: string, { arrow, color }: ArrowShape, input: PaintInput): readonly Label[] {
+function listPlaces(text: string, { arrow, color, points }: ArrowShape, input: PaintInput): readonly Label[] {
   const { coords, palette, textWidth } = input
   const [from, to] = getRoute(arrow, input)
   if (!from || !to) return []
@@ -42,9 +42,12 @@ function listPlaces(text: string, { arrow, color }: ArrowShape, input: PaintInpu
   const width = textWidth(text, fontSize)
   const { left, right } = getViewRect(input)
   const style = { fontSize, color: palette.bg, box: color, weight: 700 } as const
-  return LABEL_STOPS.map((gaps) => (gaps * coords.laneSpacing) / Math.abs(to.y - from.y))
+  const stops = LABEL_STOPS.map((gaps) => (gaps * coords.laneSpacing) / Math.abs(to.y - from.y))
     .filter((fraction) => fraction < 1)
     .map((fraction) => lerpPoint(from, to, fraction))
+  // The label of an undelivered message moves beside its cross.
+  const cross = arrow.end && arrow.end.outcome !== 'arrived' ? points.slice(-1) : []
+  return [...cross.map(({ x, y }) => ({ x: x + fontSize * 1.5, y })), ...stops]
     .filter(({ x }) => left <= x && x <= right)
     .map(({ x, y }) => {
       // It starts at its arrow, and leaves the rest of a broadcast visible.
