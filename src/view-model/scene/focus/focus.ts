@@ -8,7 +8,7 @@ import { getTimeLeftFraction } from '../nodes/node-model.ts'
 import { findRivals, type Rival } from './rivals.ts'
 import { getSends, pickLabeledSends, withBundles } from './step-messages.ts'
 
-/** What the caption is about. The graph and the diagram let it stand out, and dim the rest. */
+/** The subject of the caption. The graph and the diagram let it stand out, and dim the rest. */
 export interface Focus extends CaptionFocus {
   /** Set for a step of playback. Without it, the focus has all messages between its `nodes`. */
   readonly step?: StepFocus

@@ -1,6 +1,6 @@
 import type { Protocol } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import { getLabelVariants } from '../network/packet-labels.ts'
+import { getLabelVariants } from '../network/label-variants.ts'
 import type { PacketModel } from '../network/packet-model.ts'
 import type { NodeNameLookup } from '../text/format.ts'
 import { isOutsideStep, type Focus } from './focus.ts'

@@ -1,7 +1,7 @@
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
 import { groupBy, partitionPoint } from '#lib/lists.ts'
-import { stripTermNumberSuffix } from '../network/packet-labels.ts'
+import { stripTermNumberSuffix } from '../network/label-variants.ts'
 import { listSiblings, type Send } from './step-messages.ts'
 
 /** One of several nodes that start the same exchange at about the same time, such as two candidates. */
@@ -57,7 +57,8 @@ function getTrigger({ cause }: Send, trace: readonly TraceEvent[]): Send | undef
 function listSendsAround(sends: readonly Send[], trace: readonly TraceEvent[]): readonly Send[] {
   const margin = RIVALRY_DELAYS * Math.max(...sends.map(({ at, arrivesAt }) => arrivesAt - at))
   const times = sends.map(({ at }) => at)
-  const [from, to] = [Math.min(...times) - margin, Math.max(...times) + margin]
+  const from = Math.min(...times) - margin
+  const to = Math.max(...times) + margin
   const first = partitionPoint(trace, ({ at }) => at < from)
   const end = partitionPoint(trace, ({ at }) => at <= to)
   return trace.slice(first, end).filter((event) => event.kind === 'send')

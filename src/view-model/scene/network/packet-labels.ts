@@ -10,6 +10,7 @@ import {
 import type { StageLayout } from '../layout/stage-layout.ts'
 import { isPhoneWidthStage, type StageElementSizes } from '../layout/stage-sizes.ts'
 import type { ScenePacket } from '../stage-scene.ts'
+import { getLabelVariants, MAX_LABEL_CHARS } from './label-variants.ts'
 import { bendPoint } from './link-curve.ts'
 
 type StageMetrics = Pick<StageLayout, 'box' | 'sizes'>
@@ -31,23 +32,9 @@ export interface LabeledPacket extends ScenePacket {
   readonly numberOffset?: Point
 }
 
-const TERM_SUFFIX = /, (?:term|epoch|view) \d+\??$/
-
-/** Removes a trailing term, epoch or view: `Append x = 7, term 4` → `Append x = 7`. */
-export const stripTermNumberSuffix = (text: string): string => text.replace(TERM_SUFFIX, '')
-
-/** Returns a message's label and its shorter forms: without the term, then only the name, such as `AppendEntries`. */
-export function getLabelVariants(text: string): readonly string[] {
-  const brief = stripTermNumberSuffix(text)
-  const name = /^[A-Z][A-Za-z-]+(?=\()/.exec(brief)?.[0] ?? brief
-  return [...new Set([text, brief, name])].filter(({ length }) => length <= MAX_LABEL_CHARS)
-}
-
 /** Typical width of a drawn message with its label, in multiples of the font size. */
 const LABEL_WIDTH_EM = 9
 const MIN_LABELS = 3
-/** Messages with longer labels are drawn without one. */
-const MAX_LABEL_CHARS = 60
 
 /**
  * Decides how to draw each message in flight: as a pill with its label inside if that fits, else as a dot with its

@@ -1,5 +1,5 @@
 import { lazy } from '#lib/memoize.ts'
-import { stripTermNumberSuffix } from '../../network/packet-labels.ts'
+import { stripTermNumberSuffix } from '../../network/label-variants.ts'
 import { getStageBounds } from '../nodes/extents.ts'
 import { clamp, distance, lerpPoint, rectAround, type Point } from '../geometry.ts'
 import { isStageRectUnoccupied, type OccupiedStageArea, type TextWidthMeasurer } from '../occupied-areas.ts'

@@ -1,6 +1,6 @@
 import { groupBy } from '#lib/lists.ts'
 import { getBoxExtentAlongLink, type MessageFlightPath } from '../../network/flight-path.ts'
-import { stripTermNumberSuffix } from '../../network/packet-labels.ts'
+import { stripTermNumberSuffix } from '../../network/label-variants.ts'
 import { rectAround, type Point, type Rect } from '../geometry.ts'
 import { isStageRectUnoccupied, type TextWidthMeasurer, type OccupiedStageArea } from '../occupied-areas.ts'
 import type { StageLayout } from '../stage-layout.ts'
