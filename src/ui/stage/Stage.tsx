@@ -8,7 +8,8 @@ import { attachStageInput } from './input/stage-input.ts'
 import { FaultAnimations } from './draw/animations/faults.ts'
 import { attachPredictionCallout } from './draw/annotations/prediction-callout.ts'
 import { addResponseCards } from './draw/annotations/response-cards.ts'
-import { attachFocus, attachHighlight } from './draw/highlight/player-highlight.ts'
+import { attachFocus } from './draw/highlight/player-focus.ts'
+import { attachHighlight } from './draw/highlight/player-highlight.ts'
 import './stage.css'
 
 interface StageProps {

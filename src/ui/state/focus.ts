@@ -2,7 +2,8 @@
 import { createWeakCache } from '#lib/memoize.ts'
 import { captionCueAt } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
-import { buildStepFocus, type Focus } from '#view-model/scene/focus/focus.ts'
+import type { Focus } from '#view-model/scene/focus/focus.ts'
+import { buildStepFocus } from '#view-model/scene/focus/step-focus.ts'
 import { useUiStore } from './ui-store.ts'
 
 /** Returns what the caption at the playhead is about. It is the same object while it is unchanged. */

@@ -6,7 +6,7 @@ import { NO_HIGHLIGHT, type Highlight } from '#view-model/scene/highlight.ts'
 import { getCrackAreas, listCracks } from '#view-model/scene/layout/partition/crack-areas.ts'
 import type { Point } from '#view-model/scene/layout/geometry.ts'
 import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
-import { LabelTracks } from '#view-model/scene/network/label-tracks.ts'
+import type { LabelTracks } from '#view-model/scene/network/label-tracks.ts'
 import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
 import {
   placePacketLabels,
@@ -65,6 +65,8 @@ export class StageRenderer {
   /** Draws the `highlight` on the graph. Loaded after the first paint. */
   highlightLayer: HighlightLayer | undefined
   highlight = NO_HIGHLIGHT
+  /** Places the labels of a step's messages. Loaded after the first paint. */
+  labelTracks: LabelTracks | undefined
   /** The queues of manual delivery. Loaded when a run first needs them. */
   waitingMessages: WaitingMessageLayer | undefined
   /** Draws the messages of a large cluster in bulk, and returns those that need an element. Set by a later module. */
@@ -86,7 +88,6 @@ export class StageRenderer {
   private previewedMovedNodes: readonly DraggedNodePosition[] | undefined
   private readonly nodes: NodeLayer
   private readonly packets: PacketLayer
-  private readonly labelTracks = new LabelTracks()
   private readonly undelivered: LostMessageLayer
   private readonly requestCounter: RequestCountLayer
   private readonly figure: FigureLayer
@@ -371,17 +372,28 @@ export class StageRenderer {
   }
 
   private labelPackets(packets: readonly ScenePacket[], layout: StageLayout, occupied: readonly OccupiedStageArea[]) {
+    const tracked = this.placeStepLabels(packets.filter(hasStepLabel), layout, occupied)
+    const others = packets.filter((packet) => !tracked.some(({ model }) => model === packet.model))
+    const labeled = placePacketLabels(others, occupied, layout, textWidth, !this.frame?.isPlaying, tracked)
+    return this.isMotionReduced() ? placePacketOrderNumbers(labeled, occupied, layout, textWidth) : labeled
+  }
+
+  private placeStepLabels(
+    packets: readonly ScenePacket[],
+    layout: StageLayout,
+    occupied: readonly OccupiedStageArea[],
+  ) {
     const { box, sizes } = layout
-    const tracked = this.labelTracks.place(box.isSmall ? [] : packets.filter(hasStepLabel), {
+    if (!this.labelTracks || box.isSmall) return []
+
+    const getObstacles = () => [...occupied, ...(sizes.crowded ? this.nodes.getCrowdedAreas(layout) : [])]
+    return this.labelTracks.place(packets, {
       box,
       sizes,
       measure: textWidth,
       motion: !this.isMotionReduced(),
-      getObstacles: () => [...occupied, ...(sizes.crowded ? this.nodes.getCrowdedAreas(layout) : [])],
+      getObstacles,
     })
-    const others = packets.filter((packet) => !tracked.some(({ model }) => model === packet.model))
-    const labeled = placePacketLabels(others, occupied, layout, textWidth, !this.frame?.isPlaying, tracked)
-    return this.isMotionReduced() ? placePacketOrderNumbers(labeled, occupied, layout, textWidth) : labeled
   }
 
   /** Passes the sizes to CSS, so that stroke widths scale with the discs. */

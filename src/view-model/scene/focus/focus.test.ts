@@ -11,7 +11,8 @@ import { LabelTracks } from '../network/label-tracks.ts'
 import { getLabelRect } from '../network/packet-labels.ts'
 import { buildStageScene } from '../stage-scene.ts'
 import { testStageViewports } from '../testing/layout-overlaps.ts'
-import { buildStepFocus, type Focus } from './focus.ts'
+import type { Focus } from './focus.ts'
+import { buildStepFocus } from './step-focus.ts'
 import type { Send } from './step-messages.ts'
 
 /** The leader crashes, and S1 and S2 start an election. */

@@ -2,11 +2,10 @@ import type { RunPlan } from '#core/engine/plan.ts'
 import type { Micros, NodeId } from '#core/engine/protocol.ts'
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import type { CaptionFocus } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { MessageId } from '#core/engine/trace.ts'
 import type { WorldSnapshot } from '#core/engine/world.ts'
+import { stripTermNumberSuffix } from '../network/label-variants.ts'
 import { getTimeLeftFraction } from '../nodes/node-model.ts'
-import { findRivals, type Rival } from './rivals.ts'
-import { getSends, pickLabeledSends, withBundles } from './step-messages.ts'
 
 /** The subject of the caption. The graph and the diagram let it stand out, and dim the rest. */
 export interface Focus extends CaptionFocus {
@@ -31,34 +30,29 @@ export interface StepFocus {
   readonly dimsRest: boolean
 }
 
-interface Step {
-  readonly at: Micros
-  readonly events: readonly number[]
-  readonly nodes: readonly NodeId[]
-  readonly sends: readonly number[]
-  readonly timer?: StepFocus['timer']
+/** One of several nodes that start the same exchange at about the same time, such as two candidates. */
+export interface Rival {
+  readonly node: NodeId
+  /** Selects its color and shape. Counts from 0. */
+  readonly rank: number
 }
 
-/** Returns the focus of a step of playback, with the messages whose loss it tells. A step may have none. */
-export function buildStepFocus(step: Step, trace: readonly TraceEvent[], { protocol }: RunPlan): Focus | undefined {
-  const { nodes, timer } = step
-  const lost = step.events.map((id) => trace[id]).filter((event) => event?.kind === 'undelivered')
-  const sends = withBundles(getSends([...step.sends, ...lost.map(({ send }) => send)], trace), trace, protocol)
-  const dimsRest = nodes.length + sends.length > 0
-  if (!dimsRest && !timer) return undefined
+/** Adds the rival's name to the label of its message, or of a reply to it: `S4: RequestVote` or `vote to S4`. */
+export function nameRival(
+  label: string,
+  { from, to }: MessageId,
+  rival: Rival | undefined,
+  nameOf: (id: NodeId) => string,
+): string {
+  if (!rival) return label
 
-  const subjects = timer ? [...nodes, timer.node] : nodes
-  const endpoints = sends.flatMap(({ messageId }) => [messageId.from, messageId.to])
-  const rivals = findRivals(sends, trace)
-  const lastSentAt = Math.max(step.at, ...sends.map(({ at }) => at))
-  const started = [...rivals].filter(([id]) => (trace[id]?.at ?? Infinity) <= lastSentAt)
-  const rivalNodes = new Map(started.map(([, { node, rank }]) => [node, rank]))
-  const messages = new Set(sends.map(({ id }) => id))
-  const labeled = pickLabeledSends(sends, { stepAt: step.at, rivals, trace, protocol })
-  return {
-    nodes: [...new Set([...subjects, ...endpoints])],
-    step: { subjects, messages, labeled, rivals, rivalNodes, timer, dimsRest },
-  }
+  const name = nameOf(rival.node)
+  if (label.split(/\W+/).includes(name)) return label
+  if (rival.node === from) return `${name}: ${label}`
+  if (rival.node !== to) return label
+
+  const brief = stripTermNumberSuffix(label)
+  return `${brief} to ${name}${label.slice(brief.length)}`
 }
 
 /** Returns true if the focus dims at least one of these nodes. */

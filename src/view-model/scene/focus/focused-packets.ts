@@ -3,8 +3,7 @@ import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { getLabelVariants } from '../network/label-variants.ts'
 import type { PacketModel } from '../network/packet-model.ts'
 import type { NodeNameLookup } from '../text/format.ts'
-import { isOutsideStep, type Focus } from './focus.ts'
-import { nameRival } from './rivals.ts'
+import { isOutsideStep, nameRival, type Focus } from './focus.ts'
 
 /** Returns a message as a step of playback shows it. A message of the step is a dot unless it carries a label. */
 export function toFocusedPacket(

@@ -1,15 +1,7 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#core/engine/trace.ts'
 import { groupBy, partitionPoint } from '#lib/lists.ts'
-import { stripTermNumberSuffix } from '../network/label-variants.ts'
+import type { Rival } from './focus.ts'
 import { listSiblings, type Send } from './step-messages.ts'
-
-/** One of several nodes that start the same exchange at about the same time, such as two candidates. */
-export interface Rival {
-  readonly node: NodeId
-  /** Selects its color and shape. Counts from 0. */
-  readonly rank: number
-}
 
 /** If more nodes send the same message, that is the algorithm's ordinary work, and their looks would be too similar. */
 const MAX_RIVALS = 3
@@ -62,22 +54,4 @@ function listSendsAround(sends: readonly Send[], trace: readonly TraceEvent[]): 
   const first = partitionPoint(trace, ({ at }) => at < from)
   const end = partitionPoint(trace, ({ at }) => at <= to)
   return trace.slice(first, end).filter((event) => event.kind === 'send')
-}
-
-/** Adds the rival's name to the label of its message, or of a reply to it: `S4: RequestVote` or `vote to S4`. */
-export function nameRival(
-  label: string,
-  { from, to }: MessageId,
-  rival: Rival | undefined,
-  nameOf: (id: NodeId) => string,
-): string {
-  if (!rival) return label
-
-  const name = nameOf(rival.node)
-  if (label.split(/\W+/).includes(name)) return label
-  if (rival.node === from) return `${name}: ${label}`
-  if (rival.node !== to) return label
-
-  const brief = stripTermNumberSuffix(label)
-  return `${brief} to ${name}${label.slice(brief.length)}`
 }

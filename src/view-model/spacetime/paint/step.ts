@@ -1,7 +1,7 @@
 /** The shapes that a step of playback adds to a figure: the labels of its messages, and the timer that it waits for. */
 import { getIdLabel } from '#core/engine/protocol/labels.ts'
 import { circle, type DrawingBackend } from '#view-model/drawing/backend.ts'
-import { nameRival } from '#view-model/scene/focus/rivals.ts'
+import { nameRival } from '#view-model/scene/focus/focus.ts'
 import { clamp, lerpPoint, rectAround, rotatePoint, type Point } from '#view-model/scene/layout/geometry.ts'
 import { getLabelVariants } from '#view-model/scene/network/label-variants.ts'
 import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'

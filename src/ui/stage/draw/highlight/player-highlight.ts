@@ -1,7 +1,6 @@
 import { captionCueAt } from '#runtime/player/caption-pacing.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { getFocus, subscribeFocus } from '#ui/state/focus.ts'
 import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
 import type { Highlight } from '#view-model/scene/highlight.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
@@ -30,10 +29,4 @@ export function attachHighlight(renderer: StageRenderer, player: Player): () => 
     renderer.setHighlight(highlight)
     holdForNewConflict(highlight)
   })
-}
-
-/** Shows the player's focus on the graph. Returns a cleanup function. */
-export function attachFocus(renderer: StageRenderer, player: Player): () => void {
-  renderer.setFocus(getFocus(player))
-  return subscribeFocus(player, (focus) => renderer.setFocus(focus))
 }
