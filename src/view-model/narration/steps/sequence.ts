@@ -108,7 +108,7 @@ const fliesDuring = ({ at, arrivesAt, messageId }: Send, { from, to }: Interval)
   messageId.from !== messageId.to && Math.max(at, from) < Math.min(arrivesAt, to)
 
 /** Returns the messages that the nodes send in the engine steps that a sentence tells. */
-function listOwnSends({ kind, events }: Sentence, { trace }: NarrationContext): readonly Send[] {
+function listOwnSends({ kind, events }: Sentence, { plan, trace }: NarrationContext): readonly Send[] {
   if (kind === 'result') return []
 
   const sends: Send[] = []
@@ -118,7 +118,10 @@ function listOwnSends({ kind, events }: Sentence, { trace }: NarrationContext): 
       if (effect.kind === 'send') sends.push(effect)
     }
   }
-  return sends
+
+  // A heartbeat that leaves at the same time would compete with the sentence.
+  const notable = sends.filter(({ message }) => !plan.protocol.label(message).routine)
+  return notable.length > 0 ? notable : sends
 }
 
 /** Returns the last messages on the way to some events. */
