@@ -64,7 +64,7 @@ function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
   useEffect(() => {
     if (!isEnabled) return undefined
     const step = (direction: 1 | -1) =>
-      void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, isInExercise)
+      void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, { isInExercise })
     return installKeyBindings(workspace.player, step, isTextSlide)
   }, [workspace, opener, isEnabled, isInExercise, isTextSlide])
 }

@@ -35,7 +35,9 @@ import { getEmbedHost, connectEmbedHost, parseEmbedParams, type EmbedParams } fr
 import { parsePageUrl, readPagePath } from '#ui/browser/page-url.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { useFullAppLink } from '#features/share/link/useShareLink.ts'
-import { forwardClicker, stepToPausePoint } from '#features/share/embed/clicker.ts'
+import { forwardClicker } from '#features/share/embed/clicker.ts'
+import { stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
+import { trackCurrentSlide } from '#features/teach/lecture/playback/slide-sync.ts'
 import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { getTextSlide } from '#ui/state/lecture-position.ts'
@@ -96,16 +98,15 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
   useSlideScale(useHasPresentationLayout())
   useEffect(installFocusRestorer, [])
   useEffect(() => tickWhilePlaying(player), [player])
+  useEffect(() => trackCurrentSlide(workspace), [workspace])
 
   const slide = getTextSlide(workspace)
   useEffect(() => {
     const host = getEmbedHost(window, params.origin)
-    const navigate = (direction: 1 | -1) => {
-      if (!host) player.stepStop(direction)
-      else if (slide || !stepToPausePoint(player, direction)) forwardClicker(host.origin, direction)
-    }
-    return installKeyBindings(player, navigate, slide !== undefined)
-  }, [player, params, slide])
+    const leave = (direction: 1 | -1) => void (host && forwardClicker(host.origin, direction))
+    const step = (direction: 1 | -1) => void stepToAdjacentSlide(workspace, setWorkspace, direction, { leave })
+    return installKeyBindings(workspace.player, slide ? leave : step, slide !== undefined)
+  }, [workspace, params, slide])
 
   useEffect(() => {
     const host = getEmbedHost(window, params.origin)

@@ -18,13 +18,13 @@ export function toStudentRunLink(link: string): string {
 
 /**
  * Returns a link whose only pause point is `stop`, so that a phone can show the question without simulating the run.
- * The answer is included only once voting has closed (`isClosed`). `part` must come from `toStudentRunLink`.
+ * The answer is included only once the run has shown it (`isSettled`). `part` must come from `toStudentRunLink`.
  */
-export function createPollQuestionLink(part: string, stop: PausePoint, isClosed: boolean): string {
+export function createPollQuestionLink(part: string, stop: PausePoint, isSettled: boolean): string {
   const { stopsDiff: _, ...run } = decodeRunLink(part)
   return encodeRunLink({
     ...run,
-    edits: { ...run.edits, stops: [isClosed ? stop : stripPausePointAnswers(stop)] },
+    edits: { ...run.edits, stops: [isSettled ? stop : stripPausePointAnswers(stop)] },
   })
 }
 

@@ -1,7 +1,13 @@
 /** Completes the slides of a user's demo, whose author has not written a stop for each result. */
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getReachedPausePoints, isDemoQuestion, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
+import {
+  getPausePointAnswerKey,
+  getReachedPausePoints,
+  isDemoQuestion,
+  type LocatedPausePoint,
+} from '#runtime/player/pause-points.ts'
+import type { DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
 import { simulateToTime } from '#runtime/player/session.ts'
 import { findNextQuietMoment, getQuietPeriodUs } from '#runtime/player/stepping.ts'
 import type { Run } from '#runtime/run.ts'
@@ -17,13 +23,18 @@ export interface ResultTimes {
 
 type Stops = readonly LocatedPausePoint[]
 
-/** Adds a slide for each result, and moves the answer to each of the user's questions behind the next fault's results. */
-export function addDemoSlides(
-  slides: readonly Slide[],
+/** Where a demo pauses besides its written stops. */
+export interface DemoTimes {
+  readonly resultTimes: readonly Micros[]
+  readonly verdictTimes: DemoVerdictTimes
+}
+
+/** Gives each result a time, and puts the verdict on each of the user's questions behind the next fault's results. */
+export function placeDemoSlides(
   run: Run,
   results: readonly ResultTimes[],
   { from = 1, to = Infinity }: LecturePart,
-): readonly Slide[] {
+): DemoTimes {
   const { plan, timeline } = run
   const stops = getReachedPausePoints(timeline)
   const startsAt = from === 1 ? 0 : (stops[from - 1]?.moment.at ?? 0)
@@ -42,28 +53,30 @@ export function addDemoSlides(
   // A sandbox has no end, so it closes when its last action has taken effect.
   if (isEndlessRun(plan) && !stops[to] && Math.max(...times) <= lastActionAt) times.add(closesAt)
 
-  const findRevealTime = (askedAt: Micros): Micros => {
+  const findVerdictTime = (askedAt: Micros): Micros => {
     const result = results.find((candidate) => candidate.times.some((at) => at >= askedAt))
     const resultAt = result && placeResults(result, stops).findLast(isInPart)
+    // A verdict at the time of its result would stop playback first.
+    if (resultAt !== undefined) return resultAt + 1
+
     const caption = stops.slice(0, to).find(({ stop, moment }) => stop.ask === undefined && moment.at > askedAt)
-    return resultAt ?? caption?.moment.at ?? Math.max(closesAt, askedAt)
+    return caption?.moment.at ?? closesAt + 1
   }
 
-  const moved = slides.map((slide): Slide => {
-    if (slide.kind !== 'answer' || slide.isFixed) return slide
-    const question = stops[slide.stopIndex]
-    if (!question || !isDemoQuestion(plan, question.stop)) return slide
-    return { kind: 'reveal', at: findRevealTime(question.moment.at), questionIndex: slide.stopIndex, isFixed: false }
-  })
-
-  // An answer follows a slide that shows the same moment without it.
-  const reveals = moved.filter((slide) => slide.kind === 'reveal')
-  for (const { at } of reveals) times.add(at)
+  const questions = stops.filter(({ stop }) => isDemoQuestion(plan, stop))
   for (const { moment } of stops) times.delete(moment.at)
+  return {
+    resultTimes: [...times],
+    verdictTimes: new Map(
+      questions.map(({ stop, moment }) => [getPausePointAnswerKey(stop), findVerdictTime(moment.at)]),
+    ),
+  }
+}
 
-  const added = [...times].map((at): Slide => ({ kind: 'result', at, isFixed: false }))
-  const others = moved.filter(({ kind }) => kind !== 'reveal')
-  return [...others, ...added, ...reveals].toSorted((a, b) => getSlideTime(a, stops) - getSlideTime(b, stops))
+/** Adds a slide for each result to the slides of the pause points `stops`. */
+export function addResultSlides(slides: readonly Slide[], stops: Stops, times: readonly Micros[]): readonly Slide[] {
+  const added = times.map((at): Slide => ({ kind: 'result', at, isFixed: false }))
+  return [...slides, ...added].toSorted((a, b) => getSlideTime(a, stops) - getSlideTime(b, stops))
 }
 
 /** Returns the times of the results' slides. A result waits for a question that it could answer, and follows a stop. */
@@ -85,7 +98,7 @@ function findQuietTime(run: Run, since: Micros): Micros {
 /** The end, the fix and the exercise come last, and keep their order. */
 function getSlideTime(slide: Slide, stops: Stops): Micros {
   if (slide.kind === 'begin') return 0
-  if ('at' in slide) return slide.at
+  if (slide.kind === 'result') return slide.at
 
   const stop = 'stopIndex' in slide && !slide.isFixed ? stops[slide.stopIndex] : undefined
   return stop?.moment.at ?? Number.MAX_SAFE_INTEGER

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { isSamePausePoint } from '#runtime/player/pause-points.ts'
 import { createPlayer } from '#runtime/player/player.ts'
 import {
   getFractionalSlideIndex,
@@ -9,6 +9,7 @@ import {
   type SlideNavigationState,
   type SlideAction,
   goToSlide,
+  locateSlideStops,
 } from './slides.ts'
 import { createTestRun } from '#runtime/player/testing/test-player.ts'
 
@@ -19,10 +20,13 @@ const stops = [
   { when: 300, say: 'Three.', ask: 'And now?', options },
 ]
 const run = createTestRun({ stops })
-const located = locateAllPausePoints(run)
+const located = locateSlideStops(run, new Map())
 const names = (slides: readonly Slide[]) =>
   slides
-    .map((slide) => `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? slide.stopIndex + 1 : ''}`)
+    .map(
+      (slide) =>
+        `${slide.isFixed ? 'fixed ' : ''}${slide.kind}${'stopIndex' in slide ? (located[slide.stopIndex]?.index ?? 0) + 1 : ''}`,
+    )
     .join(', ')
 
 describe('getSlides', () => {
@@ -31,15 +35,16 @@ describe('getSlides', () => {
       'lists all slides of a scenario, then the end of the fixed run',
       {},
       [],
-      'begin, question1, answer1, stop2, question3, answer3, end, fixed end',
+      'begin, question1, verdict1, stop2, question3, verdict3, end, fixed end',
     ],
     [
       'includes the stops of the fixed run',
       { from: 3 },
-      located.slice(0, 1),
-      'question3, answer3, end, fixed question1, fixed answer1, fixed end',
+      located.slice(0, 2),
+      'question3, verdict3, end, fixed question1, fixed verdict1, fixed end',
     ],
-    ['omits the fix if there is none', { from: 3 }, undefined, 'question3, answer3, end'],
+    ['omits the fix if there is none', { from: 3 }, undefined, 'question3, verdict3, end'],
+    ['keeps a verdict with its question', { to: 1 }, [], 'begin, question1, verdict1'],
     ['omits the end if the part stops earlier', { from: 2, to: 2 }, [], 'stop2'],
     ['lists only the end if the part starts after the last stop', { from: 9 }, undefined, 'end'],
   ])('%s', (_, part, fixed, expected) => {
@@ -55,13 +60,13 @@ describe('getSlideAction', () => {
     ['next plays from the start to the first question', { position: 0 }, 1, play],
     ['next jumps to the following slide during playback', { position: 0.5, isPlaying: true }, 1, at(1)],
     ['next resumes playback when paused between slides', { position: 0.5 }, 1, play],
-    ['next reveals the answer to a question', { position: 1 }, 1, at(2)],
-    ['next plays from an answer to the following stop', { position: 2 }, 1, play],
-    ['next plays from the last answer to the end', { position: 5 }, 1, play],
+    ['next plays from a question to its verdict', { position: 1 }, 1, play],
+    ['next plays from a verdict to the following stop', { position: 2 }, 1, play],
+    ['next plays from the last verdict to the end', { position: 5 }, 1, play],
     ['next jumps from the end to the fixed run', { position: 6 }, 1, at(7)],
     ['next opens the following part after the last slide', { position: 7 }, 1, { to: 'next' }],
     ['next does nothing at the end of the lecture', { position: 7, isLast: true }, 1, { to: 'nowhere' }],
-    ['back returns from an answer to its question', { position: 2 }, -1, at(1)],
+    ['back returns from a verdict to its question', { position: 2 }, -1, at(1)],
     ['back between slides returns to the last one shown', { position: 2.5 }, -1, at(2)],
     ['back returns from the fixed run to the end of the authored run', { position: 7 }, -1, at(6)],
     ['back opens the previous part from the first slide', { position: 0 }, -1, { to: 'before' }],
@@ -79,8 +84,7 @@ test('getSlidePosition finds every slide after goToSlide, forwards and backwards
     const { moment, at, stop, status } = player.getState()
     return getFractionalSlideIndex(slides, located, {
       moment,
-      stopIndex: stop?.at === at ? located.findIndex(({ index }) => index === stop.index) : undefined,
-      isAnswered: stop?.answer !== undefined,
+      stopIndex: stop?.at === at ? located.findIndex((point) => isSamePausePoint(point, stop)) : undefined,
       isAtEnd: status === 'ended',
       isFixed: false,
       isPlaying: status === 'playing',
@@ -91,6 +95,6 @@ test('getSlidePosition finds every slide after goToSlide, forwards and backwards
     const slide = slides[i]
     if (slide) player.setSession(goToSlide(player.session(), slide, 0), false)
     expect(currentPosition()).toBe(i)
-    expect(player.getState().status === 'asking').toBe(slide?.kind === 'question' || slide?.kind === 'stop')
+    expect(player.getState().status === 'asking').toBe('stopIndex' in (slide ?? {}))
   }
 })

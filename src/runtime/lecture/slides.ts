@@ -10,16 +10,9 @@ import {
 } from '#runtime/player/pause-points.ts'
 import type { LecturePart } from './schema.ts'
 import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
-import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
-import {
-  answerPausePoint,
-  seekToResult,
-  setPlayhead,
-  showPausePoint,
-  simulateToTime,
-  type PlayerSession,
-} from '#runtime/player/session.ts'
+import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
+import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '#runtime/player/run-list.ts'
+import { setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '#runtime/player/session.ts'
 import type { Run } from '#runtime/run.ts'
 import type { Micros } from '#core/engine/protocol.ts'
 
@@ -29,19 +22,13 @@ export type Slide = {
   readonly isFixed: boolean
 } & (
   | { readonly kind: 'begin' | 'end' | 'exercise' }
-  | {
-      readonly kind: 'question' | 'answer' | 'stop'
-      /** The index of the stop, in chronological order. */
-      readonly stopIndex: number
-    }
-  | DemoSlide
+  | { readonly kind: 'question' | 'stop'; readonly stopIndex: number }
+  | { readonly kind: 'verdict'; readonly stopIndex: number; readonly at: Micros }
+  /** The result of a fault in a user's demo. */
+  | { readonly kind: 'result'; readonly at: Micros }
 )
 
-/** A slide of a user's demo that is not at a stop: a result, or the answer to an earlier question. */
-type DemoSlide =
-  | { readonly kind: 'result'; readonly at: Micros }
-  | { readonly kind: 'reveal'; readonly at: Micros; readonly questionIndex: number }
-
+/** A run's pause points and verdicts, in the order of playback. A slide's `stopIndex` is an index in this list. */
 type Stops = readonly LocatedPausePoint[]
 
 /** Returns the slides for one scenario in a lecture: its lesson stops, those of the fixed run, then its exercise. */
@@ -52,8 +39,11 @@ export function getSlides(
 ): readonly Slide[] {
   if (slide) return [{ kind: 'begin', isFixed: false }]
   const slides: Slide[] = from === 1 && authored[0]?.moment.at !== 0 ? [{ kind: 'begin', isFixed: false }] : []
-  slides.push(...getStopSlides(authored, false).filter(({ stopIndex }) => stopIndex + 1 >= from && stopIndex + 1 <= to))
-  if (to >= authored.length) {
+  // A part counts only the written stops, and a verdict belongs to the part of its question.
+  const written = authored.filter(({ question }) => !question)
+  const inPart = new Set(written.slice(from - 1, to).map(({ index }) => index))
+  slides.push(...getStopSlides(authored, false).filter((_, i) => inPart.has(authored[i]?.index ?? -1)))
+  if (to >= written.length) {
     slides.push({ kind: 'end', isFixed: false })
     if (fixed) slides.push(...getStopSlides(fixed, true), { kind: 'end', isFixed: true })
   }
@@ -62,10 +52,9 @@ export function getSlides(
 }
 
 const getStopSlides = (stops: Stops, isFixed: boolean) =>
-  stops.flatMap(({ stop }, stopIndex) => {
-    const questionKinds = stop.options ? (['question', 'answer'] as const) : (['question'] as const)
-    const kinds = stop.ask === undefined ? (['stop'] as const) : questionKinds
-    return kinds.map((kind) => ({ kind, stopIndex, isFixed }))
+  stops.map(({ stop, moment, question }, stopIndex): Slide => {
+    if (question) return { kind: 'verdict', stopIndex, at: moment.at, isFixed }
+    return { kind: stop.ask === undefined ? 'stop' : 'question', stopIndex, isFixed }
   })
 
 /** The player state from which the current slide is derived. */
@@ -73,8 +62,6 @@ interface PlaybackState {
   readonly moment: RunMoment
   /** The chronological index of the stop that is shown, while the playhead is on it. */
   readonly stopIndex?: number | undefined
-  readonly isAnswered: boolean
-  readonly isRevealed?: boolean | undefined
   readonly isAtEnd: boolean
   readonly isFixed: boolean
   readonly isPlaying: boolean
@@ -82,19 +69,18 @@ interface PlaybackState {
 
 /** Returns the index of the current slide, plus 0.5 if the playhead is past it. */
 export function getFractionalSlideIndex(slides: readonly Slide[], stops: Stops, playback: PlaybackState): number {
-  const { moment, stopIndex, isAnswered, isRevealed = false, isAtEnd, isFixed, isPlaying } = playback
+  const { moment, stopIndex, isAtEnd, isFixed, isPlaying } = playback
   const index = slides.findIndex((slide) => {
     if (slide.kind === 'exercise' || slide.isFixed !== isFixed) return false
-    if (isRevealed) return slide.kind === 'reveal' && slide.questionIndex === stopIndex
-    if ('at' in slide) return slide.kind === 'result' && slide.at === moment.at
-    if (!('stopIndex' in slide)) return stopIndex === undefined && (slide.kind === 'end' ? isAtEnd : moment.at === 0)
-    return slide.stopIndex === stopIndex && (slide.kind === 'stop' || (slide.kind === 'answer') === isAnswered)
+    if ('stopIndex' in slide) return slide.stopIndex === stopIndex
+    if (slide.kind === 'result') return slide.at === moment.at
+    return stopIndex === undefined && (slide.kind === 'end' ? isAtEnd : moment.at === 0)
   })
   if (index >= 0) return isPlaying ? index + 0.5 : index
   const passed = slides.findLastIndex((slide) => {
     if (slide.kind === 'exercise') return false
     if (slide.isFixed !== isFixed) return isFixed
-    if ('at' in slide) return slide.at <= moment.at
+    if (slide.kind === 'result') return slide.at <= moment.at
     const stopMoment = 'stopIndex' in slide ? stops[slide.stopIndex]?.moment : undefined
     return stopMoment ? !isMomentAfter(stopMoment, moment) : slide.kind === 'begin'
   })
@@ -144,9 +130,14 @@ export function getSlideAction(
   const slide = current + 1
   const next = slides[slide]
   if (!next) return { to: isLast ? 'nowhere' : 'next' }
-  const isJump = next.kind === 'answer' || next.kind === 'reveal' || next.kind === 'exercise'
-  const shouldPlay = !isPlaying && !isJump && slides[current]?.isFixed === next.isFixed
-  return shouldPlay ? { to: 'play' } : { to: 'scene', slide }
+  return !isPlaying && canPlayBetween(slides[current], next) ? { to: 'play' } : { to: 'scene', slide }
+}
+
+function canPlayBetween(slide: Slide | undefined, next: Slide): boolean {
+  if (slide?.isFixed !== next.isFixed || next.kind === 'exercise') return false
+
+  const showsSamePicture = 'at' in slide && next.kind === 'verdict' && next.at <= slide.at + 1
+  return !showsSamePicture
 }
 
 /** Returns the index of the lecture's authored run in the run list, or -1 if a user edit has replaced it. */
@@ -163,10 +154,17 @@ function withoutTraffic({ scenario }: RunPlan) {
   return isEndlessRun({ scenario }) ? { ...scenario, script: scenario.script.filter(isFaultOrRepair) } : scenario
 }
 
+/** Simulates a run to its end, and returns its pause points and verdicts. */
+export function locateSlideStops({ timeline, plan }: Run, verdictTimes: DemoVerdictTimes): Stops {
+  timeline.advanceTo(plan.endsAt)
+  return getReachedPointsWithVerdicts(timeline, verdictTimes)
+}
+
 /** Makes playback pause at a slide of the shown run, even if its stop was answered before a rewind. */
 export function reopenSlideStop(session: PlayerSession, slide: Slide | undefined): PlayerSession {
   const answers = new Map(session.answers)
-  const located = slide && 'stopIndex' in slide && locateAllPausePoints(getShownRunEntry(session).run)[slide.stopIndex]
+  const { run } = getShownRunEntry(session)
+  const located = slide && 'stopIndex' in slide && locateSlideStops(run, session.verdictTimes)[slide.stopIndex]
   if (located) answers.delete(getPausePointAnswerKey(located.stop))
   return { ...session, answers, narration: 'each' }
 }
@@ -178,32 +176,29 @@ export function reopenSlideStop(session: PlayerSession, slide: Slide | undefined
 export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: number, fixedIndex = -1): PlayerSession {
   const authored = session.runs[authoredIndex]
   const shown = slide.isFixed ? fixedIndex : authoredIndex
-  const run = session.runs[shown]?.run
-  if (!authored || !run) return session
-  const { timeline } = run
-  const stops = locateAllPausePoints(run)
-  const until = countStopsBefore(slide, stops)
-  const before = [...(slide.isFixed ? locateAllPausePoints(authored.run) : []), ...stops.slice(0, until)]
-  const answers = new Map(
-    before.map(({ stop }) => [
-      getPausePointAnswerKey(stop),
-      session.answers.get(getPausePointAnswerKey(stop)) ?? 'skip',
-    ]),
-  )
-  for (const { stop } of stops.slice(until)) answers.delete(getPausePointAnswerKey(stop))
-  const beside = slide.isFixed ? authored.id : null
-  const reset: PlayerSession = { ...session, shown, beside, loop: null, stop: null, narration: 'each', answers }
-  if ('at' in slide) return goToDemoSlide(reset, slide, stops)
+  const entry = session.runs[shown]
+  if (!authored || !entry) return session
 
-  const target = stops[until]
-  if (!target) return setPlayhead(reset, simulateToTime(timeline, slide.kind === 'begin' ? 0 : timeline.plan.endsAt))
-  if (!('stopIndex' in slide)) return setPlayhead(reset, simulateToTime(timeline, 0))
-  // Show the previous stop first, so that this stop can reveal the outcome of its question.
-  const last = stops[until - 1]
-  const atStop = showPausePoint(last ? showPausePoint(reset, last) : reset, target)
-  return slide.kind === 'answer'
-    ? answerPausePoint(atStop, session.answers.get(getPausePointAnswerKey(target.stop)) ?? 'skip')
-    : atStop
+  const run = 'at' in slide && isEndlessRun(entry.run.plan) ? entry.run.extendPast(slide.at) : entry.run
+  const stops = locateSlideStops(run, session.verdictTimes)
+  const until = countStopsBefore(slide, stops)
+  const authoredStops = slide.isFixed ? locateSlideStops(authored.run, session.verdictTimes) : []
+  const answers = keepAnswers(session, [...authoredStops, ...stops.slice(0, until)], stops.slice(until))
+
+  const extended = run === entry.run ? session : replaceRunListEntry(session, { ...entry, run }, shown)
+  const beside = slide.isFixed ? authored.id : null
+  const reset: PlayerSession = { ...extended, shown, beside, loop: null, stop: null, narration: 'each', answers }
+
+  const target = 'stopIndex' in slide ? stops[until] : undefined
+  if (target) return showPausePoint(reset, target)
+  return setPlayhead({ ...reset, placed: null }, simulateToTime(run.timeline, getSlideTime(slide, run.plan)))
+}
+
+function keepAnswers({ answers }: PlayerSession, passed: Stops, ahead: Stops): PlayerSession['answers'] {
+  const toKey = ({ stop }: LocatedPausePoint) => getPausePointAnswerKey(stop)
+  const kept = new Map(passed.map(toKey).map((key) => [key, answers.get(key) ?? 'skip']))
+  for (const point of ahead) kept.delete(toKey(point))
+  return kept
 }
 
 function countStopsBefore(slide: Slide, stops: Stops): number {
@@ -212,13 +207,7 @@ function countStopsBefore(slide: Slide, stops: Stops): number {
   return slide.kind === 'begin' ? 0 : stops.length
 }
 
-function goToDemoSlide(session: PlayerSession, slide: DemoSlide, stops: Stops): PlayerSession {
-  const { at } = slide
-  const moved = { ...seekToResult(session, { at, resultAt: at }), placed: null }
-  const question = slide.kind === 'reveal' && stops[slide.questionIndex]
-  if (!question) return moved
-
-  const { index, stop } = question
-  const answer = session.answers.get(getPausePointAnswerKey(stop)) ?? 'skip'
-  return { ...moved, stop: { index, stop, at, answer, isRevealed: true } }
+function getSlideTime(slide: Slide, { endsAt }: RunPlan): Micros {
+  if ('at' in slide) return slide.at
+  return slide.kind === 'begin' ? 0 : endsAt
 }

@@ -73,7 +73,7 @@ export const playerMachine = setup({
     },
     asking: {
       on: {
-        // After a real answer, stay paused so that the learner can read the feedback.
+        // After a real answer, stay paused, because live voting shows the counts first.
         answer: [
           { guard: ({ event }) => event.answer === 'skip', target: 'playing', actions: 'answer' },
           { target: 'paused', actions: 'answer' },

@@ -48,6 +48,7 @@ describe('narration mode', () => {
     player.setNarration('none')
     for (const { say } of lessonStops) {
       player.stepStop(1)
+      if (player.getState().stop?.question) player.stepStop(1)
       expect(player.getState().stop?.stop.say).toBe(say)
       player.continueFromStop()
     }

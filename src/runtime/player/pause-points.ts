@@ -1,3 +1,4 @@
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { getFirstEditTime, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
@@ -21,7 +22,14 @@ export interface LocatedPausePoint {
   readonly index: number
   readonly stop: PausePoint
   readonly moment: RunMoment
+  /** Set if this point gives the verdict on that question. `index` is then the question's. */
+  readonly question?: LocatedPausePoint
 }
+
+type PausePointId = { readonly index: number; readonly question?: object }
+
+export const isSamePausePoint = (a: PausePointId, b: PausePointId | null | undefined): boolean =>
+  a.index === b?.index && !a.question === !b.question
 
 const getNoteIndex = memoizeWeak((_timeline: Timeline) => ({ scannedCount: 0, steps: new Map<string, number[]>() }))
 
@@ -40,7 +48,7 @@ function getNoteSteps(timeline: Timeline, note: string): readonly number[] {
   return index.steps.get(note) ?? []
 }
 
-function findStopMoment(stop: PausePoint, timeline: Timeline): RunMoment | undefined {
+export function findStopMoment(stop: PausePoint, timeline: Timeline): RunMoment | undefined {
   if (typeof stop.when === 'number') {
     const at = msToMicros(stop.when)
     return at <= timeline.frontier.at ? { ...timeline.momentAt(at), at } : undefined
@@ -59,9 +67,11 @@ export const getUserPausePoints = memoizeWeak(({ scenario, authored }: RunPlan):
   return (scenario.stops ?? NO_STOPS).filter((stop) => !isAuthored(stop))
 })
 
-/** Returns true for a user's question with a correct answer. A presentation gives it only after the run has shown it. */
-export const isDemoQuestion = (plan: RunPlan, stop: PausePoint): boolean =>
-  stop.options?.some(({ right }) => right) === true && createPausePointMatcher(getUserPausePoints(plan))(stop)
+/** Returns true for a question that has a correct answer, and that the result of a fault settles. */
+export function isDemoQuestion(plan: RunPlan, stop: PausePoint): boolean {
+  const isInDemo = isEndlessRun(plan) || createPausePointMatcher(getUserPausePoints(plan))(stop)
+  return isInDemo && stop.options?.some(({ right }) => right) === true
+}
 
 /** Returns a run's lesson stops: all of them if the run is unedited, otherwise only those the user wrote. */
 export const getApplicablePausePoints = (plan: RunPlan): readonly PausePoint[] =>
@@ -120,8 +130,11 @@ export function locatePausePoints(stops: readonly PausePoint[], timeline: Timeli
     const moment = findStopMoment(stop, timeline)
     return moment ? [{ index, stop, moment }] : []
   })
-  return located.toSorted((a, b) => compareMoments(a.moment, b.moment))
+  return sortPausePoints(located)
 }
+
+export const sortPausePoints = (points: readonly LocatedPausePoint[]): readonly LocatedPausePoint[] =>
+  points.toSorted((a, b) => compareMoments(a.moment, b.moment))
 
 function compareMoments(a: RunMoment, b: RunMoment): number {
   if (isMomentAfter(a, b)) return 1
@@ -130,17 +143,17 @@ function compareMoments(a: RunMoment, b: RunMoment): number {
 
 /**
  * Returns the next or previous stop from `moment`. Stops at the same moment are visited in order, starting from the one
- * currently shown, whose index in the scenario is `shownIndex`.
+ * that is `shown`.
  */
 export function findAdjacentPausePoint(
   stops: readonly LocatedPausePoint[],
   direction: 1 | -1,
   moment: RunMoment,
-  shownIndex: number | undefined,
+  shown: PausePointId | null | undefined,
 ): LocatedPausePoint | undefined {
   const { at, step } = moment
   const current = stops.findIndex(
-    (located) => located.index === shownIndex && located.moment.at === at && located.moment.step === step,
+    (located) => isSamePausePoint(located, shown) && located.moment.at === at && located.moment.step === step,
   )
   if (current >= 0) return stops[current + direction]
 

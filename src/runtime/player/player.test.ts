@@ -255,15 +255,14 @@ describe('stops and questions', () => {
     expect(player.getState().status).toBe('paused')
   })
 
-  test('stepStop visits question, answer and next stop, in both directions', () => {
+  test('stepStop visits question, verdict and next stop, in both directions', () => {
     const player = createTestPlayer(withQuestions)
-    const seen = [1, 1, 1, -1, -1, -1].map((direction) => {
-      player.stepStop(direction as 1 | -1)
-      return `${getTestPlayheadMs(player)} ${player.getState().status}`
+    const seen = ([1, 1, 1, -1, -1, -1] as const).map((direction) => {
+      player.stepStop(direction)
+      const { stop, status } = player.getState()
+      return `${getTestPlayheadMs(player)} ${stop?.question ? 'verdict' : status}`
     })
-    const question = '300 asking'
-    const answer = '300 paused'
-    expect(seen).toEqual([question, answer, '500 asking', answer, question, '0 paused'])
+    expect(seen).toEqual(['300 asking', '500 verdict', '500 asking', '500 verdict', '300 asking', '0 paused'])
   })
 
   test('stepStop visits each of several stops at the same time', () => {
@@ -290,7 +289,7 @@ describe('stops and questions', () => {
     expect([stopText(), getTestPlayheadMs(player)]).toEqual(['later', 400])
   })
 
-  test('a stop at the same time as a question follows its answer', () => {
+  test('a stop at the same time as a question follows its verdict', () => {
     const player = createTestPlayer({
       stops: [
         { when: 300, say: 'Look.', ask: 'What now?', options: [{ say: 'this' }, { say: 'that' }] },
@@ -300,7 +299,9 @@ describe('stops and questions', () => {
     player.seekToEnd()
     player.answer(1)
     player.continueFromStop()
-    expect(player.getState().stop).toMatchObject({ stop: { say: 'That.' }, question: { answer: 1 } })
+    expect(player.getState().stop).toMatchObject({ question: { answer: 1 } })
+    player.continueFromStop()
+    expect(player.getState().stop).toMatchObject({ stop: { say: 'That.' } })
   })
 
   test('a stop added at the playhead pauses only when it is reached again', () => {
@@ -332,7 +333,7 @@ describe('stops and questions', () => {
     player.undo()
     expect(player.getState().stop).toMatchObject({ index: 0, answer: 1 })
     player.seekToEnd()
-    expect(player.getState()).toMatchObject({ status: 'asking', stop: { index: 1 } })
+    expect(player.getState()).toMatchObject({ status: 'asking', stop: { question: { answer: 1 } } })
   })
 
   test('a run with an edited script or seed has no authored stops', () => {

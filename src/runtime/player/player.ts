@@ -166,6 +166,8 @@ export interface Player {
   continueFromStop(): void
   /** Sets which lesson stops pause playback from now on. */
   setNarration(narration: PausingMode): void
+  /** Sets when the verdicts on a demo's questions come, or whether a class votes on the questions. */
+  configureQuestions(settings: Partial<Pick<PlayerSession, 'verdictTimes' | 'hasVoting'>>): void
   /** Returns the complete session. A modified copy can be applied with `setSession`. */
   session(): PlayerSession
   setSession(session: PlayerSession, isPlaying: boolean): void
@@ -416,6 +418,7 @@ export function createPlayer(options: PlayerOptions): Player {
       })),
     continueFromStop: () => send({ type: 'leaveStop' }),
     setNarration: (narration) => change((session) => ({ ...session, narration })),
+    configureQuestions: (settings) => change((session) => ({ ...session, ...settings })),
 
     session: getSession,
     setSession: (session, isPlaying) => move(() => session, isPlaying),

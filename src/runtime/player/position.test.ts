@@ -113,22 +113,21 @@ describe('syncing two players', () => {
     expect(follower.getState().loop).toBeUndefined()
   })
 
-  test('syncs a stop together with the answered question that it resolves', () => {
-    const playBriefly = () => Array.from({ length: 10 }, () => leader.tick(20))
+  test('syncs a verdict together with its answered question', () => {
     leader.stepStop(1)
-    for (const option of [0, 1]) {
-      leader.answer(option)
-      leader.continueFromStop()
-      playBriefly()
-    }
+    leader.answer(1)
+    leader.continueFromStop()
     sync()
-    expect(follower.getState().stop).toMatchObject({ stop: { say: 'Three.' }, question: { answer: 1 } })
+    expect(follower.getState().stop).toMatchObject({ question: { stop: { say: 'One.' }, answer: 1 } })
     expect(visibleState(follower)).toEqual(visibleState(leader))
   })
 
   test.each([0, 1])('the follower does not ask an answered question, after showing run %i', (shown) => {
     leader.stepStop(1)
     leader.answer(0)
+    leader.continueFromStop()
+    leader.continueFromStop()
+    leader.pause()
     sync()
     leader.show(shown)
     sync()
@@ -150,6 +149,7 @@ describe('jumpToPausePoint', () => {
     const session = jumpToPausePoint(player.session(), 3)
     if (session) player.setSession(session, false)
     expect(player.getState()).toMatchObject({ at: 300_000, stop: { index: 1 } })
+    player.stepStop(-1)
     player.stepStop(-1)
     expect(player.getState()).toMatchObject({ status: 'asking', at: 200_000 })
   })

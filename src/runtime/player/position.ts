@@ -6,14 +6,14 @@ import { getReachedPausePoints, type LocatedPausePoint } from './pause-points.ts
 /** A serializable player position, used to keep another player with the same runs in sync. */
 export interface PlayerPosition extends Omit<
   PlayerSession,
-  'runs' | 'answers' | 'isPreparedDemo' | 'placed' | 'past' | 'future'
+  'runs' | 'answers' | 'verdictTimes' | 'isPreparedDemo' | 'placed' | 'past' | 'future'
 > {
   readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
 }
 
 export function getPlayerPosition(session: PlayerSession): PlayerPosition {
-  const { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, answers } = session
-  return { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, answers: [...answers] }
+  const { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, hasVoting, answers } = session
+  return { exactAt, moment, speed, narration, shown, beside, loop, stop, movedNodes, hasVoting, answers: [...answers] }
 }
 
 /** Moves a session to the position of another player that has the same runs. */

@@ -20,13 +20,13 @@ import {
 } from './stepping.ts'
 import {
   findAdjacentPausePoint,
-  getReachedPausePoints,
   getPausePointAnswerKey,
   getApplicablePausePoints,
   getActivePausePoints,
   type LocatedPausePoint,
   type PausingMode,
 } from './pause-points.ts'
+import { getReachedPointsWithVerdicts, getVerdictKey, type DemoVerdictTimes } from './question-verdicts.ts'
 import { findNotableMoments } from './notable-moments.ts'
 import { extendPastScript } from './settled-time.ts'
 
@@ -39,9 +39,7 @@ export interface ShownPausePoint {
   readonly stop: PausePoint
   readonly at: Micros
   readonly answer?: PausePointAnswer
-  /** True if a presentation shows the question's answer at `at`, after the run has shown it. */
-  readonly isRevealed?: boolean
-  /** The question that the user answered at the previous lesson stop, whose outcome this stop reveals. */
+  /** Set if this stop gives the verdict on that question. `index` is then the question's. */
   readonly question?: ShownPausePoint
 }
 
@@ -54,6 +52,9 @@ export interface PlayerSession extends UndoablePlayerState {
   readonly answers: ReadonlyMap<string, PausePointAnswer>
   readonly stop: ShownPausePoint | null
   readonly narration: PausingMode
+  readonly verdictTimes: DemoVerdictTimes
+  /** True during live voting. Playback then waits after a vote has closed, so that the class can see the counts. */
+  readonly hasVoting: boolean
   /** The id of the run shown side by side with the current one, or `null`. */
   readonly beside: string | null
   readonly loop: PlaybackLoopInterval | null
@@ -110,6 +111,8 @@ export function createPlayerSession(options: PlayerOptions): PlayerSession {
     answers,
     stop: null,
     narration: 'full',
+    verdictTimes: new Map(),
+    hasVoting: false,
     beside: null,
     loop: null,
     movedNodes: options.movedNodes ?? [],
@@ -171,27 +174,48 @@ function markSeen(session: PlayerSession, index: number, moment: RunMoment): Pla
 /** Hides the current stop if the playhead has moved back before it. */
 function withoutLaterStop(session: PlayerSession): PlayerSession {
   const { stop, exactAt } = session
-  return stop && exactAt < stop.at ? { ...session, stop: null } : session
+  if (!stop) return session
+
+  // A step back within the instant of a verdict may undo the event that it is about.
+  const isLater = stop.question ? exactAt <= stop.at : exactAt < stop.at
+  return isLater ? { ...session, stop: null } : session
 }
 
-export function showPausePoint(session: PlayerSession, { index, stop, moment }: LocatedPausePoint): PlayerSession {
+/** Returns the pause points and verdicts that the shown run has reached, in the order of playback. */
+export const listPausePoints = (session: PlayerSession): readonly LocatedPausePoint[] =>
+  getReachedPointsWithVerdicts(timelineOf(session), session.verdictTimes)
+
+export const showPausePoint = (session: PlayerSession, point: LocatedPausePoint): PlayerSession => ({
+  ...setPlayhead(session, point.moment),
+  stop: toShownPausePoint(session, point),
+})
+
+function toShownPausePoint(
+  session: PlayerSession,
+  { index, stop, moment, question }: LocatedPausePoint,
+): ShownPausePoint {
   const answer = session.answers.get(getPausePointAnswerKey(stop))
-
-  // A stop without a question reveals the outcome of the question before it.
-  const before = session.stop
-  const followsQuestion = stop.ask === undefined && before?.stop.ask !== undefined
-  const question = followsQuestion ? before : undefined
-
   return {
-    ...setPlayhead(session, moment),
-    stop: {
-      index,
-      stop,
-      at: moment.at,
-      ...(answer !== undefined && { answer }),
-      ...(question?.answer !== undefined && { question }),
-    },
+    index,
+    stop,
+    at: moment.at,
+    ...(answer !== undefined && { answer }),
+    ...(question && { question: toShownPausePoint(session, question) }),
   }
+}
+
+/** Returns the last question that has been answered before the playhead, if its verdict is still to come. */
+export function findQuestionAwaitingVerdict(session: PlayerSession): ShownPausePoint | undefined {
+  const points = listPausePoints(session)
+  const isPassed = ({ moment }: LocatedPausePoint) => !isMomentAfter(moment, session.moment)
+  const isRead = ({ stop }: LocatedPausePoint) => session.answers.has(getPausePointAnswerKey(stop))
+  const isSettled = ({ index }: LocatedPausePoint) =>
+    points.some((point) => point.question?.index === index && isPassed(point) && !pausesPlayback(session, point))
+
+  const question = points.findLast(
+    (point) => point.stop.options && isPassed(point) && isRead(point) && !isSettled(point),
+  )
+  return question && toShownPausePoint(session, question)
 }
 
 /**
@@ -206,20 +230,25 @@ function moveForward(
 ): PlayerSession {
   if (isWaitingAtPausePoint(session)) return moveFromStop(session, moment, exactAt)
 
-  const timeline = timelineOf(session)
-  const pausing = getActivePausePoints(timeline.plan, session.narration)
   const isOnTheWay = (stopMoment: RunMoment) => {
     const isAhead = includesCurrent
       ? !isMomentAfter(session.moment, stopMoment)
       : isMomentAfter(stopMoment, session.moment)
     return isAhead && !isMomentAfter(stopMoment, moment)
   }
-  const blocking = getReachedPausePoints(timeline).find(
-    ({ stop, moment: stopMoment }) =>
-      pausing.includes(stop) && isOnTheWay(stopMoment) && !session.answers.has(getPausePointAnswerKey(stop)),
-  )
+  const blocking = listPausePoints(session).find((point) => isOnTheWay(point.moment) && pausesPlayback(session, point))
 
   return blocking ? showPausePoint(session, blocking) : setPlayhead(session, moment, exactAt)
+}
+
+function pausesPlayback(session: PlayerSession, { stop, question }: LocatedPausePoint): boolean {
+  const { answers, narration } = session
+  if (answers.has(getPausePointAnswerKey(stop))) return false
+  if (!question) return getActivePausePoints(timelineOf(session).plan, narration).includes(stop)
+
+  // A learner who made no prediction gets no verdict. An audience always does.
+  const answer = answers.get(getPausePointAnswerKey(question.stop))
+  return narration === 'each' ? answer !== undefined : narration !== 'none' && typeof answer === 'number'
 }
 
 /** Moves the playhead on from a lesson stop, unless the stop asks a question that is still unanswered. */
@@ -321,24 +350,22 @@ export function stepPlayhead(current: PlayerSession, direction: 1 | -1, filter: 
 }
 
 /**
- * Moves to the next or previous lesson stop, or else to the end or start of the run. Revealing a question's answer
- * counts as one move. A run without stops pauses at interventions and leader changes instead.
+ * Moves to the next or previous lesson stop, or else to the end or start of the run. Going back to a question asks it
+ * again. A run without stops pauses at interventions and leader changes instead.
  */
 export function stepToPausePoint(session: PlayerSession, direction: 1 | -1): PlayerSession {
   const timeline = timelineOf(session)
   const { stop: shown } = session
 
-  if (shown?.stop.options && shown.at === session.exactAt) {
-    if (direction === 1 && isWaitingAtPausePoint(session)) return answerPausePoint(session, 'skip')
-    if (direction === -1 && !isWaitingAtPausePoint(session)) return askAgain(session, shown)
-  }
+  const isAtAnsweredQuestion = shown?.stop.options && shown.at === session.exactAt && !isWaitingAtPausePoint(session)
+  if (direction === -1 && isAtAnsweredQuestion) return askAgain(session)
 
   if (getApplicablePausePoints(timeline.plan).length === 0) return stepToNotableMoment(session, direction)
 
   const { frontier } = getShownRunEntry(session)
-  const reached = getReachedPausePoints(timeline).filter(({ moment }) => !isMomentAfter(moment, frontier))
-  const adjacent = findAdjacentPausePoint(reached, direction, session.moment, session.stop?.index)
-  if (direction === -1) return adjacent ? showPausePoint(session, adjacent) : seekToTime(session, 0)
+  const reached = listPausePoints(session).filter(({ moment }) => !isMomentAfter(moment, frontier))
+  const adjacent = findAdjacentPausePoint(reached, direction, session.moment, shown)
+  if (direction === -1) return adjacent ? askAgain(showPausePoint(session, adjacent)) : seekToTime(session, 0)
 
   const dismissed = isWaitingAtPausePoint(session) ? dismissPausePoint(session) : session
   if (adjacent) return showPausePoint(dismissed, adjacent)
@@ -371,16 +398,20 @@ export function answerPausePoint(session: PlayerSession, answer: PausePointAnswe
 /** Dismisses the current stop, and shows the next one if it is at the same moment. */
 export function dismissPausePoint(session: PlayerSession): PlayerSession {
   const dismissed = answerPausePoint(session, session.stop?.answer ?? 'skip')
-  // A question stays, so that the next stop can reveal its outcome.
+  // A question stays, so that the caption can repeat the prediction.
   const isQuestion = dismissed.stop?.stop.ask !== undefined
   const stop = isQuestion ? dismissed.stop : null
   return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
-/** Clears the answer to the current stop, so that its question is asked again. */
-function askAgain(session: PlayerSession, { index, stop, at }: ShownPausePoint): PlayerSession {
+/** If the current stop is a question, clears its answer, so that it is asked again. */
+function askAgain(session: PlayerSession): PlayerSession {
+  if (!session.stop?.stop.options) return session
+
+  const { index, stop, at } = session.stop
   const answers = new Map(session.answers)
   answers.delete(getPausePointAnswerKey(stop))
+  answers.delete(getVerdictKey(stop))
   return { ...session, answers, stop: { index, stop, at } }
 }
 

@@ -2,10 +2,11 @@ import { useState, type ReactNode } from 'react'
 import { getPlacedFault, type PausePointAnswer } from '#runtime/player/session.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 import { AnswerButtons } from '#features/course/lesson/AnswerButtons.tsx'
+import { answerQuestion } from '#features/teach/lecture/playback/questions.ts'
 
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
 
@@ -13,7 +14,8 @@ const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'Le
 export function TimelineSlot({ children }: { children: ReactNode }) {
   const state = usePlayerState()
   const { status, stop } = state
-  const player = usePlayer()
+  const workspace = useWorkspace()
+  const { player } = workspace
   const sideQuestion = useAdHocQuestion()
   const isOver = isAtLessonEnd(state)
   const [isDismissed, setDismissed] = useState(false)
@@ -31,7 +33,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
           options: (stop.stop.options ?? []).map(({ say }) => say),
-          onAnswer: (answer: PausePointAnswer) => player.answer(answer),
+          onAnswer: (answer: PausePointAnswer) => answerQuestion(workspace, answer),
         }
       : sideQuestion
   if (question) {

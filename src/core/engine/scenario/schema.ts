@@ -112,6 +112,8 @@ export const pausePointSchema = objectSchema({
   ask: v.optional(longTextSchema),
   options: v.optional(shortListSchema(objectSchema({ say: textSchema, right: v.optional(booleanSchema) }))),
   because: v.optional(longTextSchema),
+  /** When the run shows the answer, if that is not at the next pause point or the last caption. 0 means at once. */
+  verdictAtMs: v.optional(nonNegativeMsSchema),
   /** A speaker note that is never shown to the audience. */
   note: v.optional(longTextSchema),
   /** Set if the run was edited before this pause point, so its text may be wrong until the author confirms it. */

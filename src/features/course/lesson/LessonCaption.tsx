@@ -1,24 +1,16 @@
 import type { PlayerStatus } from '#runtime/player/player.ts'
 import type { ShownPausePoint } from '#runtime/player/session.ts'
-import { isDemoQuestion, isPausePointAfterEdit } from '#runtime/player/pause-points.ts'
+import { isPausePointAfterEdit } from '#runtime/player/pause-points.ts'
+import { formatAnswerForSentence, NO_ANSWER_TEXT } from '#runtime/player/question-verdicts.ts'
 import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from './ad-hoc-question.ts'
 import { isAtLessonEnd } from './lesson-end.ts'
-import {
-  getAnswerOptions,
-  formatAnswerForSentence,
-  buildAnswerCallout,
-  useShowStageCallout,
-  findAnswerRevealEvent,
-} from './answer-callout.ts'
+import { getAnswerOptions, buildAnswerCallout, useShowStageCallout, findAnswerRevealEvent } from './answer-callout.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatusBar } from './goal/GoalStatusBar.tsx'
 import { Button } from '#ui/components/Button.tsx'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { getLecturePosition } from '#ui/state/lecture-position.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
 import { getShownResult } from '#ui/state/highlight.ts'
 import { WhyButton } from './why/WhyButton.tsx'
 
@@ -30,58 +22,29 @@ interface LessonCaptionProps {
 
 const OUTDATED_WARNING = 'This text was written before the run was changed, so it may no longer apply.'
 
-/** The caption at a pause point (a question, feedback or an explanation), or the takeaway at the end. */
+/** The caption at a pause point (a question, a verdict or an explanation), or the takeaway at the end. */
 export function LessonCaption({ stop, status }: LessonCaptionProps) {
   useScrollToCaption(status === 'asking' ? stop : undefined)
   const state = usePlayerState()
   const sideQuestion = useAdHocQuestion()
   const player = usePlayer()
   const heading = stop && isPausePointAfterEdit(player.run().plan, stop) ? OUTDATED_WARNING : undefined
+  const isAtStop = status !== 'playing' && state.at === stop?.at
 
-  if (stop && stop.stop.ask === undefined) return <Explanation stop={stop} heading={heading} />
+  if (stop?.question && isAtStop) return <Verdict stop={stop} question={stop.question} heading={heading} />
+  if (stop && !stop.question && stop.stop.ask === undefined) {
+    return <CaptionBox tone="plain" heading={heading} text={stop.stop.say} action={<ContinueButton />} />
+  }
   if (sideQuestion) return <Question {...sideQuestion} />
   if (stop && status === 'asking') {
     const { say, ask = '' } = stop.stop
     return <Question question={ask} subtitle={state.narration !== 'half' && say} heading={heading} />
   }
 
-  const isJustAnswered = stop?.stop.options && status === 'paused' && state.at === stop.at
-  if (isJustAnswered) return <AnswerFeedback stop={stop} heading={heading} />
+  if (stop?.stop.options && isAtStop && status === 'paused') return <RecordedAnswer stop={stop} heading={heading} />
 
   const isLessonOver = status === 'ended' && !state.isPreview && isAtLessonEnd(state)
   return isLessonOver ? <Principle /> : <Caption />
-}
-
-/** Returns true if a presentation gives the answer to this question on a later slide. */
-function useIsAnswerLater(question: ShownPausePoint | undefined): boolean {
-  const workspace = useWorkspace()
-  const isPresenting = useUiStore((ui) => ui.isPresenting)
-  const { plan } = workspace.player.run()
-  if (!question || question.isRevealed || !isPresenting || !getLecturePosition(workspace)) return false
-  return isUneditedRun(plan) && isDemoQuestion(plan, question.stop)
-}
-
-/** Shows the explanation at a pause point, with the learner's guess if it answers an earlier question. */
-function Explanation({ stop: shown, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
-  const { stop } = shown
-  const question = useIsAnswerLater(shown.question) ? undefined : shown.question
-  const player = usePlayer()
-  const callout = usePlayerSelector(
-    () =>
-      question &&
-      buildAnswerCallout(player, question, findAnswerRevealEvent(player.run(), shown, player.getState().moment)),
-  )
-  useShowStageCallout(callout)
-  const chosen = question && getAnswerOptions(question).chosen
-  return (
-    <CaptionBox tone="plain" heading={heading} text={stop.say} action={<ContinueButton />}>
-      {chosen && (
-        <p className="caption-detail">
-          {`You answered “${formatAnswerForSentence(chosen)}”${chosen.right ? ', which is correct' : ''}.`}
-        </p>
-      )}
-    </CaptionBox>
-  )
 }
 
 interface QuestionProps {
@@ -104,28 +67,46 @@ function Question({ question, subtitle, heading }: QuestionProps) {
   )
 }
 
-/** Shows whether the answer was right, and why. Playback stays paused until the learner continues. */
-function AnswerFeedback({ stop, heading }: { stop: ShownPausePoint; heading: string | undefined }) {
-  const { chosen, correct } = getAnswerOptions(stop)
-  const { ask, because } = stop.stop
-  const ownAnswer = chosen && `You answered “${formatAnswerForSentence(chosen)}”.`
+interface StopCaptionProps {
+  readonly stop: ShownPausePoint
+  readonly heading: string | undefined
+}
 
-  if (useIsAnswerLater(stop)) {
-    const reply = ownAnswer ?? 'The run will show the answer.'
-    return <CaptionBox tone="plain" heading={heading ?? ask} text={reply} action={<ContinueButton />} />
-  }
+function describeOwnAnswer(question: ShownPausePoint): string | undefined {
+  const { chosen } = getAnswerOptions(question)
+  return chosen && `You answered “${formatAnswerForSentence(chosen)}”.`
+}
 
+/** Shown between the answer and the playback that leads to the verdict, such as while a class looks at its votes. */
+function RecordedAnswer({ stop, heading }: StopCaptionProps) {
+  const ownAnswer = describeOwnAnswer(stop)
+  return (
+    <CaptionBox tone="plain" heading={heading} text={stop.stop.ask ?? ''} action={<ContinueButton />}>
+      <p className="caption-detail">{ownAnswer ?? 'Continue to see the answer.'}</p>
+    </CaptionBox>
+  )
+}
+
+/** Shows whether the prediction was right, and why. Playback stays paused until the learner continues. */
+function Verdict({ stop, question, heading }: StopCaptionProps & { readonly question: ShownPausePoint }) {
+  const callout = usePlayerSelector((player) => {
+    const event =
+      stop.at > question.at ? findAnswerRevealEvent(player.run(), stop, player.getState().moment) : undefined
+    return buildAnswerCallout(player, question, event)
+  })
+  useShowStageCallout(callout)
+
+  const { chosen, correct } = getAnswerOptions(question)
+  const { ask, because } = question.stop
   const verdict = chosen && !chosen.right ? 'Incorrect. The correct answer is' : 'Correct:'
-  const text = correct
-    ? `${verdict} “${formatAnswerForSentence(correct)}”.`
-    : 'Your lecturer will give the correct answer.'
+  const text = correct ? `${verdict} “${formatAnswerForSentence(correct)}”.` : NO_ANSWER_TEXT
+  const detail = correct ? because : describeOwnAnswer(question)
 
   return (
-    <CaptionBox tone="plain" heading={heading ?? (stop.isRevealed && ask)} text={text} action={<ContinueButton />}>
-      {!correct && ownAnswer && <p className="caption-detail">{ownAnswer}</p>}
-      {because && (
+    <CaptionBox tone="plain" heading={heading ?? ask} text={text} action={<ContinueButton />}>
+      {detail && (
         <p className="caption-detail">
-          <GlossaryText text={because} />
+          <GlossaryText text={detail} />
         </p>
       )}
     </CaptionBox>

@@ -1,4 +1,5 @@
-import type { ShownPausePoint } from '#runtime/player/session.ts'
+import { findQuestionAwaitingVerdict, type ShownPausePoint } from '#runtime/player/session.ts'
+import { formatAnswerForSentence } from '#runtime/player/question-verdicts.ts'
 import { useEffect } from 'react'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -17,8 +18,12 @@ export function getAnswerOptions({ stop: { options = [] }, answer }: Pick<ShownP
   }
 }
 
-/** Returns an option's text without its final period. */
-export const formatAnswerForSentence = ({ say }: { readonly say: string }): string => say.replace(/\.$/, '')
+/** Repeats the learner's prediction while the run plays to its verdict. */
+export function describeOpenPrediction(player: Player): string | undefined {
+  const question = findQuestionAwaitingVerdict(player.session())
+  const chosen = question && getAnswerOptions(question).chosen
+  return chosen && `Your prediction: ${formatAnswerForSentence(chosen)}`
+}
 
 /**
  * Builds the label that shows the learner's answer and the correct one on the cluster drawing, next to the event that

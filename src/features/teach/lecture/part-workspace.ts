@@ -2,9 +2,10 @@ import { isEndlessRun } from '#core/engine/run/extension.ts'
 import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
 import type { Run } from '#runtime/run.ts'
 import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
-import { getSlides, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
-import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { getApplicablePausePoints, getReachedPausePoints, getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { addResultSlides } from '#runtime/lecture/demo-slides.ts'
+import { getSlides, locateSlideStops, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
+import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
+import { getApplicablePausePoints, getUserPausePoints, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
 import { openDefaultScenario, openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
 import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
 import { addOriginalRun } from '#features/course/lesson/result/original-run.ts'
@@ -117,32 +118,47 @@ export function loadDemoSlides(workspace: Workspace, part: LecturePart): Promise
 
   const demo: Demo = { prepared, key, slides: known?.prepared === prepared ? known.slides : undefined }
   const load = async () => {
-    const { findDemoSlides } = await import('./playback/result-playback.ts')
-    return findDemoSlides(getAuthoredSlides(workspace, part), run, getPresentedPlan(plan, workspace), part)
+    const { findDemoTimes } = await import('./playback/result-playback.ts')
+    const { resultTimes, verdictTimes } = await findDemoTimes(run, getPresentedPlan(plan, workspace), part)
+    const lastVerdictAt = Math.max(0, ...verdictTimes.values())
+    const stops = locateStops(isEndlessRun(plan) ? run.extendPast(lastVerdictAt) : run, verdictTimes)
+
+    demo.slides = addResultSlides(getStopSlides(workspace, part, stops), stops, resultTimes)
+    if (demos.get(player) === demo) player.configureQuestions({ verdictTimes })
   }
   // The document reports a failed download, and the demo keeps the slides of its stops.
   demo.loading = load()
-    .catch((error: unknown) => reportError(error))
-    .then((slides) => void Object.assign(demo, { slides, loading: undefined }))
+    .catch((error: unknown) => {
+      demo.slides = undefined
+      reportError(error)
+    })
+    .then(() => (demo.loading = undefined))
   demos.set(player, demo)
   return demo.loading
 }
 
-export const getPartSlides = (workspace: Workspace, part: LecturePart): readonly Slide[] =>
-  demos.get(workspace.player)?.slides ?? getAuthoredSlides(workspace, part)
+export function getPartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
+  const { player } = workspace
+  const demoSlides = demos.get(player)?.slides
+  if (demoSlides) return demoSlides
 
-function getAuthoredSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
   if (isFreeSandbox(workspace, part)) return [{ kind: 'begin', isFixed: false }]
+  return getStopSlides(workspace, part, locateStops(getSlidesRun(workspace), player.session().verdictTimes))
+}
+
+function getStopSlides(workspace: Workspace, part: LecturePart, stops: readonly LocatedPausePoint[]): readonly Slide[] {
   const authored = getSlidesRun(workspace)
   const fixed = getRunWithFixApplied(authored, workspace)
-  const slides = getSlides(locateStops(authored), fixed && locateStops(fixed), part)
+  const slides = getSlides(stops, fixed && locateStops(fixed, workspace.player.session().verdictTimes), part)
   return isEndlessRun(authored.plan) ? slides.filter(({ kind }) => kind !== 'end') : slides
 }
 
-/** Returns the stops of a run, as far as its budget allows it to be simulated. */
-function locateStops(run: Run) {
+/** Returns the stops and verdicts of a run, as far as its budget allows it to be simulated. */
+function locateStops(run: Run, verdictTimes: DemoVerdictTimes): readonly LocatedPausePoint[] {
   if (getApplicablePausePoints(run.plan).length === 0) return []
-  return ignoreScenarioError(() => locateAllPausePoints(run)) ?? getReachedPausePoints(run.timeline)
+
+  const all = ignoreScenarioError(() => locateSlideStops(run, verdictTimes))
+  return all ?? getReachedPointsWithVerdicts(run.timeline, verdictTimes)
 }
 
 /** Seeks to `slide`, first restoring the lecturer's prepared run if an edit replaced it. */

@@ -86,7 +86,7 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
         save()
       }}
     >
-      {draft.places.length > 1 && <AnchorPicker draft={draft} onChange={change} />}
+      {draft.places.length > 0 && <AnchorPicker draft={draft} onChange={change} />}
       <TextArea
         inputRef={sayField}
         label="Caption"
@@ -108,7 +108,7 @@ export function PausePointForm({ draft, listed, title, savedMessage }: StopFormP
           <AnswerFields draft={draft} error={errors.answers} onChange={change} />
           <TextArea
             label="Explanation"
-            hint="Shown after the question is answered."
+            hint="Shown with the answer, after the run has shown the result."
             error={errors.because}
             value={draft.because}
             onChange={(because) => change({ because })}

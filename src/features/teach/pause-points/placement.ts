@@ -3,7 +3,7 @@ import type { RunMoment } from '#core/engine/timeline.ts'
 import { getPausePointAnswerKey, locatePausePoints, getPausePointsForExport } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
 import { toUniqueKeys } from '#ui/components/react-keys.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import { isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
 import type { RunPlan } from '#core/engine/plan.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
 import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
@@ -56,7 +56,7 @@ export interface PausePointAnchor {
 
 const getActionKey = (action: Intervention): string => JSON.stringify(action, ['do', 'node', 'client'])
 
-export const getActionAnchor = (action: Intervention, plan: RunPlan): PausePointAnchor => ({
+const getActionAnchor = (action: Intervention, plan: RunPlan): PausePointAnchor => ({
   when: action.atMs,
   time: formatTime(msToMicros(action.atMs), plan),
   event: describeIntervention(action, plan),
@@ -95,6 +95,28 @@ export function getPausePointAnchors(
     return [{ when: nth === 1 ? { note } : { note, nth }, time, event: narrateEvent(event, context) }]
   })
   return [{ when: microsToMs(moment.at), time }, ...eventAnchors]
+}
+
+const MAX_OFFERED_FAULTS = 4
+
+/** Returns the user's actions or, if there are none, the scenario's. */
+export function listDemoActions(plan: RunPlan): readonly Intervention[] {
+  const added = getAddedInterventions(plan)
+  return added.length > 0 ? added : plan.script
+}
+
+/** Returns the choices of a form: `anchors`, and the recent faults and repairs. An action replaces an anchor at its time. */
+export function addActionAnchors(
+  anchors: readonly PausePointAnchor[],
+  plan: RunPlan,
+  chosen?: Intervention,
+): readonly PausePointAnchor[] {
+  const actions = listDemoActions(plan)
+  const recent = actions.filter(isFaultOrRepair).slice(-MAX_OFFERED_FAULTS)
+  const offered = actions.filter((action) => action === chosen || recent.includes(action))
+
+  const all = [...anchors, ...offered.map((action) => getActionAnchor(action, plan))]
+  return [...new Map(all.map((anchor) => [JSON.stringify(anchor.when), anchor])).values()]
 }
 
 /** Returns true if two pause points have the same time or trigger event. An omitted `nth` means 1. */

@@ -5,7 +5,7 @@ import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer } from '#ui/state/usePlayer.ts'
 import { toDraft, draftSchema, type PausePointDraft } from './draft.ts'
-import { type ListedPausePoint, getPausePointAnchors } from './placement.ts'
+import { type ListedPausePoint, addActionAnchors, getPausePointAnchors } from './placement.ts'
 import { assertXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
 import { ScenarioError } from '#core/engine/scenario/errors.ts'
 import type { RunAnnotations } from '#core/engine/plan.ts'
@@ -81,19 +81,23 @@ export const removePausePointDraft = (player: Player, { of }: PausePointDraft): 
 export function openNewPausePointForm(player: Player): void {
   player.pause()
   const { at, moment } = player.getState()
-  const anchors = getPausePointAnchors(player.run(), { ...moment, at })
-  const { when } = anchors[0]
+  const here = getPausePointAnchors(player.run(), { ...moment, at })
+  const { when } = here[0]
+  const anchors = addActionAnchors(here, player.run().plan)
   const existing = getPausePointDrafts(player).find(({ of }) => of === '')
   setPausePointDraft(player, { ...(existing ?? toDraft({ when, say: '' }, '', anchors)), when, places: anchors }, 'say')
   showPausePointEditor()
 }
 
-export const openPausePointForm = (
+export function openPausePointForm(
   player: Player,
   { stop, key, moment }: ListedPausePoint,
   field: FocusField = 'say',
-): void =>
-  setPausePointDraft(player, toDraft(stop, key, moment ? getPausePointAnchors(player.run(), moment) : []), field)
+): void {
+  const run = player.run()
+  const anchors = addActionAnchors(moment ? getPausePointAnchors(run, moment) : [], run.plan)
+  setPausePointDraft(player, toDraft(stop, key, anchors), field)
+}
 
 /** Opens the list of pause points in the side panel, even in presentation mode, which normally hides it. */
 export function showPausePointEditor(): void {

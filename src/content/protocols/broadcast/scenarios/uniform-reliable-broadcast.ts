@@ -44,6 +44,7 @@ export const scenario: Scenario = {
       options: [{ say: '100 ms' }, { say: '200 ms', right: true }, { say: '300 ms' }],
       because:
         'After 100 ms, B counts only A and itself, and a majority of five is three. The third copy is another node’s relay, which arrives 100 ms later.',
+      verdictAtMs: 300,
     },
     {
       when: 250,

@@ -49,6 +49,7 @@ export const scenario: Scenario = {
       ],
       because:
         'If Ben is lying, Ana gets these two messages. If Eli gave Ben a different order, she gets exactly the same two, so she cannot distinguish the cases. A node that sends false or conflicting messages has a Byzantine fault.',
+      verdictAtMs: 0,
     },
     {
       when: { note: 'findsNoMajority' },

@@ -66,6 +66,7 @@ export const scenario: Scenario = {
       ],
       because:
         'The 20 euros are in flight: they have left bank A but have not reached bank B. A snapshot that records only the balances misses them. In this run, a safety rule is off, so the banks do not all send markers and payments in flight are not recorded.',
+      verdictAtMs: 0,
     },
     {
       when: 2306,

@@ -52,6 +52,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Each peer knows one peer halfway around the ring, another a quarter of the way around, another an eighth of the way, and so on. This list is its finger table. Each hop at least halves the remaining distance, and twenty halvings reduce a million to one. On average, only half of those hops are needed. In this run, the safety rule “Each peer keeps a finger table” is off.',
+      verdictAtMs: 0,
     },
     {
       when: 3501,

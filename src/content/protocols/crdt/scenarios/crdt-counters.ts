@@ -106,6 +106,7 @@ export const scenario: Scenario = {
       ],
       because:
         'The maximum of 5 and 5 is 5, and nothing shows that the replicas counted different likes. The replicas could have stayed available without losing any likes. Normally, each replica updates only its own counter entry, but that safety rule is turned off in this run. With the rule on, the total would be 15.',
+      verdictAtMs: 5349,
     },
     {
       when: { note: 'overruled', nth: 2 },

@@ -72,6 +72,7 @@ export const scenario: Scenario = {
       ],
       because:
         'A drone acts only on orders, and every order came from HQ, so HQ is a single point of failure. The last orders arrived at 5.01 s and expired at 7.01 s.',
+      verdictAtMs: 7010,
     },
     {
       when: 8300,

@@ -48,6 +48,7 @@ export const scenario: Scenario = {
       options: [{ say: 'None' }, { say: 'Only P4, the highest' }, { say: 'P2, P3 and P4', right: true }],
       because:
         'No node knows which higher nodes are running. So each receiver sends ANSWER, which means “I take over”, and then sends ELECTION to the ids above its own.',
+      verdictAtMs: 20,
     },
     {
       when: 37,

@@ -48,6 +48,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Only S2 knows the value 0. If S2 also crashes while sending, some survivors can receive 0 and others can miss it. No round is left in which to pass it on.',
+      verdictAtMs: 0,
     },
     {
       when: 52,

@@ -74,6 +74,7 @@ export const scenario: Scenario = {
       ],
       because:
         'M’s failure detector sees only that heartbeats are missing. In fact, W1 has crashed, W2 has lost its link to M but keeps working, and W3 is paused and will resume later. Leases are turned off in this run, so M reassigns the tasks immediately.',
+      verdictAtMs: 20_001,
     },
     {
       when: { note: 'takesTask', nth: 4 },

@@ -45,6 +45,7 @@ export const scenario: Scenario = {
       options: [{ say: '3' }, { say: '6' }, { say: '9', right: true }],
       because:
         'A probe needs one message for each of the three edges. One initiator would send 3 messages, but here all three transactions are initiators.',
+      verdictAtMs: 330,
     },
     {
       when: 330,

@@ -42,6 +42,7 @@ export const scenario: Scenario = {
       ],
       because:
         'T2 keeps its timestamp, so it is still younger than T1. It dies on every attempt while T1 holds x, although there is no deadlock.',
+      verdictAtMs: 620,
     },
     {
       when: { note: 'commits', nth: 3 },

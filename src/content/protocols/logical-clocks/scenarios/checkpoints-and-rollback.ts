@@ -54,6 +54,7 @@ export const scenario: Scenario = {
       ],
       because:
         'P1’s restart undoes the send of m2, so m2 becomes an orphan message. P2 took its checkpoint after it received m2, so that checkpoint is useless. Now watch what P2’s rollback does to P1.',
+      verdictAtMs: 1060,
     },
     {
       when: 1240,

@@ -68,6 +68,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Downtime is the failure rate times the time to repair: 0.05 failures per year × 336 hours = 16.8 hours per year. Failures are rare, but each one lasts a long time.',
+      verdictAtMs: 365_000,
     },
     {
       when: { note: 'isBack' },

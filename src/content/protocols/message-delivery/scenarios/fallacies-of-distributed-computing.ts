@@ -67,6 +67,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Loss and delay never change the contents of a message. A different amount means that an attacker or a faulty machine modified the request in transit. The shop cannot detect this, because the modified request looks like any other.',
+      verdictAtMs: 13_020,
     },
     {
       when: 23_010,

@@ -73,6 +73,7 @@ export const scenario: Scenario = {
       ],
       because:
         'If the request was lost, Ana was not charged. If the response was lost, she was. In both cases, the app sees only a timeout. In this run, the bank cannot recognize a retry, because the safety rule “Requests are deduplicated by idempotency key” is off.',
+      verdictAtMs: 0,
     },
     {
       when: { note: 'charged', nth: 2 },

@@ -54,6 +54,7 @@ export const scenario: Scenario = {
       options: [{ say: 'Slot 4' }, { say: 'Slot 5' }, { say: 'Slot 9' }, { say: 'Slot 10', right: true }],
       because:
         'The values in slots 4 and 9 may be chosen, so S2 must propose them again. Slots 5 and 6 are a gap. Some variants give them to the next commands, but the paper’s leader does not wait for commands to fill a gap. New commands follow the last used slot.',
+      verdictAtMs: 90,
     },
     {
       when: 62,

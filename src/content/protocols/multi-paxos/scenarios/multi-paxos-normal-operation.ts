@@ -56,6 +56,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Phase 1 does not depend on the value, so S1’s one PREPARE covered every slot. Each command needs only phase 2, which takes 2(n − 1) messages among n servers.',
+      verdictAtMs: 65,
     },
     {
       when: 62,

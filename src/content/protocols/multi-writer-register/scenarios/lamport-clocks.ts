@@ -79,6 +79,7 @@ export const scenario: Scenario = {
       ],
       because:
         'If one write could have influenced another (happened-before), it has the lower timestamp. The converse does not hold. These two writes are concurrent, so their timestamps show only which server handled more writes.',
+      verdictAtMs: 0,
     },
     {
       when: 4610,

@@ -53,6 +53,7 @@ export const scenario: Scenario = {
       options: [{ say: 'The new row' }, { say: 'The old row' }, { say: 'Nothing', right: true }],
       because:
         'S1 recorded the delete as a tombstone with timestamp 6.04 s, five seconds in the future. Any insert before that time has a lower timestamp than the tombstone, so it is discarded.',
+      verdictAtMs: 2330,
     },
     {
       when: 6790,

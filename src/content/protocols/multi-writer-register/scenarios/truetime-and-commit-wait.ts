@@ -57,6 +57,7 @@ export const scenario: Scenario = {
       ],
       because:
         'A server that knows the maximum clock error can delay its acknowledgement until every clock has passed the write’s timestamp. This is called commit wait. Ana’s next write would then get a higher timestamp on any server. In this run, S1 did not wait.',
+      verdictAtMs: 0,
     },
     {
       when: { note: 'replaces' },

@@ -83,7 +83,7 @@ export const scenario: Scenario = {
         { say: 'Both: they update the same cart' },
       ],
       because:
-        'No chain of messages connects the two writes, so they are concurrent, although milk came later in real time. This store compares only timestamps, and S1’s clock is 3 s fast, so it will discard the milk. With version vectors, it would compare {S1:1} with {S2:1} and detect that neither includes the other.',
+        'No chain of messages connects the two writes, so they are concurrent, although milk came later in real time. This store compares only timestamps, and S1’s clock is 3 s fast, so it discards the milk. With version vectors, it would compare {S1:1} with {S2:1} and detect that neither includes the other.',
     },
     {
       when: { note: 'replaces' },

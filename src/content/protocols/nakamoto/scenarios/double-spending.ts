@@ -56,6 +56,7 @@ export const scenario: Scenario = {
       ],
       because:
         'The attacker does not need to be faster on average. Her branch only needs to be longer once, at any time after the merchant has accepted. Blocks come at random times, so a lucky streak is enough.',
+      verdictAtMs: 0,
     },
     {
       when: 290,

@@ -41,6 +41,7 @@ export const scenario: Scenario = {
       options: [{ say: 'About 30%' }, { say: 'Exactly 40%' }, { say: 'About 48%', right: true }, { say: 'All of it' }],
       because:
         'While Ana is ahead, the honest miners work on blocks that she will replace. She also loses a block in some ties. But if she has more than a third of the hash power, the honest miners lose a larger share of their blocks than she does.',
+      verdictAtMs: 0,
     },
     {
       when: 205,

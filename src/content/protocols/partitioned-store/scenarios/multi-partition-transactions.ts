@@ -69,6 +69,7 @@ export const scenario: Scenario = {
       options: [{ say: 'About 300' }, { say: 'About 250' }, { say: 'About 170' }, { say: 'About 100', right: true }],
       because:
         'Ana’s call is a multi-partition transaction (VoltDB calls a shard a partition). It occupies each server for more than 200 ms, enough time for eight other calls. When it finishes, the next multi-partition transaction is already waiting.',
+      verdictAtMs: 2100,
     },
     {
       when: 550,

@@ -100,6 +100,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Each server has all the data and believes that the other has crashed, so each continues alone. This is called split brain. Healing does not end it, because each server has removed the other from its cluster.',
+      verdictAtMs: 6505,
     },
     {
       when: 3220,

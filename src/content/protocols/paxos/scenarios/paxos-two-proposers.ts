@@ -61,6 +61,7 @@ export const scenario: Scenario = {
       ],
       because:
         'S3 cannot reach S1, so it does not know whether red was chosen. Red may have been chosen, so S3 must adopt it as its own value. That safety rule is turned off in this run.',
+      verdictAtMs: 0,
     },
     {
       when: 350,

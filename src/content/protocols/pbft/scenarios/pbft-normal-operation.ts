@@ -43,6 +43,7 @@ export const scenario: Scenario = {
       options: [{ say: '14' }, { say: '29', right: true }, { say: '32' }, { say: '41' }],
       because:
         'There is 1 request, followed by 3 PRE-PREPAREs, 9 PREPAREs, 12 COMMITs and 4 replies. The primary sends no PREPARE, because its PRE-PREPARE is its vote. For N replicas, the total is 2N² − N + 1.',
+      verdictAtMs: 60,
     },
     {
       when: 40,

@@ -82,6 +82,7 @@ export const scenario: Scenario = {
       ],
       because:
         'S1 and the arbiter are 2 of 3 voters, so S1 stays primary and appends the write. But a majority write needs two copies, and the arbiter cannot store one. Ana times out without an OK, and that does not undo her write.',
+      verdictAtMs: 2900,
     },
     {
       when: 5950,

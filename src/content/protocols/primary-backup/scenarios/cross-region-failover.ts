@@ -93,6 +93,7 @@ export const scenario: Scenario = {
       options: [{ say: 'A minute' }, { say: 'Ten minutes' }, { say: 'A day', right: true }],
       because:
         'GitHub’s databases diverged too. The East had a few seconds of unreplicated writes, and the West received the new writes after the link returned. GitHub restored the East from backups and then processed a backlog. Service was degraded for 24 hours and 11 minutes.',
+      verdictAtMs: 0,
     },
     {
       when: { note: 'rolledBack' },

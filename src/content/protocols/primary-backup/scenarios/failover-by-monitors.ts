@@ -88,6 +88,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Redis servers do not compare terms, so the split brain lasts until a Sentinel demotes S1. A Sentinel must first see S1 in the wrong role for 8 seconds, and it checks that role every 10 seconds.',
+      verdictAtMs: 20_134,
     },
     {
       when: { note: 'resyncDiscarded' },

@@ -101,6 +101,7 @@ export const scenario: Scenario = {
       ],
       because:
         'A backup that lags for too long is removed from the in-sync replicas (ISR). The ISR shrinks to S1, so “all” now means one server.',
+      verdictAtMs: 360,
     },
     {
       when: { note: 'rolledBack' },

@@ -90,6 +90,7 @@ export const scenario: Scenario = {
       ],
       because:
         'S1 cannot tell a crashed store from a partition. In a partition, a backup could acquire the lease as soon as it expires. To prevent split brain, S1 must stop before then, so it demotes itself when a renewal times out.',
+      verdictAtMs: 4000,
     },
     {
       when: 6700,

@@ -68,6 +68,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Ana’s write has not completed, so it may take effect at any instant before its acknowledgement. That instant, its linearization point, can be placed after Chi’s read.',
+      verdictAtMs: 3509,
     },
     {
       when: 4106,
@@ -80,6 +81,7 @@ export const scenario: Scenario = {
       ],
       because:
         'If there were only one copy of x, it would already be 1 when Ben’s read returned, and Chi’s read started after that. No linearization point for Ana’s write is consistent with both results.',
+      verdictAtMs: 4109,
     },
   ],
   beats: [

@@ -75,6 +75,7 @@ export const scenario: Scenario = {
       ],
       because:
         'A majority quorum needs a second response, and the next closest replica is in New York: 80 ms there and 80 ms back. A faster computer cannot reduce that latency.',
+      verdictAtMs: 0,
     },
     {
       when: 5400,

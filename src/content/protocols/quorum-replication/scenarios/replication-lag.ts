@@ -56,6 +56,7 @@ export const scenario: Scenario = {
       ],
       because:
         'S2 has the new value only if the message from S1 took less than 20 ms, which is rare. This delay is called replication lag. A single server has no replication lag, so testing on one server never exposed the problem.',
+      verdictAtMs: 17_678,
     },
     {
       when: 128,

@@ -61,6 +61,7 @@ export const scenario: Scenario = {
       ],
       because:
         'With three servers, any two pairs of servers overlap, but with five they may not. Ana’s write can use S1 and S2 while Ben’s uses S3 and S4. A quorum made of whichever servers are reachable is called a sloppy quorum.',
+      verdictAtMs: 1849,
     },
     {
       when: { note: 'handedOff' },

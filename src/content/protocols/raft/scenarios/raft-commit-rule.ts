@@ -80,6 +80,7 @@ export const scenario: Scenario = {
       ],
       because:
         'If S1 crashes, S3 can win: its last entry is from term 3, and S2’s is from term 2. S2 must then adopt S3’s log, which has no x. That is why Raft counts replicas only for entries from the current term. This commit rule and the new leader’s no-op entry are turned off in this run.',
+      verdictAtMs: 850,
     },
     {
       when: { note: 'voteGranted', nth: 7 },

@@ -86,6 +86,7 @@ export const scenario: Scenario = {
       ],
       because:
         'S2 restarts with an empty log, so it votes for S3, which has x = 1 but not x = 2. The majority that stored x = 2 and the majority that elects S3 overlap only in S2, and S2 has lost the entry.',
+      verdictAtMs: 2040,
     },
     {
       when: 2700,

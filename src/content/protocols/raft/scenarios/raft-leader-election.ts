@@ -55,6 +55,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Each candidate has one vote and needs three. This is a split vote. All four will time out together again, and nothing breaks the symmetry.',
+      verdictAtMs: 2910,
     },
     {
       when: { note: 'electionStarted', nth: 8 },

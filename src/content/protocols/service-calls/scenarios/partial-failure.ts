@@ -74,6 +74,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Whether the cashier fails just before or just after charging Ana, the shop gets no response. This is a partial failure: one component fails while the rest keep running. If everything ran on one machine, the components would fail together, and only Ana would be unsure of the outcome. In this run, the safety rule “All payment servers use one shared ledger” is off.',
+      verdictAtMs: 0,
     },
     {
       when: 1700,

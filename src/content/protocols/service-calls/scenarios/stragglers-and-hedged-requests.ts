@@ -67,6 +67,7 @@ export const scenario: Scenario = {
       ],
       because:
         'W4 is running, but it is ten times slower than the others. W1 would finish the same task in one second, and the coordinator could use whichever result arrives first. This is called a backup task or a hedged request. In this run, the coordinator starts no backup task, so Ana waits for W4.',
+      verdictAtMs: 7000,
     },
   ],
   beats: [

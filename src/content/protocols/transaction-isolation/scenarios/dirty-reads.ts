@@ -72,6 +72,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Under read uncommitted, a read returns the row’s latest value, even if that value is not committed. This is a dirty read. The uncommitted payment stays in the row for another second and a half.',
+      verdictAtMs: 2905,
     },
     {
       when: { note: 'rollsBack' },

@@ -72,6 +72,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Ana cannot commit while her laptop is asleep, so Friday’s row stays locked. Ben and Chi need that row, but Dana needs a different one.',
+      verdictAtMs: 5505,
     },
     {
       when: { note: 'goesOn' },

@@ -72,6 +72,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Both read 10, so both write 11, regardless of who commits first. This is a lost update. Under read committed, the database does not check whether a value has changed since the transaction read it.',
+      verdictAtMs: 5405,
     },
     {
       when: { note: 'writes', nth: 2 },

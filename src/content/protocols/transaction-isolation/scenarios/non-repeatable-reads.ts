@@ -91,6 +91,7 @@ export const scenario: Scenario = {
       ],
       because:
         'Ana read 10 before Ben’s transaction and 18 after it. Each value was correct when she read it, but the two coins moved from the till to the safe, which she had already counted. This anomaly is called read skew.',
+      verdictAtMs: 6305,
     },
     {
       when: { note: 'commits', nth: 2 },

@@ -44,6 +44,7 @@ export const scenario: Scenario = {
       ],
       because:
         'After a timeout, S2 replaces the coordinator and collects the states. This is the termination protocol. S2 is pre-committed, so all votes were yes, and S1 cannot have aborted. S2 first pre-commits S3 and then commits.',
+      verdictAtMs: 8000,
     },
     {
       when: { note: 'continuesCommit' },

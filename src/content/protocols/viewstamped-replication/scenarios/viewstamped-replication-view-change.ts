@@ -68,6 +68,7 @@ export const scenario: Scenario = {
       ],
       because:
         'There is no election. The primary of view v is replica v mod 3, counting from 0, so view 1 belongs to S2. Its own log need not be up to date, because it first collects the logs of a majority.',
+      verdictAtMs: 170,
     },
     {
       when: 354,

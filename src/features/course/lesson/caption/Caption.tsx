@@ -3,6 +3,7 @@ import type { PlayerStatus } from '#runtime/player/player.ts'
 import { findResultAhead } from '#runtime/player/step-navigation.ts'
 import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
+import { describeOpenPrediction } from '../answer-callout.ts'
 import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
@@ -49,6 +50,7 @@ function NarrationCaption() {
   const { status, at } = usePlayerState()
   const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
   const hasResultAhead = usePlayerSelector((player) => findResultAhead(player) !== undefined)
+  const prediction = usePlayerSelector(describeOpenPrediction)
   const isNew = useIsNewText(text, status)
   useScrollToCaption(undefined)
 
@@ -66,9 +68,9 @@ function NarrationCaption() {
       tone={tone}
       isNew={isNew}
       heading={
-        (heading || hasResultAhead) && (
+        (heading || prediction || hasResultAhead) && (
           <>
-            {heading} <SkipButton />
+            {heading || prediction} <SkipButton />
           </>
         )
       }

@@ -1,7 +1,8 @@
 import type { Player } from '#runtime/player/player.ts'
 import { getPausePointAnswerKey, getApplicablePausePoints } from '#runtime/player/pause-points.ts'
+import { formatAnswerForSentence } from '#runtime/player/question-verdicts.ts'
 import { usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { getAnswerOptions, formatAnswerForSentence } from '#features/course/lesson/answer-callout.ts'
+import { getAnswerOptions } from '#features/course/lesson/answer-callout.ts'
 
 /** Shows whether the learner's answer was right, once the run has ended. */
 export function AnswerSummary() {

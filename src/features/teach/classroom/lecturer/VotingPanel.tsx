@@ -11,7 +11,7 @@ import { sum } from '#lib/lists.ts'
 import { PollChart } from '../PollChart.tsx'
 import { NewRoomForm } from './NewRoomForm.tsx'
 import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './saved-votes.ts'
-import { getCurrentQuestion } from './broadcast.ts'
+import { getAudienceOptions, getCurrentQuestion } from './broadcast.ts'
 import { closeVotingRoom, getVoteCounts, clearRoomResults, useLecturerRoomStore } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { SendExerciseForm } from './SendExerciseForm.tsx'
@@ -120,7 +120,7 @@ function VoteResults() {
             <p className="text-muted">Voting is open.</p>
           ) : (
             <PollChart
-              options={question.stop.options ?? []}
+              options={current?.asked.id === question.id ? getAudienceOptions(current) : (question.stop.options ?? [])}
               counts={getVoteCounts(question, inbox)}
               previous={getPreviousClassVotes(question)}
             />

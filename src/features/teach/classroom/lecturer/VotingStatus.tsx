@@ -1,4 +1,5 @@
 import { useEffect, type KeyboardEventHandler } from 'react'
+import type { Player } from '#runtime/player/player.ts'
 import { listenForShortcuts } from '#ui/browser/keyboard-shortcuts.ts'
 import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
 import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
@@ -14,6 +15,7 @@ import { getPreviousClassVotes } from './saved-votes.ts'
 import { describeAssignment, getRoomAssignment } from './room-exercises.ts'
 import {
   endRoomExercise,
+  getAudienceOptions,
   getCurrentExercise,
   getReachedExercise,
   getCurrentQuestion,
@@ -35,22 +37,20 @@ export function VotingStatus() {
   useEffect(() => broadcastRun(workspace), [workspace])
 
   const isVotingEnabled = lecturer !== null || isCountingHands
-  const isAtStop = status !== 'playing' && stop?.at === at
+  useVotingPause(workspace.player, isVotingEnabled)
+  const isAtStop = status !== 'playing' && stop?.at === at && (stop.question ?? stop).stop.ask !== undefined
   const question = isVotingEnabled && isAtStop && !sent ? getCurrentQuestion(workspace) : undefined
   const asked = question?.asked
   const openQuestion = question?.isOpen ? asked : undefined
 
-  const advance = () =>
-    status === 'asking'
-      ? void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), 1)
-      : workspace.player.continueFromStop()
+  const advance = () => void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), 1)
   useEnterKey(asked && advance)
   // Hide the room code on playback, to give the stage the full width.
   useEffect(() => {
     if (status === 'playing') useLecturerRoomStore.setState({ isCodeVisible: false })
   }, [status])
 
-  if (asked?.isClosed && status === 'asking') {
+  if (asked?.isClosed && status === 'asking' && !question?.isSettled) {
     return (
       <aside aria-label="Live voting" className="voting-status">
         <p className="text-24 font-bold">Voting is closed for this question.</p>
@@ -66,9 +66,9 @@ export function VotingStatus() {
   }
 
   const counts = asked ? getVoteCounts(asked, inbox) : []
-  if (asked && !openQuestion && sum(counts) > 0) {
-    const { options = [] } = asked.stop
-    const previous = getPreviousClassVotes(asked)
+  if (question && !openQuestion && sum(counts) > 0) {
+    const options = getAudienceOptions(question)
+    const previous = getPreviousClassVotes(question.asked)
     return (
       <>
         <aside aria-label="Live voting" className="voting-status">
@@ -125,6 +125,16 @@ function ExerciseDescription({ exercise, isGoalInCaption }: { exercise: RoomExer
   if (!assignment || (assignment.kind === 'goal' && isGoalInCaption)) return null
 
   return <p className="line-clamp-3 shrink-0 text-18 leading-tight font-bold">{describeAssignment(assignment)}</p>
+}
+
+/** Tells the player, and through it the speaker window, that a press at a question closes the vote. */
+function useVotingPause(player: Player, hasVoting: boolean): void {
+  useEffect(() => {
+    if (!hasVoting) return undefined
+
+    player.configureQuestions({ hasVoting })
+    return () => player.configureQuestions({ hasVoting: false })
+  }, [player, hasVoting])
 }
 
 const CONTROLS = 'button, a, input, select, textarea, summary, dialog, [role=button], [role=menu], [contenteditable]'

@@ -6,6 +6,9 @@ import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
 import { withoutSavedPollResults } from '#runtime/lecture/poll-results.ts'
 import { ShareLinkError } from '#runtime/link/error.ts'
 import { withoutImageData } from '#runtime/lecture/text-slide.ts'
+import { stripPausePointAnswers } from '#runtime/link/pause-point-diff.ts'
+import { findQuestionAwaitingVerdict } from '#runtime/player/session.ts'
+import type { PausePoint } from '#core/engine/scenario/schema.ts'
 import type { Run } from '#runtime/run.ts'
 import { memoizeWeak } from '#lib/memoize.ts'
 import type { Workspace } from '#ui/state/workspace.ts'
@@ -23,18 +26,35 @@ export const hashLecture = memoizeWeak((lecture: Lecture) =>
   hashToUint32(JSON.stringify(withoutSavedPollResults(lecture))),
 )
 
-/** Returns the multiple-choice question at which playback last paused, if any, and whether voting is open. */
-export function getCurrentQuestion(
-  workspace: Workspace,
-): { readonly asked: AskedPollQuestion; readonly isOpen: boolean } | undefined {
-  const { stop, answer } = workspace.player.getState().stop ?? {}
+interface CurrentQuestion {
+  readonly asked: AskedPollQuestion
+  readonly isOpen: boolean
+  /** True once the run has shown the answer. Until then, neither the projector nor a phone may get it. */
+  readonly isSettled: boolean
+}
+
+/** Returns the multiple-choice question that is asked, that waits for its verdict, or whose verdict is shown. */
+export function getCurrentQuestion(workspace: Workspace): CurrentQuestion | undefined {
+  const session = workspace.player.session()
+  const shown = session.stop
+  const isAsked = shown?.stop.options !== undefined && shown.answer === undefined
+  const { stop, answer } = shown?.question ?? (isAsked ? shown : findQuestionAwaitingVerdict(session)) ?? {}
   if (stop?.ask === undefined || !stop.options?.length) return undefined
+
   const { lecture: current, part = 0 } = getLecturePosition(workspace) ?? {}
   const lecture = current ? hashLecture(current) : undefined
   const id = hashToUint32(`${lecture} ${part} ${hashPollQuestion(stop)}`)
   const { hands = [], isClosed = false } =
     useLecturerRoomStore.getState().asked.find((question) => question.id === id) ?? {}
-  return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen: answer === undefined && !isClosed }
+  const isSettled = shown?.question !== undefined
+  const isOpen = answer === undefined && !isClosed && !isSettled
+  return { asked: { id, lecture, part, stop, hands, isClosed }, isOpen, isSettled }
+}
+
+/** Returns a question's options as the audience may see them. */
+export function getAudienceOptions({ asked, isSettled }: CurrentQuestion): NonNullable<PausePoint['options']> {
+  const { options = [] } = asked.stop
+  return isSettled ? options : stripPausePointAnswers(options)
 }
 
 /** Returns the lecture's current part if its goal has been reached or it is a challenge. */
@@ -121,13 +141,13 @@ function getBroadcastExercise(workspace: Workspace): BroadcastContent['exercise'
   return link === undefined ? undefined : { id: exercise.id, link }
 }
 
-/** The votes are sent only after voting has closed. */
+/** The votes are sent only after voting has closed, and the answer only with the verdict. */
 function getBroadcastQuestion(workspace: Workspace, part: string, inbox: LecturerInbox): BroadcastContent['question'] {
   const current = getCurrentQuestion(workspace)
   if (!current) return undefined
 
-  const { asked, isOpen } = current
-  const link = tryCreateRoomLink(() => createPollQuestionLink(part, asked.stop, !isOpen))
+  const { asked, isOpen, isSettled } = current
+  const link = tryCreateRoomLink(() => createPollQuestionLink(part, asked.stop, isSettled))
   if (link === undefined) return undefined
 
   const counts = getVoteCounts(asked, inbox)

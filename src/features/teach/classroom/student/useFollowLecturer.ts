@@ -5,7 +5,10 @@ import { locateAllPausePoints } from '#runtime/player/position.ts'
 import { isMomentAfter } from '#runtime/player/stepping.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { setPlayhead, showPausePoint, simulateToTimeAndStep, type PausePointAnswer } from '#runtime/player/session.ts'
-import { getPausePointAnswerKey } from '#runtime/player/pause-points.ts'
+import { getPausePointAnswerKey, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
+import { getVerdictKey, toVerdictStop } from '#runtime/player/question-verdicts.ts'
+import { decodePollQuestionLink } from '#runtime/classroom/poll-links.ts'
+import type { RunMoment } from '#core/engine/timeline.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
 import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
@@ -50,10 +53,25 @@ function seekToLecturer(
     const isLaterQuestion = located.stop.ask !== undefined && isMomentAfter(located.moment, target)
     if (located === shown && !isAsking) answers.set(key, choice ?? 'skip')
     if (located !== shown && !isLaterQuestion) answers.set(key, 'skip')
+    // Only the lecturer gives a verdict.
+    if (located.stop.options) answers.set(getVerdictKey(located.stop), 'skip')
   }
 
   const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
-  player.setSession(setPlayhead(shown ? showPausePoint(session, shown) : session, target), isPlaying)
+  const point = shown && (findVerdict(shown, question, target) ?? shown)
+  player.setSession(setPlayhead(point ? showPausePoint(session, point) : session, target), isPlaying)
+}
+
+/** Returns the verdict on the question `shown`, if the lecturer has sent its answer. */
+function findVerdict(
+  shown: LocatedPausePoint,
+  question: LecturerBroadcast['question'],
+  moment: RunMoment,
+): LocatedPausePoint | undefined {
+  const stop = question && decodePollQuestionLink(question.link)
+  if (!stop?.options?.some(({ right }) => right) || stop.ask !== shown.stop.ask) return undefined
+
+  return { index: shown.index, stop: toVerdictStop(stop), moment, question: { ...shown, stop } }
 }
 
 export function useFollowLecturer(): void {

@@ -8,7 +8,8 @@ import { useUiStore } from '#ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
 import { findCaptionEdit, getCaptionPlan } from '#features/course/lesson/result/caption-edit.ts'
 import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import { goToLecturePart } from './navigation.ts'
+import { goToLecturePart, stepToAdjacentSlide } from './navigation.ts'
+import { answerQuestion } from './questions.ts'
 import { FakeWindow } from './testing/fake-window.ts'
 
 const page = new FakeWindow()
@@ -39,7 +40,7 @@ async function prepare(name: string, script: Script, askedMs: readonly number[])
 async function readSlide(workspace: Workspace): Promise<string> {
   const { at, stop, status, beside } = workspace.player.getState()
   if (beside) return 'fix'
-  if (stop?.at === at) return stop.answer === undefined ? 'question' : 'answer'
+  if (stop?.at === at) return stop.question ? 'answer' : 'question'
 
   const edit = status === 'paused' && findCaptionEdit(workspace)
   const answer = edit ? await requestAnswer(getCaptionPlan(workspace), edit) : undefined
@@ -93,3 +94,31 @@ test.each<[string, Script, number[], string]>([
     expect(await readSlides()).toBe(slides)
   },
 )
+
+const prepareFailover = () => prepare('primary-backup', { 100: crash('n1') }, [50])
+
+test('an embed shows the slides of a presentation, and then hands the clicker back', async () => {
+  const workspace = await prepareFailover()
+  page.show(workspace)
+
+  const slides: string[] = []
+  const leave = () => void slides.push('leave')
+  for (let presses = 0; presses < 10 && !slides.includes('leave'); presses++) {
+    await stepToAdjacentSlide(workspace, page.show, 1, { leave })
+    if (page.player.getState().status !== 'playing' && !slides.includes('leave'))
+      slides.push(await readSlide(workspace))
+  }
+  expect(slides).toEqual(['question', 'failover', 'answer', 'leave'])
+})
+
+test('a student who answers a demo’s question gets the verdict after the result', async () => {
+  const workspace = await prepareFailover()
+  const { player } = workspace
+  player.setNarration('full')
+  player.seekToEnd()
+
+  await answerQuestion(workspace, 1)
+  while (player.getState().status === 'playing') player.tick(1000)
+  expect(player.getState().stop?.question).toMatchObject({ answer: 1 })
+  expect(player.getState().at).toBeGreaterThan(msToMicros(100))
+})

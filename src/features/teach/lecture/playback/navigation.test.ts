@@ -32,7 +32,7 @@ test('steps through the whole lecture and back, reporting both ends', async () =
   const forward = await page.walk(1)
   expect(useUiStore.getState().toast?.text).toBe('This is the end of the lecture.')
   expect(forward.filter((view) => view.includes('with the fix'))).not.toEqual([])
-  expect(forward.at(-1)).toMatch(/^C1 .* skip/)
+  expect(forward.at(-1)).toMatch(/^C1 .* The correct answer is/)
   expect(await page.walk(-1)).toEqual(forward.toReversed())
   expect(useUiStore.getState().toast?.text).toBe('This is the beginning of the lecture.')
 })
@@ -64,7 +64,7 @@ test.each([{}, { to: 1 }])(
       lastOfLesson = page.view
       await page.press()
     }
-    expect(lastOfLesson).toMatch('to' in range ? /skip/ : /with the fix$/)
+    expect(lastOfLesson).toMatch('to' in range ? /The correct answer is/ : /with the fix$/)
     page.player.intervene({ do: 'crash', node: 'n2' })
     const attempt = page.player.run()
     await page.press(-1)
@@ -84,7 +84,8 @@ test('a student leaves an exercise only through the menu, and finds their run ag
   const exercise = await openLectureAtSlide(homework, 1)
   page.show(exercise)
   page.player.intervene({ do: 'crash', node: 'n2' })
-  for (let presses = 0; presses < 3; presses++) await stepToAdjacentSlide(exercise, page.show, -1, true)
+  for (let presses = 0; presses < 3; presses++)
+    await stepToAdjacentSlide(exercise, page.show, -1, { isInExercise: true })
   expect(page.workspace).toBe(exercise)
   const ignore = () => Promise.resolve()
   await goToLecturePart(

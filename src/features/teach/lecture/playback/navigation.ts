@@ -15,8 +15,8 @@ import {
   useLecturePosition,
   type LecturePosition,
 } from '#ui/state/lecture-position.ts'
-import { getCurrentSlides, getShownSlidePosition, loadCurrentSlides, presentOriginalIfShown } from './slide-sync.ts'
-import { dismissPausePoint, isWaitingAtPausePoint } from '#runtime/player/session.ts'
+import { closeVote, loadVerdictTimes } from './questions.ts'
+import { getCurrentSlides, getShownSlidePosition, presentOpenRun, presentOriginalIfShown } from './slide-sync.ts'
 import { stepThroughWhy, useWhyStore } from '#ui/state/why.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
@@ -53,16 +53,22 @@ export const setSlideDownloader = (downloader: Downloader | undefined): void => 
 
 const showToast = (text: string) => useUiStore.getState().showToast({ text })
 
+interface ClickerOptions {
+  /** Stays in the current part, so that a student cannot leave an exercise by accident. */
+  readonly isInExercise?: boolean
+  /** Set in an embed, which shows one run without its fix. Called for a press that leads out of that run. */
+  readonly leave?: ((direction: 1 | -1) => void) | undefined
+}
+
 /**
- * Handles a presentation clicker's next (1) and previous (-1) buttons. Steps through the lecture's slides or, on an
- * ordinary page, the scenario's pause points. With `isInExercise`, stays in the current part, so that a student cannot
- * leave an exercise by accident.
+ * Handles a clicker's next (1) and previous (-1) buttons. Steps through the slides of a lecture or an embed. On an
+ * ordinary page, jumps between the scenario's pause points.
  */
 export async function stepToAdjacentSlide(
   workspace: Workspace,
   show: ShowWorkspaceCallback,
   direction: 1 | -1,
-  isInExercise = false,
+  options: ClickerOptions = {},
 ): Promise<void> {
   const { why } = useWhyStore.getState()
   if (why) return stepThroughWhy(why, direction)
@@ -71,12 +77,16 @@ export async function stepToAdjacentSlide(
   const limitAt = direction === 1 ? getLimitTime(player) : undefined
   if (limitAt !== undefined) return (await import('./result-playback.ts')).advanceTo(player, limitAt)
 
+  if (direction === 1 && closeVote(player)) return
+
+  if (options.leave && !getLecturePosition(workspace)) presentOpenRun(workspace)
   presentOriginalIfShown(workspace)
-  const loading = getLecturePosition(workspace) && loadCurrentSlides(workspace)
+  const loading = loadVerdictTimes(workspace)
   if (loading) {
     if (awaited === loading) return
     awaited = loading
     await loading
+    awaited = undefined
   }
 
   const { slide } = useLecturePosition.getState()
@@ -85,23 +95,22 @@ export async function stepToAdjacentSlide(
 
   const position = getShownSlidePosition(workspace)
   if (position === undefined) return stepThroughUnplannedRun(workspace, direction)
-  return stepThroughPart({ workspace, show, direction, isInExercise }, slide, position)
+  return stepThroughPart({ workspace, show, direction, ...options }, slide, position)
 }
 
-interface ClickerPress {
+interface ClickerPress extends ClickerOptions {
   readonly workspace: Workspace
   readonly show: ShowWorkspaceCallback
   readonly direction: 1 | -1
-  readonly isInExercise: boolean
 }
 
 /** Steps through the planned run. `slide` is the lecture's current slide, and `position` is where the playhead is. */
 async function stepThroughPart(press: ClickerPress, slide: number, position: number): Promise<void> {
-  const { workspace, show, direction, isInExercise } = press
+  const { workspace, show, direction, isInExercise, leave } = press
   const { player } = workspace
   const { lecture, part } = getRunningLecture()
   const partIndex = useLecturePosition.getState().part
-  const slides = getCurrentSlides(workspace)
+  const slides = getCurrentSlides(workspace).filter((other) => !leave || isInOriginalRun(other))
 
   const isAtEnd = slides[position]?.kind === 'end'
   // The part is finished once the fix has been played to its end and closed.
@@ -123,11 +132,13 @@ async function stepThroughPart(press: ClickerPress, slide: number, position: num
     },
     direction,
   )
+  if (leave && action.to !== 'play' && action.to !== 'scene') return leave(direction)
+
   switch (action.to) {
     case 'nowhere':
       return stepBeyondLecture(player, lecture, direction, isFree)
     case 'play':
-      return playToNextSlide(player, slides, slide)
+      return playToSlide(player, slides[slide + 1])
     case 'scene':
       return jumpToSlide(workspace, action.slide, show, direction)
     case 'next':
@@ -137,16 +148,10 @@ async function stepThroughPart(press: ClickerPress, slide: number, position: num
   }
 }
 
-function playToNextSlide(player: Player, slides: readonly Slide[], index: number): void {
-  const session = reopenSlideStop(player.session(), slides[index + 1])
-  const isAnswerLater = slides[index]?.kind === 'question' && session.stop?.stop.options
-  if (isAnswerLater) {
-    // Live voting would send the answer of a question that is still shown to the phones.
-    const dismissed = dismissPausePoint(session)
-    return player.setSession(isWaitingAtPausePoint(dismissed) ? dismissed : { ...dismissed, stop: null }, true)
-  }
+const isInOriginalRun = ({ kind, isFixed }: Slide) => !isFixed && kind !== 'exercise'
 
-  player.setSession(session, false)
+function playToSlide(player: Player, slide: Slide | undefined): void {
+  player.setSession(reopenSlideStop(player.session(), slide), false)
   player.continueFromStop()
 }
 

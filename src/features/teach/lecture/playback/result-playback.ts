@@ -10,13 +10,12 @@ import { getQuietPeriodUs } from '#runtime/player/stepping.ts'
 import { findExplainedEdit, getExplainedPlan } from '#view-model/results/explained-edit.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
-import { addDemoSlides, type ResultTimes } from '#runtime/lecture/demo-slides.ts'
+import { placeDemoSlides, type DemoTimes, type ResultTimes } from '#runtime/lecture/demo-slides.ts'
 import type { LecturePart } from '#runtime/lecture/schema.ts'
-import type { Slide } from '#runtime/lecture/slides.ts'
 import type { Run } from '#runtime/run.ts'
 
-/** Returns the slides of a demo, with the results that its caption shows for the edits of `plan`. */
-export async function findDemoSlides(slides: readonly Slide[], run: Run, plan: RunPlan, part: LecturePart) {
+/** Returns where a demo pauses for the results that its caption shows for the edits of `plan`. */
+export async function findDemoTimes(run: Run, plan: RunPlan, part: LecturePart): Promise<DemoTimes> {
   const edits = getUserScriptEdits(plan).flatMap((edit, index) => {
     const at = getEditTime(edit)
     const explained = findExplainedEdit(run, at, undefined, plan)
@@ -31,7 +30,7 @@ export async function findDemoSlides(slides: readonly Slide[], run: Run, plan: R
     const times = isImmediate ? [findVisibleTime(plan, edit.at)] : headlines.map(({ at }) => at)
     return { times, since: edit.at, until }
   })
-  return addDemoSlides(slides, run, await Promise.all(requests), part)
+  return placeDemoSlides(run, await Promise.all(requests), part)
 }
 
 /** A result can be certain at the moment of its fault. The figure shows it only once the messages in flight have arrived. */
@@ -42,15 +41,15 @@ function findVisibleTime(plan: RunPlan, faultAt: Micros): Micros {
 }
 
 /**
- * Reveals an open question's answer, plays the shown run to its result or, during playback, jumps there. Returns false
- * if the result is already shown.
+ * Plays the shown run to its next pause point or its result or, during playback, jumps there. Returns false if the
+ * result is already shown.
  */
 export async function advanceToResult(player: Player): Promise<boolean> {
   if (skipAdHocQuestion(player)) return true
 
   const { status, stop } = player.getState()
   if (status === 'asking' && stop?.stop.options) {
-    player.stepStop(1)
+    player.continueFromStop()
     return true
   }
 

@@ -1,6 +1,7 @@
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
-import { getApplicablePausePoints, getReachedPausePoints, getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { getApplicablePausePoints, getUserPausePoints, isSamePausePoint } from '#runtime/player/pause-points.ts'
+import { listPausePoints } from '#runtime/player/session.ts'
 import { presentSlides } from '#ui/state/actions/page-mode.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
@@ -18,6 +19,7 @@ import {
   useLecturePosition,
 } from '#ui/state/lecture-position.ts'
 import { findPreparedRunIndex, getPreparedRun, rememberPreparedRun } from '../prepared-run.ts'
+import { loadVerdictTimes } from './questions.ts'
 
 /** Keeps the lecture position in sync with the workspace's player. Returns a function that stops tracking. */
 export function trackCurrentSlide(workspace: Workspace): () => void {
@@ -30,7 +32,9 @@ export function trackCurrentSlide(workspace: Workspace): () => void {
   }
   let isTracking = true
   const sync = () => {
-    if (!isTracking || !getLecturePosition(workspace)) return
+    if (!isTracking) return
+    if (!getLecturePosition(workspace)) return void loadVerdictTimes(workspace)
+
     void loadCurrentSlides(workspace)?.then(sync)
     syncSlideFromPlayer(workspace)
     pauseAtNextResult(workspace)
@@ -64,7 +68,7 @@ function pauseAtNextResult(workspace: Workspace): void {
 export const isPresentedAlone = (workspace: Workspace): boolean => getLecturePosition(workspace)?.lecture === null
 
 /** Starts a lecture whose only part is the shown run, with its edits, at the slide that the playhead has reached. */
-function presentOpenRun(workspace: Workspace): void {
+export function presentOpenRun(workspace: Workspace): void {
   const { player } = workspace
   leaveOpeningCrash(player)
 
@@ -155,13 +159,11 @@ export function getShownSlidePosition(workspace: Workspace, acceptsEarlyFix = fa
   const slides = getCurrentSlides(workspace)
   const current = slides[useLecturePosition.getState().slide ?? -1]
   if (beside && !acceptsEarlyFix && current?.kind !== 'end' && !current?.isFixed) return undefined
-  const located = getReachedPausePoints(workspace.player.run().timeline)
-  const stopIndex = located.findIndex(({ index }) => index === stop?.index)
+  const located = listPausePoints(workspace.player.session())
+  const stopIndex = located.findIndex((point) => isSamePausePoint(point, stop))
   return getFractionalSlideIndex(slides, located, {
     moment,
     ...(stop?.at === at && stopIndex >= 0 && { stopIndex }),
-    isAnswered: stop?.answer !== undefined,
-    isRevealed: stop?.at === at && stop.isRevealed,
     isAtEnd: status === 'ended',
     isFixed: beside !== undefined,
     isPlaying: status === 'playing',

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { locateAllPausePoints, jumpToPausePoint } from '#runtime/player/position.ts'
 import { createPlayer } from '#runtime/player/player.ts'
-import { findAdjacentPausePoint, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
+import { findAdjacentPausePoint, isSamePausePoint, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
 import type { Run } from '#runtime/run.ts'
 import { formatTime } from '#view-model/scene/text/format.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'
@@ -16,7 +16,7 @@ import { usePartTitle } from '#features/teach/lecture/part-info.ts'
 import { TextSlideView } from '#features/teach/lecture/slide/TextSlideView.tsx'
 import { SpeakerKeyHelp } from './SpeakerControls.tsx'
 import type { PausePoint } from '#core/engine/scenario/schema.ts'
-import type { PausePointAnswer } from '#runtime/player/session.ts'
+import { listPausePoints, type PausePointAnswer } from '#runtime/player/session.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 
 const RunPanes = lazyComponent<'RunPanes', object>(
@@ -80,21 +80,26 @@ function RunPreviews() {
   const run = player.run()
   const stops = useMemo(() => locateAllPausePoints(run), [run])
   const next = usePlayerSelector(() => {
-    const { moment } = player.getState()
-    return stops.findIndex((candidate) => candidate === findAdjacentPausePoint(stops, 1, moment, stop?.index))
+    const session = player.session()
+    const withVerdicts = listPausePoints(session).filter((point) => !point.question || isSamePausePoint(point, stop))
+    const adjacent = findAdjacentPausePoint(withVerdicts, 1, session.moment, stop)
+    return stops.findIndex((candidate) => isSamePausePoint(candidate, adjacent))
   })
   const current = stops.findIndex(({ index }) => index === stop?.index)
   const count = stops.length
+  const written = stop?.question ?? stop
   return (
     <>
       <section aria-labelledby="speaker-now" className="speaker-now">
         <h2 id="speaker-now" className="speaker-heading">
-          {stop ? `Now: pause point ${current + 1} of ${count}` : 'Now'}
+          {stop ? `Now: ${stop.question ? 'answer to ' : ''}pause point ${current + 1} of ${count}` : 'Now'}
         </h2>
         <div inert className="speaker-stage">
           {beside ? <RunPanes /> : <Stage player={player} />}
         </div>
-        <div className="speaker-text">{stop ? <StopCard stop={stop.stop} answer={stop.answer} /> : <Caption />}</div>
+        <div className="speaker-text">
+          {written ? <StopCard stop={written.stop} answer={written.answer} /> : <Caption />}
+        </div>
       </section>
       <section aria-labelledby="speaker-next" className="speaker-next">
         <NextStop run={run} located={stops[next]} number={next + 1} count={count} />

@@ -122,7 +122,7 @@ describe('two windows', () => {
     )
     audience.player.stepStop(1)
     await eventually(() => expect(speaker.shown).toEqual(audience.shown))
-    expect(speaker.shown).toMatchObject({ status: 'paused', stop: { index: 0, answer: 'skip' } })
+    expect(speaker.shown).toMatchObject({ at: 9_300_000, stop: { index: 0, question: { answer: 'skip' } } })
   })
 
   test('syncs the answer to a question', async () => {

@@ -23,6 +23,7 @@ const state: StateMessage = {
     beside: 'A',
     loop: { from: 500, to: 1500 },
     stop: null,
+    hasVoting: false,
     movedNodes: [{ id: 'n2', x: 250, y: 800 }],
   },
 }

@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { locateAllPausePoints } from '#runtime/player/position.ts'
+import { toVerdictStop } from '#runtime/player/question-verdicts.ts'
 import { leaveLecture } from '#ui/state/lecture-position.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
@@ -77,7 +78,7 @@ export async function expectWholeStory(page: FakeWindow, ids: readonly string[])
     const views = forward.filter((view) => view.startsWith(`${id} · `))
     for (const { stop } of locateAllPausePoints(player.run())) {
       expect(views.join('\n')).toContain(`${stop.ask ?? stop.say} · open`)
-      if (stop.options) expect(views.join('\n')).toContain(`${stop.ask} · skip`)
+      if (stop.options) expect(views.join('\n')).toContain(`${toVerdictStop(stop).say} · open`)
     }
 
     const hasFix = origin.variants?.some((variant) => variant.id === 'fixed')

@@ -1,0 +1,57 @@
+/** Leads from a question to its verdict, on every kind of page. */
+import { isDemoQuestion } from '#runtime/player/pause-points.ts'
+import type { Player } from '#runtime/player/player.ts'
+import { answerPausePoint, type PausePointAnswer } from '#runtime/player/session.ts'
+import type { Run } from '#runtime/run.ts'
+import { getLecturePosition, getRunningLecture } from '#ui/state/lecture-position.ts'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { getPresentedPlan } from '#features/course/lesson/result/caption-edit.ts'
+import { loadDemoSlides } from '../part-workspace.ts'
+
+/** Records an answer and plays on. Under live voting, it closes the vote instead. */
+export async function answerQuestion(workspace: Workspace, answer: PausePointAnswer): Promise<void> {
+  const { player } = workspace
+  const { index } = player.getState().stop ?? {}
+  if (answer === 'skip') return player.answer(answer)
+
+  player.answer(answer)
+  if (player.session().hasVoting) return
+
+  const loading = loadVerdictTimes(workspace)
+  if (loading) await loading
+  if (player.getState().stop?.index === index) player.continueFromStop()
+}
+
+/** Closes the vote on the shown question and stays there. Returns false if no vote is open. */
+export function closeVote(player: Player): boolean {
+  const { status, stop } = player.getState()
+  const session = player.session()
+  if (!session.hasVoting || status !== 'asking' || !stop?.stop.options) return false
+
+  player.setSession(answerPausePoint(session, 'skip'), false)
+  return true
+}
+
+/** At a demo's question, finds out when the results settle it. Returns `undefined` if there is nothing to wait for. */
+export function loadVerdictTimes(workspace: Workspace): Promise<void> | undefined {
+  if (getLecturePosition(workspace)) return loadDemoSlides(workspace, getRunningLecture().part)
+
+  const { stop, at } = workspace.player.getState()
+  const run = workspace.player.run()
+  if (stop?.at !== at || !isDemoQuestion(run.plan, stop.stop)) return undefined
+
+  const last = lastRequests.get(workspace.player)
+  if (last?.run === run) return last.loading
+
+  const loading = requestVerdictTimes(workspace, run).catch((error: unknown) => reportError(error))
+  lastRequests.set(workspace.player, { run, loading })
+  return loading
+}
+
+const lastRequests = new WeakMap<Player, { readonly run: Run; readonly loading: Promise<void> }>()
+
+async function requestVerdictTimes(workspace: Workspace, run: Run): Promise<void> {
+  const { findDemoTimes } = await import('./result-playback.ts')
+  const { verdictTimes } = await findDemoTimes(run, getPresentedPlan(run.plan, workspace), {})
+  workspace.player.configureQuestions({ verdictTimes })
+}
