@@ -67,7 +67,7 @@ function encodePublishPacket(topic: string, text: string): Buffer {
 const expectVoteCounts = (page: Page, counts: readonly number[]) =>
   expect(voteBars(page).locator('.bar-count > [aria-hidden]')).toHaveText(counts.map(String))
 
-test('a phone joins by QR code and votes, and Enter reveals the results', async ({ page, browser, server }) => {
+test('a phone joins by QR code and votes, and sees the counts before the answer', async ({ page, browser, server }) => {
   await page.goto(`${server.localUrl}scenarios/write-concern/?theme=projector`)
   await waitUntilReady(page)
   // Regression test: this malformed URL once crashed the server.
@@ -84,8 +84,12 @@ test('a phone joins by QR code and votes, and Enter reveals the results', async 
   await expect(roomStatus(page)).toContainText('1 of 1 have voted')
   await expect(voteBars(page)).toHaveCount(0)
   await press(page, 'Enter')
-  await expect(roomStatus(page)).toHaveText('1 of 1 answered correctly.')
+  await expect(roomStatus(page)).toHaveText('1 vote')
   await expectVoteCounts(page, [0, 1, 0, 0])
+  await expect(roomDialog(ana)).toContainText('Voting is closed.')
+  for (const screen of [page, ana]) await expect(screen.locator('[data-correct]')).toHaveCount(0)
+  await goToNextSlide(page)
+  await expect(roomStatus(page)).toHaveText('1 of 1 answered correctly.')
   await expect(roomDialog(ana)).toContainText('Correct!')
   await expect(roomDialog(ana)).not.toContainText('did not reach')
   // The answer has been revealed, so going back must not reopen the vote.
@@ -161,6 +165,8 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await server.start()
     await expect(roomStatus(page)).toContainText('3 of 3 have voted')
     await nextStop(page)
+    await expect(roomStatus(page)).toHaveText('3 votes')
+    await goToNextSlide(page)
     await expect(roomStatus(page)).toHaveText('1 of 3 answered correctly.')
     await expectVoteCounts(page, [1, 1, 1, 0])
     await expectVoteCounts(ben, [1, 1, 1, 0])
@@ -190,7 +196,10 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await expect(roomButton(ana, 'In the database')).toBeVisible()
     await expect(handInButton(ana)).toHaveCount(0)
     await expect(page.getByText(GOAL)).toHaveCount(0)
-    await press(page, 'PageDown', 'PageDown')
+    // The presses close the vote, go to the verdict and open the exercise.
+    await nextStop(page)
+    await goToNextSlide(page)
+    await nextStop(page)
     for (const screen of [page, ana, ben, cem]) await expect(narration(screen)).toContainText(GOAL)
     await killByKey(ana, 'S3')
     // The work survives following the lecturer and a reload.
@@ -264,6 +273,8 @@ test('without a broker, counts hands and opens no WebSocket', async ({ page }) =
   await page.getByLabel('Raised hands for answer 1').fill('30')
   await page.getByLabel('Raised hands for answer 2').fill('12')
   await press(page, 'Enter')
+  await expect(roomStatus(page)).toHaveText('42 votes')
+  await goToNextSlide(page)
   await expect(roomStatus(page)).toHaveText('12 of 42 answered correctly.')
   await expectVoteCounts(page, [30, 12, 0, 0])
   expect(sockets).toEqual([])

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
 import { openApp, openDrawer, press, toast, waitUntilReady } from './pages/app-shell.ts'
 import { comparePanes, fixCost } from './pages/compare.ts'
-import { narration, question } from './pages/narration.ts'
+import { skipToVerdict, narration, question } from './pages/narration.ts'
 import {
   blackScreen,
   choosePresentationAction,
@@ -77,6 +77,8 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
     await nodeCircle(page, 'S3').click()
     await expect(page.getByRole('menu')).toBeVisible()
     await press(page, 'Escape', 'ArrowDown')
+    await expect(question(page)).toBeHidden()
+    await skipToVerdict(page)
     await expect(narration(page)).toContainText('Correct:')
     await choosePresentationAction(page, 'Toggle dark mode')
     await expect(page.getByRole('menu')).toBeHidden()
@@ -89,7 +91,7 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
   })
 
   await test.step('forward plays to the result, and then returns', async () => {
-    await press(page, 'ArrowRight', 'k', '2')
+    await press(page, 'k', '2')
     await page.getByRole('button', { name: 'What will happen?' }).click()
     await press(page, 'PageDown')
     await expect(question(page)).toBeHidden()
@@ -97,7 +99,7 @@ test('a clicker handles an unplanned fault without the network', async ({ page }
     await expectDown(page, 'S2')
     await expect(narration(page)).toContainText('Failover: S1 lost and regained')
     await press(page, 'PageDown')
-    await expect(narration(page)).toContainText('Correct:')
+    await expect(question(page)).toHaveText(prepared)
   })
 
   await checkSlides(page)

@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { notice, openApp } from './pages/app-shell.ts'
-import { answers, narration, question } from './pages/narration.ts'
+import { skipToVerdict, answers, narration, question } from './pages/narration.ts'
 import { seekToEnd } from './pages/playback.ts'
 
 /**
@@ -38,8 +38,9 @@ test('a translated scenario keeps playing, and its node names stay as they are',
   await expectText(question(page), /THE PRIMARY, S1, IS CUT OFF/)
   await expectText(question(page), /Ana/)
   await answers(page).getByRole('button', { name: 'It is acknowledged but lost' }).click()
+  await skipToVerdict(page)
   await expectText(narration(page), /S1 ACKNOWLEDGES THE WRITE/)
-  await expectText(page.locator('.timeline-now'), /4\.\d\d s/)
+  await expectText(page.locator('.timeline-now'), /9\.30 s/)
   await narration(page).getByRole('button', { name: 'Continue' }).click()
   await seekToEnd(page)
   await expectText(narration(page), /CAN BE ROLLED BACK AFTER A FAILOVER/)

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test'
+import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test'
 
 /** Page object for the narration, questions and goals. */
 
@@ -10,9 +10,22 @@ export const goal = (page: Page): Locator => page.getByRole('region', { name: 'G
 /** The next-step buttons, which replace the timeline at the end of a story. */
 export const nextStepsPanel = (page: Page): Locator => page.getByRole('region', { name: 'Next steps' })
 
-/** Answers the current question. The run then stays paused on the explanation. */
+/** Answers the current question. The run then plays to the verdict. */
 export const answerQuestion = (page: Page, option: string): Promise<void> =>
   answers(page).getByRole('button', { name: option }).click()
+
+/** Jumps to the verdict on the question that was just answered, unless playback has already reached it. */
+export async function skipToVerdict(page: Page | FrameLocator): Promise<void> {
+  // No frame may pass between the check and the key press, which would otherwise leave the verdict.
+  const pressEndOrReadCaption = (body: HTMLElement) => {
+    if (body.querySelector('.continue-button')) return body.querySelector('.caption-text')?.textContent ?? ''
+    body.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true, cancelable: true }))
+    return ''
+  }
+  await expect
+    .poll(() => page.locator('body').evaluate(pressEndOrReadCaption), { intervals: [20] })
+    .toMatch(/^(in)?correct/i)
+}
 
 /** Skips the current question and pauses the run. */
 export async function skipQuestion(page: Page): Promise<void> {

@@ -16,7 +16,7 @@ export const pause = (page: Page): Promise<void> => pauseButton(page).click()
 export const seekToStart = (page: Page): Promise<void> => page.keyboard.press('Home')
 /** Jumps to the end of the run, or to the next unanswered question. */
 export const seekToEnd = (page: Page): Promise<void> => page.keyboard.press('End')
-/** Advances from a question to its answer, or else to the next stop. */
+/** Jumps to the next stop or verdict. In a presentation or an embed, the first press plays there. */
 export const nextStop = (page: Page): Promise<void> => page.keyboard.press('PageDown')
 export const previousStop = (page: Page): Promise<void> => page.keyboard.press('PageUp')
 /** Steps forward by single events, including routine ones. */
