@@ -83,6 +83,7 @@ describe.each(runs)('%s', (_name, { scenario, protocol }) => {
       expect(stop.ask === undefined).toBe(stop.options === undefined)
       expect(stop.options?.filter(({ right }) => right).length ?? 1).toBe(1)
       expect(stop.options === undefined || stop.because !== undefined).toBe(true)
+      expect(stop.verdictAtMs ?? 0).toBeLessThan(scenario.endMs)
     }
   })
 })

@@ -257,12 +257,20 @@ describe('stops and questions', () => {
 
   test('stepStop visits question, verdict and next stop, in both directions', () => {
     const player = createTestPlayer(withQuestions)
-    const seen = ([1, 1, 1, -1, -1, -1] as const).map((direction) => {
+    const seen = ([1, 1, 1, -1, -1, -1, -1] as const).map((direction) => {
       player.stepStop(direction)
       const { stop, status } = player.getState()
       return `${getTestPlayheadMs(player)} ${stop?.question ? 'verdict' : status}`
     })
-    expect(seen).toEqual(['300 asking', '500 verdict', '500 asking', '500 verdict', '300 asking', '0 paused'])
+    expect(seen).toEqual([
+      '300 asking',
+      '500 verdict',
+      '500 asking',
+      '500 verdict',
+      '300 paused',
+      '300 asking',
+      '0 paused',
+    ])
   })
 
   test('stepStop visits each of several stops at the same time', () => {

@@ -350,22 +350,22 @@ export function stepPlayhead(current: PlayerSession, direction: 1 | -1, filter: 
 }
 
 /**
- * Moves to the next or previous lesson stop, or else to the end or start of the run. Going back to a question asks it
- * again. A run without stops pauses at interventions and leader changes instead.
+ * Moves to the next or previous lesson stop, or else to the end or start of the run. A step back at an answered question
+ * asks it again. A run without stops pauses at interventions and leader changes instead.
  */
 export function stepToPausePoint(session: PlayerSession, direction: 1 | -1): PlayerSession {
   const timeline = timelineOf(session)
   const { stop: shown } = session
 
   const isAtAnsweredQuestion = shown?.stop.options && shown.at === session.exactAt && !isWaitingAtPausePoint(session)
-  if (direction === -1 && isAtAnsweredQuestion) return askAgain(session)
+  if (direction === -1 && isAtAnsweredQuestion) return askAgain(session, shown)
 
   if (getApplicablePausePoints(timeline.plan).length === 0) return stepToNotableMoment(session, direction)
 
   const { frontier } = getShownRunEntry(session)
   const reached = listPausePoints(session).filter(({ moment }) => !isMomentAfter(moment, frontier))
   const adjacent = findAdjacentPausePoint(reached, direction, session.moment, shown)
-  if (direction === -1) return adjacent ? askAgain(showPausePoint(session, adjacent)) : seekToTime(session, 0)
+  if (direction === -1) return adjacent ? showPausePoint(session, adjacent) : seekToTime(session, 0)
 
   const dismissed = isWaitingAtPausePoint(session) ? dismissPausePoint(session) : session
   if (adjacent) return showPausePoint(dismissed, adjacent)
@@ -404,11 +404,8 @@ export function dismissPausePoint(session: PlayerSession): PlayerSession {
   return moveForward({ ...dismissed, stop }, dismissed.moment, dismissed.exactAt, true)
 }
 
-/** If the current stop is a question, clears its answer, so that it is asked again. */
-function askAgain(session: PlayerSession): PlayerSession {
-  if (!session.stop?.stop.options) return session
-
-  const { index, stop, at } = session.stop
+/** Clears the answer to the current stop, so that its question is asked again. */
+function askAgain(session: PlayerSession, { index, stop, at }: ShownPausePoint): PlayerSession {
   const answers = new Map(session.answers)
   answers.delete(getPausePointAnswerKey(stop))
   answers.delete(getVerdictKey(stop))

@@ -12,10 +12,9 @@ import { loadDemoSlides } from '../part-workspace.ts'
 export async function answerQuestion(workspace: Workspace, answer: PausePointAnswer): Promise<void> {
   const { player } = workspace
   const { index } = player.getState().stop ?? {}
-  if (answer === 'skip') return player.answer(answer)
-
   player.answer(answer)
-  if (player.session().hasVoting) return
+  // A skipped question resumes playback by itself.
+  if (answer === 'skip' || player.session().hasVoting) return
 
   const loading = loadVerdictTimes(workspace)
   if (loading) await loading
