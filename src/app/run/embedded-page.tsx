@@ -103,7 +103,9 @@ function EmbeddedApp({ initial, params }: { initial: Workspace; params: EmbedPar
   const slide = getTextSlide(workspace)
   useEffect(() => {
     const host = getEmbedHost(window, params.origin)
-    const leave = (direction: 1 | -1) => void (host && forwardClicker(host.origin, direction))
+    const leave = (direction: 1 | -1) => {
+      if (host) forwardClicker(host.origin, direction)
+    }
     const step = (direction: 1 | -1) => void stepToAdjacentSlide(workspace, setWorkspace, direction, { leave })
     return installKeyBindings(workspace.player, slide ? leave : step, slide !== undefined)
   }, [workspace, params, slide])

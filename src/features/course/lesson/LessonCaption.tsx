@@ -89,9 +89,9 @@ function RecordedAnswer({ stop, heading }: StopCaptionProps) {
 
 /** Shows whether the prediction was right, and why. Playback stays paused until the learner continues. */
 function Verdict({ stop, question, heading }: StopCaptionProps & { readonly question: ShownPausePoint }) {
+  const hasPlayed = stop.at > question.at
   const callout = usePlayerSelector((player) => {
-    const event =
-      stop.at > question.at ? findAnswerRevealEvent(player.run(), stop, player.getState().moment) : undefined
+    const event = hasPlayed ? findAnswerRevealEvent(player.run(), stop, player.getState().moment) : undefined
     return buildAnswerCallout(player, question, event)
   })
   useShowStageCallout(callout)
@@ -103,7 +103,7 @@ function Verdict({ stop, question, heading }: StopCaptionProps & { readonly ques
   const detail = correct ? because : describeOwnAnswer(question)
 
   return (
-    <CaptionBox tone="plain" heading={heading ?? ask} text={text} action={<ContinueButton />}>
+    <CaptionBox tone="plain" heading={heading ?? (hasPlayed && ask)} text={text} action={<ContinueButton />}>
       {detail && (
         <p className="caption-detail">
           <GlossaryText text={detail} />

@@ -13,7 +13,7 @@ export async function answerQuestion(workspace: Workspace, answer: PausePointAns
   const { player } = workspace
   const { index } = player.getState().stop ?? {}
   player.answer(answer)
-  // A skipped question resumes playback by itself.
+  // Skipping a question has already resumed playback.
   if (answer === 'skip' || player.session().hasVoting) return
 
   const loading = loadVerdictTimes(workspace)
