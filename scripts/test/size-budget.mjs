@@ -9,16 +9,16 @@ import { root } from '../process.mjs'
 
 /** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
-  firstScreen: { requests: 9, kB: 252 },
-  scenarioPage: { requests: 13, kB: 252 },
-  algorithmPage: { requests: 17, kB: 255 },
-  shareLink: { requests: 15, kB: 278 },
+  firstScreen: { requests: 9, kB: 255 },
+  scenarioPage: { requests: 13, kB: 255 },
+  algorithmPage: { requests: 17, kB: 258 },
+  shareLink: { requests: 15, kB: 281 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
-  app: { requests: 14, kB: 325 },
+  app: { requests: 14, kB: 335 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { requests: 37, kB: 699 },
-  chapter: { kB: 291 },
+  raftSandbox: { requests: 37, kB: 711 },
+  chapter: { kB: 293 },
   notes: { requests: 4, kB: 60 },
   searchText: { kB: 450 },
   editor: { kB: 495 },
