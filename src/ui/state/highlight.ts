@@ -3,7 +3,7 @@ import { isSameJsonValue } from '#lib/json-equality.ts'
 import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
 import type { Player } from '#runtime/player/player.ts'
 import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { getPlayerCaption } from '#view-model/narration/playback-caption.ts'
+import { getCaptionStep, getPlayerCaption } from '#view-model/narration/playback-caption.ts'
 import { toHighlight } from '#view-model/results/highlight.ts'
 import type { Result } from '#view-model/results/result.ts'
 import { findViolationResult } from '#view-model/results/violation-result.ts'
@@ -61,7 +61,13 @@ function findHighlight(player: Player): Highlight {
   if (marks) return { marks, earlier: [] }
 
   const result = getShownResult(player)
-  return !result && isOutcomeHidden(player) ? NO_HIGHLIGHT : toHighlight(result, player.run(), player.getState().moment)
+  if (!result && isOutcomeHidden(player)) return NO_HIGHLIGHT
+
+  const highlight = toHighlight(result, player.run(), player.getState().moment)
+  // The marks of an earlier result would draw the eye away from the step.
+  const step = getCaptionStep(player)
+  const isLaterStep = result !== undefined && step?.kind === 'event' && step.followsAction && step.at > result.at
+  return isLaterStep ? { marks: [], earlier: [...highlight.marks, ...highlight.earlier] } : highlight
 }
 
 const highlightCache = createWeakCache<Highlight>()
