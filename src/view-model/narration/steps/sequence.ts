@@ -83,7 +83,9 @@ function toStep(sentence: Sentence, next: Ending, sends: readonly Send[], run: N
   const idleFrom = Math.max(getEndOfRest(at, run.plan), ...flights.map(({ to }) => to))
   const timer = findAwaitedTimer(kind === 'wait' ? at : idleFrom, next, run)
   const readingMs = text === '' ? 0 : getReadingMs(text)
-  const stretches = timeStep({ from: at, to: next.at, flights, readingMs, awaitsTimer: timer !== undefined }, run.plan)
+  const shownUntil = findEndOfSentence(sentence, run)
+  const timing = { from: at, to: next.at, flights, readingMs, shownUntil, awaitsTimer: timer !== undefined }
+  const stretches = timeStep(timing, run.plan)
 
   // The figure shows a result by its own marks.
   const isResult = kind === 'result'

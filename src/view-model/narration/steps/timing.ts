@@ -23,6 +23,8 @@ export interface Interval {
 interface Timing extends Interval {
   readonly flights: readonly Interval[]
   readonly readingMs: number
+  /** The picture shows what the sentence says until this time. After it, the next step is being prepared. */
+  readonly shownUntil: Micros
   readonly awaitsTimer: boolean
 }
 
@@ -34,9 +36,10 @@ export function timeStep(timing: Timing, plan: RunPlan): readonly Stretch[] {
   const missingMs = timing.readingMs - getDurationMs(stretches)
   if (missingMs <= 0) return stretches
 
-  const busyMs = getDurationMs(stretches.filter(({ isWait }) => !isWait))
-  const factor = (busyMs + missingMs) / busyMs
-  return stretches.map((stretch) => (stretch.isWait ? stretch : scale(stretch, factor)))
+  const isShown = ({ from, isWait }: Stretch) => !isWait && from < timing.shownUntil
+  const shownMs = getDurationMs(stretches.filter(isShown))
+  const factor = (shownMs + missingMs) / shownMs
+  return stretches.map((stretch) => (isShown(stretch) ? scale(stretch, factor) : stretch))
 }
 
 const scale = (stretch: Stretch, factor: number): Stretch => ({ ...stretch, durationMs: stretch.durationMs * factor })

@@ -170,5 +170,15 @@ function withBackground(
   const holdUps = causes.filter(([first]) => isLost(first) || first.kind === 'deliver').slice(0, 1)
   const calls = causes.filter(([first]) => first.kind === 'call').slice(0, 1)
   const work = kind === 'delayed' ? [] : [...findLeadingNotes(holdUps.flat(), aftermath).slice(0, 1), ...leading]
-  return addNewKinds(withoutRepetitions([...told, ...holdUps, ...calls]), work)
+  const groups = addNewKinds(withoutRepetitions([...told, ...holdUps, ...calls]), work)
+  return groups.length < FEW_STEPS - 1
+    ? withoutRepetitions([...groups, ...findFirstRequest(groups, aftermath)])
+    : groups
+}
+
+/** A sandbox follows an action with requests. Unless a step tells how they begin, their work would appear from nowhere. */
+function findFirstRequest(told: readonly Group[], { history, result, isAfterAction }: Aftermath): readonly Group[] {
+  const call = history.trace.find((event) => event.kind === 'call' && isAfterAction(event))
+  const isUntold = call && call.at < result.at && told.every(([first]) => first.at > call.at)
+  return isUntold ? [[call]] : []
 }

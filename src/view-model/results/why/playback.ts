@@ -68,7 +68,8 @@ export function tellResults(results: readonly Result[], context: Context, interr
 
   const ranked = rankMechanism(headlines, context, history)
     .map((group) => toEventSentence(group, describeGroup(group, history)))
-    .filter(({ at }) => at < ending.at && requests.every((request) => request.at !== at))
+    // A result or a request tells its own instant.
+    .filter(({ at }) => at < ending.at && fixed.every((other) => other.at !== at))
   const { steps, sentences } = fitToBudget(ranked.slice(0, MAX_STEPS), { history, from, ending, fixed })
 
   const until = Math.min(last.until, nextActionAt, ...requestTimes.filter((at) => at >= last.at))
