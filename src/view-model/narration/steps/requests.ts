@@ -5,7 +5,7 @@ import { isCaptionWorthy, type TraceEvent, type TraceEventOf } from '#core/engin
 import { uniqueBy } from '#lib/lists.ts'
 import type { PlaybackStep } from '#runtime/player/steps.ts'
 import { narrateEvent, type NarrationContext } from '#view-model/scene/text/event-sentences.ts'
-import { findParent, isRetry, listCauses } from './causes.ts'
+import { findParent, findTrigger, isRetry, listCauses } from './causes.ts'
 import { findEndOfSentence, toEventSentence, toSteps, type Sentence } from './sequence.ts'
 import { fitSentences, MAX_STEPS } from './shorten.ts'
 
@@ -63,7 +63,8 @@ function simulateWork(actions: readonly [Action, ...Action[]], timeline: Timelin
     // A request that has waited in its client's queue has another cause.
     const isOwnCall = event.kind === 'call' && open.has(event.op.id)
     const isNextRound = event.kind === 'timer' && parent?.kind === 'timer' && parent.name === event.name
-    if (isOwnCall || (parent && events.has(parent) && !isNextRound) || concerns(event, first, open)) events.add(event)
+    if (isOwnCall || (parent && events.has(parent) && !isNextRound) || concerns(event, first, open, trace))
+      events.add(event)
 
     if (event.kind === 'return' && open.delete(event.op) && open.size === 0)
       return { events: [...events], response: event }
@@ -81,8 +82,15 @@ function listRequestIds(actions: readonly Action[], { plan }: Timeline): Set<str
 }
 
 /** A command has no response. What its node decides later, as when the token arrives, takes that place. */
-const concerns = (event: TraceEvent, { nodes }: Action, open: ReadonlySet<string>): boolean =>
-  open.size === 0 && event.kind === 'note' && nodes.includes(event.node)
+function concerns(
+  event: TraceEvent,
+  { nodes }: Action,
+  open: ReadonlySet<string>,
+  trace: readonly TraceEvent[],
+): boolean {
+  if (open.size > 0 || event.kind !== 'note') return false
+  return nodes.includes(event.node) && findTrigger(event, trace).kind !== 'call'
+}
 
 /** Simulates the events after `start`, up to the time `horizon`. */
 function* readEvents(timeline: Timeline, start: TraceEvent, horizon: Micros): Generator<TraceEvent> {

@@ -11,14 +11,20 @@ const MIN_WORDS = 5
 
 const countWords = (text: string): number => text.split(' ').length
 
-/** Returns a note without its further sentences, or else without the reason at its end. The rest stays true. */
+/** A note states its decision after this word. */
+const DECISION = /\bso\b/
+
+/** Returns a note without the sentences after its decision, or else without the reason at its end. The rest stays true. */
 function shorten(text: string): string {
   // A time means something else on a clock that drifts, so the sentence that says so stays.
   if (countWords(text) <= SHORT_NOTE_WORDS || text.endsWith('own clock.')) return text
 
   const [firstSentence = text] = text.split(/(?<=[.!?]) (?=[A-Z])/)
-  const [statement = text] = firstSentence === text ? text.split(/, because |: (?=[a-z])/) : [firstSentence]
-  if (statement === text || countWords(statement) < MIN_WORDS) return text
+  if (firstSentence !== text && !DECISION.test(firstSentence)) return text
+
+  const [statement = text] = firstSentence === text ? text.split(/, because |: (?=it )/) : [firstSentence]
+  const losesDecision = DECISION.test(text.slice(statement.length))
+  if (statement === text || losesDecision || countWords(statement) < MIN_WORDS) return text
   return /[.!?]$/.test(statement) ? statement : `${statement}.`
 }
 

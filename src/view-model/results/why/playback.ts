@@ -22,7 +22,7 @@ import { describeGroup } from './sentences.ts'
 
 /** The real time from the end of the action's own step to the last result, at normal speed. */
 const BUDGET_MS = 18_000
-/** So many steps stay, however long they take. */
+/** So many steps stay, however long they take. Each earlier result but the first counts as one. */
 const MIN_STEPS = 2
 /** A wait of less playback than this, in ms at the run's pace, gets no sentence. */
 const SHORT_WAIT_MS = 1500
@@ -41,7 +41,7 @@ interface Course {
   readonly from: Micros
   /** The last result, or the next action if that comes first. */
   readonly ending: Ending
-  /** The earlier results and the user's own requests. They are always told. */
+  /** The earlier results and the user's latest request. They are always told. */
   readonly fixed: readonly Sentence[]
 }
 
@@ -63,7 +63,7 @@ export function tellResults(results: readonly Result[], context: Context, interr
   const from = getEndOfAction(context.from, plan)
   const isReached = last.at < nextActionAt
   const ending = isReached ? toResultSentence(last, history) : { at: nextActionAt, events: [] }
-  const requests = listRequests(requestTimes, from, history)
+  const requests = findLastRequest(requestTimes, from, history)
   const fixed = [...requests, ...headlines.slice(0, -1).map((result) => toResultSentence(result, history))]
 
   const ranked = rankMechanism(headlines, context, history)
@@ -78,12 +78,13 @@ export function tellResults(results: readonly Result[], context: Context, interr
   return { steps: all.map((step): PlaybackStep => ({ ...step, resultAt })), sentences }
 }
 
-function listRequests(times: readonly Micros[], from: Micros, history: History): readonly Sentence[] {
-  const actions = times.flatMap((at) => history.actions.findLast((action) => action.at === at && at >= from) ?? [])
-  return actions.map((action) => {
-    const call = history.trace.find(({ kind, cause }) => kind === 'call' && cause === action.id)
-    return toEventSentence([call ?? action], describeGroup([action], history))
-  })
+/** Only the latest of the user's requests is told, so that quick clicks do not fill the steps. */
+function findLastRequest(times: readonly Micros[], from: Micros, history: History): readonly Sentence[] {
+  const action = history.actions.findLast(({ at }) => at >= from && times.includes(at))
+  if (!action) return []
+
+  const call = history.trace.find(({ kind, cause }) => kind === 'call' && cause === action.id)
+  return [toEventSentence([call ?? action], describeGroup([action], history))]
 }
 
 /** Shortens long notes, and then drops the least important steps. `ranked` has the most important first. */
@@ -92,7 +93,10 @@ function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
   const hasTooMany = steps.filter(({ kind, text }) => kind !== 'result' && text !== '').length > MAX_STEPS
   const isTooLong = getTotalMs(steps) > BUDGET_MS
 
-  const mustDrop = (hasTooMany || isTooLong) && ranked.length > MIN_STEPS
+  const furtherResults = course.fixed.filter(({ kind }) => kind === 'result').slice(1)
+  const canDrop = ranked.length > Math.max(MIN_STEPS - furtherResults.length, 0)
+
+  const mustDrop = (hasTooMany || isTooLong) && canDrop
   return mustDrop
     ? fitToBudget(ranked.slice(0, -1), course)
     : { steps, sentences: introduceRivals(ranked, course.history) }
@@ -106,8 +110,7 @@ function arrange(sentences: readonly Sentence[], course: Course): readonly Playb
     .toSorted((a, b) => a.at - b.at)
     .map((sentence) => ({ ...sentence, at: Math.max(sentence.at, from) }))
   const first = ordered[0] ?? ending
-  const wait: Sentence = { kind: 'wait', at: from, text: describeWait(first, course), events: [] }
-  return toSteps(first.at > from ? [wait, ...ordered] : ordered, ending, history)
+  return toSteps([...listWaits(first, course), ...ordered], ending, history)
 }
 
 function toResultSentence({ at, text, subject }: Result, history: History): Sentence {
@@ -115,14 +118,16 @@ function toResultSentence({ at, text, subject }: Result, history: History): Sent
   return { kind: 'result', at, text, events: events.slice(-1) }
 }
 
-/** Names the timer that runs down. Otherwise the action's sentence stays. */
-function describeWait(first: Ending, { history, from }: Course): string {
+/** The action's sentence stays until the first step, or until the timer that causes it is running. */
+function listWaits(first: Ending, { history, from }: Course): readonly Sentence[] {
   const { plan } = history
+  const toWait = (at: Micros, text: string): Sentence => ({ kind: 'wait', at, text, events: [] })
   const timer = first.at - from >= SHORT_WAIT_MS * plan.pace && findAwaitedTimer(from, first, history)
-  if (!timer) return ''
+  if (!timer) return first.at > from ? [toWait(from, '')] : []
 
   const name = getIdLabel(plan.protocol, 'timers', timer.name)
-  return toSentence(`${getNodeNameInSentence(plan, timer.node)}’s ${name} timer runs down`)
+  const named = toWait(timer.from, toSentence(`${getNodeNameInSentence(plan, timer.node)}’s ${name} timer runs down`))
+  return timer.from > from ? [toWait(from, ''), named] : [named]
 }
 
 const introduceRivals = (sentences: readonly Sentence[], history: History): readonly Sentence[] =>
@@ -135,12 +140,16 @@ function introduceRival(sentence: Sentence, all: readonly Sentence[], history: H
   if (trigger?.kind !== 'deliver') return sentence
 
   const getRole = (id: NodeId) => history.roles.findLast(({ node, step }) => node === id && step < trigger.step)
-  const sender = getRole(trigger.messageId.from)
+  const sender = trigger.messageId.from
   const actors = all.filter(({ at }) => at < sentence.at).flatMap(({ events }) => events.flatMap(getEventNodes))
-  const isCandidate = (id: NodeId) => getRole(id)?.kind === 'candidate'
-  if (sender?.kind !== 'candidate' || actors.includes(sender.node) || !actors.some(isCandidate)) return sentence
+  // In a ring, a node that only forwards an id has the candidate's role too.
+  const isCandidate = (id: NodeId) => {
+    const { kind, event: cause = -1 } = getRole(id) ?? {}
+    return kind === 'candidate' && history.trace[cause]?.kind !== 'deliver'
+  }
+  if (!isCandidate(sender) || actors.includes(sender) || !actors.some(isCandidate)) return sentence
 
-  return { ...sentence, text: `${getNodeName(history.plan, sender.node)} is a candidate too. ${sentence.text}` }
+  return { ...sentence, text: `${getNodeName(history.plan, sender)} is a candidate too. ${sentence.text}` }
 }
 
 /** The last result plays at the run's pace, or slower if the script's next action would replace it too soon. */

@@ -143,7 +143,7 @@ function hasMovedOn(player: Player, result: Result, answer: FaultAnswer | undefi
   if (result === answer?.results.at(-1) && hasActedSince(player, result.at, result.subject.request)) return true
 
   const { at, status } = player.getState()
-  if (at <= result.until) return false
+  if (at <= result.until || player.currentStep()?.kind === 'result') return false
   return isEndlessRun(player.run().plan) ? getPlayerCaption(player).tone === 'broken' : status === 'playing'
 }
 

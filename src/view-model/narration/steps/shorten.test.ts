@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { toActionStep, type Sentence } from './sequence.ts'
+import { fitSentences } from './shorten.ts'
+import { createTestRun } from '#runtime/player/testing/test-player.ts'
+
+const { plan } = createTestRun()
+
+function shorten(text: string): string | undefined {
+  const sentence: Sentence = { kind: 'event', at: 0, text, events: [] }
+  return fitSentences([sentence], 0, (fitted) => fitted.map((other) => toActionStep(0, other.text, plan)))[0]?.text
+}
+
+test.each([
+  [
+    'S3 votes for S1 in term 2: it has no record of another vote, and S1’s log is at least as up to date as its own.',
+    'S3 votes for S1 in term 2.',
+  ],
+  [
+    'S2 has no entry at index 8 with term 3, so it rejects the AppendEntries. S1 has to send earlier entries.',
+    'S2 has no entry at index 8 with term 3, so it rejects the AppendEntries.',
+  ],
+])('a long note loses its reason or its sequel: %s', (text, expected) => {
+  expect(shorten(text)).toBe(expected)
+})
+
+test.each([
+  'S2 has the reports 1, 0. No value has a majority of the 3 nodes, so it proposes “?”.',
+  'S2 has waited 900 ms for the decision on T1. It aborts on its own, even though it voted yes.',
+  'S1 gets no response from S4 within 45 ms, so it skips that peer. These times are from S1’s own clock.',
+])('a note keeps its decision and its caveat: %s', (text) => {
+  expect(shorten(text)).toBe(text)
+})
