@@ -105,7 +105,7 @@ export interface Result {
 }
 
 /** The trace ids of the events of one step, and its sentence in full. */
-export interface ToldEvents {
+interface ToldEvents {
   readonly events: readonly number[]
   readonly text: string
 }
