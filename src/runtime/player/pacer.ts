@@ -124,7 +124,8 @@ export class Pacer {
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }
 
-  private updateSteps(session: PlayerSession): void {
+  /** Asks for the steps at the playhead. It may be interrupted. */
+  updateSteps(session: PlayerSession): void {
     const authored = getAuthoredSteps(getShownRunEntry(session).run.plan)
     const steps = authored.length > 0 ? authored : (this.source?.(session) ?? NO_STEPS)
     if (steps !== this.sourceSteps) this.setSteps(this.told, steps)

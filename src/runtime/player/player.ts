@@ -216,6 +216,9 @@ export function createPlayer(options: PlayerOptions): Player {
     pacer.follow(previous, session, keepsPlaying)
 
     const isSameRun = getShownRunEntry(session).run === getShownRunEntry(previous).run
+    // The caption of a request must not wait for the next frame.
+    if (keepsPlaying && !isSameRun) scheduler.attempt(() => pacer.updateSteps(session))
+
     const isPlayback = event.type === 'tick' && status === before.status && session.stop === previous.stop && isSameRun
     const isMotion = isPlayback || isPreview
     const version = isMotion ? before.version : before.version + 1

@@ -1,5 +1,6 @@
 /** Follows a request or a command of the user to its response. */
 import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import { isEndlessRun } from '#core/engine/run/extension.ts'
 import type { Timeline } from '#core/engine/timeline.ts'
 import { isCaptionWorthy, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
 import { uniqueBy } from '#lib/lists.ts'
@@ -55,7 +56,8 @@ function simulateWork(actions: readonly [Action, ...Action[]], timeline: Timelin
   const [first] = actions
   const toTime = (seconds: number) => first.at + msToMicros(seconds * plan.pace)
   const open = listRequestIds(actions, timeline)
-  const horizon = toTime(open.size > 0 ? HORIZON.seconds : UNANSWERED_SECONDS)
+  const endsAt = isEndlessRun(plan) ? Infinity : plan.endsAt
+  const horizon = Math.min(toTime(open.size > 0 ? HORIZON.seconds : UNANSWERED_SECONDS), endsAt)
 
   const events = new Set<TraceEvent>(actions)
   for (const event of readEvents(timeline, first, horizon)) {
@@ -97,7 +99,7 @@ function* readEvents(timeline: Timeline, start: TraceEvent, horizon: Micros): Ge
   const second = msToMicros(timeline.plan.pace)
   for (let id = start.id + 1; ; id++) {
     while (id >= timeline.trace.length && timeline.frontier.at < Math.min(horizon, timeline.limitAt)) {
-      timeline.advanceTo(timeline.frontier.at + second)
+      timeline.advanceTo(Math.min(timeline.frontier.at + second, horizon))
     }
 
     const event = timeline.trace[id]

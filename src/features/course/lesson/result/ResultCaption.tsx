@@ -58,7 +58,8 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
       editIcon={editIcon}
       heading={
         <>
-          {heading} {nextStep} {isMain && <ReplayButton />} <SkipButton />
+          {/* An empty heading keeps its line, so that the sentence holds still when Skip appears. */}
+          {heading || (result?.kind === 'pending' && '\u00A0')} {nextStep} {isMain && <ReplayButton />} <SkipButton />
         </>
       }
       text={text}

@@ -39,7 +39,8 @@ export function buildResultCaption(
   const limit = findLimit(player, answer, isPresenting)
   if (!result) return narrate(player, heading, limit?.text)
   if (hasMovedOn(player, result, answer)) return narrateAfter(player, result, heading)
-  if (isPending) return toPending(heading, result.text, limit?.text)
+  // A request of the user has a step of its own, while the results are computed again.
+  if (isPending) return toPending(heading, getCaptionStep(player)?.text || result.text, limit?.text)
 
   const withLimit = { ...result, remarks: result.remarks.concat(limit ?? []) }
   const age = isPast(player, result) && `Earlier result, at ${formatTime(result.since, player.run().plan)}.`
