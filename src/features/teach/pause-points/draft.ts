@@ -24,8 +24,8 @@ export const draftSchema = v.object({
   say: v.string(),
   ask: v.string(),
   answers: v.pipe(v.array(v.string()), v.readonly()),
-  /** The index of the correct answer. */
-  right: v.undefinedable(v.number()),
+  /** The index of the correct answer. JSON omits it while there is none. */
+  right: v.optional(v.number()),
   because: v.string(),
   note: v.string(),
 })

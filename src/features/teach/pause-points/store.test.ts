@@ -32,3 +32,12 @@ test('an open question follows its fault, and no longer names a deleted one', as
   player.editScript(script)
   expect(getDraft().places).toEqual([{ when: 1000, time: '1.00 s' }])
 })
+
+test('a draft without a correct answer survives the JSON autosave of a page that unloads', async () => {
+  const { player } = await openPresetScenario('E1')
+  const { player: reloaded } = await openPresetScenario('E1')
+  openNewPausePointForm(player)
+
+  restorePausePointDrafts(reloaded, JSON.parse(JSON.stringify(getPausePointDrafts(player))))
+  expect(getPausePointDrafts(reloaded)).toHaveLength(1)
+})
