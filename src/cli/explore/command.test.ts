@@ -88,7 +88,7 @@ test('a rule that is off gets the faults that it protects against, unless the us
 
 test('prints its first answer before it tries larger cases', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
-  await runExploreCommand(['best-effort-broadcast'])
+  await runExploreCommand(['maekawa'])
   expect(log.mock.calls).toEqual([
     [expect.stringMatching(/^What can go wrong: .*\nFirst case: [^✓]*Larger cases follow below\..*Explored first:/s)],
     [expect.stringMatching(/Tried in all: the executions of \d+ small cases/)],

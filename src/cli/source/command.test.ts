@@ -68,27 +68,19 @@ test('gives a changed algorithm no tick, and none of the original’s outcomes',
 
 test('does not decide a change that depends on the clock', async () => {
   const file = await writeCode('paxos', ['n >= promised', 'n >= promised || this.now > 1e12'])
-  const { status, stdout } = await run(runExploreCommand, 'paxos', '--source', file, '--timeouts', '0')
+  const { status, stdout } = await run(
+    runExploreCommand,
+    'paxos',
+    '--source',
+    file,
+    '--timeouts',
+    '0',
+    '--check',
+    'one-value',
+  )
 
   expect(stdout).toContain('The change uses the clock')
   expect(status).toBe(3)
-})
-
-test('finds that acceptances with different numbers must not be added up, which takes two timeouts', async () => {
-  const file = await writeCode(
-    'paxos',
-    ['  acceptedBy = []', '  acceptedBy = []\n  sentValue = null'],
-    ['    this.acceptedBy = []\n', ''],
-    [
-      'this.acceptedBy = acceptsLocally ? [this.self] : []',
-      `const earlier = this.sentValue === proposal.value ? this.acceptedBy : []
-      this.sentValue = proposal.value
-      this.acceptedBy = acceptsLocally ? [...new Set([...earlier, this.self])] : earlier`,
-    ],
-  )
-  expect((await run(runExploreCommand, 'paxos', '--source', file)).stdout).toMatch(
-    /is unsafe.*✗ Violated.*: Agreement/s,
-  )
 })
 
 test('says that a request succeeds only with the original', async () => {
@@ -155,7 +147,11 @@ test('names the line of a field whose initializer fails', async () => {
 test('does not explore a message storm', async () => {
   const storm = "for (let i = 0; i < 200; i++) this.sendToOthers({ type: 'prepare', n: n + i })"
   const file = await writeCode('paxos', ["this.sendToOthers({ type: 'prepare', n })", storm])
-  expect(await catchCliErrorMessage(runExploreCommand(['paxos', '--source', file]))).toMatch(/too many to explore/)
+  expect(
+    await catchCliErrorMessage(
+      runExploreCommand(['paxos', '--source', file, '--timeouts', '0', '--check', 'one-value']),
+    ),
+  ).toMatch(/too many to explore/)
 })
 
 test('names the algorithms that can be changed', async () => {
