@@ -187,7 +187,8 @@ const soakSuites = [
   },
   {
     name: 'exploration: the whole plan for unsafe, stalling and safe changes of the code, and for the originals',
-    start: () => runUnitTests(['src/content/tests/code-edits.shared.test.ts'], { SEARCH: 'all' }),
+    start: () =>
+      runUnitTests(['src/content/tests/code-edits.shared.test.ts', 'changes-to-try.test.ts'], { SEARCH: 'all' }),
   },
   {
     name: 'progress once the faults stop: 1,000 random runs of each sandbox in each size',

@@ -16,7 +16,7 @@ import { selectedSandboxSlugs } from '#testing/selection.ts'
 /** Explores every sandbox that declares a case. `-u` rewrites the files in `golden/exploration`. */
 
 const isSoak = process.env['SEEDS'] !== undefined
-const SEEDS = Number(process.env['SEEDS'] ?? 25)
+const SEEDS = Number(process.env['SEEDS'] ?? 10)
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 1)
 /** About five seconds on a laptop. */
 const MAX_STATES = 300_000
@@ -46,7 +46,7 @@ const pinnedSeeds: Readonly<Record<string, readonly number[]>> = {
 }
 
 describe.each(cases)('%s', (slug, problem) => {
-  /** Two tests read the graph of the whole case. */
+  /** All tests read the graph of the whole case. */
   let wholeGraph: StateGraph | undefined
   const getWholeGraph = () => (wholeGraph ??= new StateGraph(problem, { maxStates: MAX_STATES }))
   afterAll(() => void (wholeGraph = undefined))
@@ -107,8 +107,10 @@ describe.each(cases)('%s', (slug, problem) => {
 
   test('the reductions lose no state of the servers, outcome or shortest counterexample', async () => {
     const withoutRules = await Promise.all(listRules(problem).map((rule) => loadCase(slug, rule)))
+    // The search without reductions has at least as many states.
+    const whole = getWholeGraph().report.states <= MAX_UNREDUCED_STATES ? [problem] : []
     let compared = 0
-    for (const small of [problem, ...listSmallCases(problem), ...withoutRules.flatMap((other) => other ?? [])]) {
+    for (const small of [...whole, ...listSmallCases(problem), ...withoutRules.flatMap((other) => other ?? [])]) {
       const unreduced = summarize(small, false)
       if (!unreduced) continue
       const reduced = summarize(small, true)

@@ -1,6 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
+import { uniqueBy } from '#lib/lists.ts'
 import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
 import { sampleStudentVariants } from '#runtime/exercise/student-variant.ts'
 import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
@@ -9,7 +10,9 @@ import { setExercise } from './testing/set-exercise.ts'
 
 const ids = consecutiveTestSeeds(Number(process.env['FIRST_SEED'] ?? 1), 1).map((seed) => `s${seed}@example.edu`)
 const scenarios = await Promise.all(selectedScenarioIds.map(loadScenario))
-const goalIds = scenarios.flatMap(({ id, lesson }) => (lesson?.reached ? id : []))
+const withGoal = scenarios.filter(({ lesson }) => lesson?.reached)
+/** The soak test tries every goal. Other runs try the first of each protocol. */
+const goalIds = (process.env['SEEDS'] ? withGoal : uniqueBy(withGoal, ({ protocol }) => protocol)).map(({ id }) => id)
 
 test.each(goalIds)('the goal of %s gives solvable variants that the grader accepts', async (scenario) => {
   const { exercise, protocol, derive, grade } = await setExercise(scenario)

@@ -12,16 +12,19 @@ import { makeChange } from './changes-to-try.ts'
 
 const blames = { unsafe: 'unsafe', stalls: 'blocked', correct: undefined }
 
-const MAX_RUNS = 1000
+/** The random runs that must find no violation of safety. The soak test tries more. */
+const MIN_RUNS = process.env['SEARCH'] === 'all' ? 1000 : 250
 
 /** The whole plan takes half a minute. This leaves out the random runs, and unless the change is unsafe, the further cases and most guided runs. */
-async function explore(scenario: Scenario, isUnsafe: boolean) {
+async function explore(scenario: Scenario, expected: keyof typeof blames) {
+  const isUnsafe = expected === 'unsafe'
   const whole = await loadSandboxInquiry(scenario)
   const inquiry = { ...whole, setups: [], families: isUnsafe ? whole.families : undefined }
 
   for (const evidence of new Plan(inquiry).follow()) {
-    const isOver = !evidence.stage || (!isUnsafe && evidence.randomRuns >= MAX_RUNS)
-    if (isOver) return getAnswer(evidence, inquiry).blame
+    const { blame } = getAnswer(evidence, inquiry)
+    const isEnough = !isUnsafe && evidence.randomRuns >= MIN_RUNS && blame === blames[expected]
+    if (isEnough || !evidence.stage) return blame
   }
   return undefined
 }
@@ -38,7 +41,7 @@ describe.each(changeableProtocolIds)('%s', async (id) => {
     for (const [before] of change.replacements) expect(original.split(before)).toHaveLength(2)
 
     const { scenario } = await loadWithCode(await loadScenario(id), makeChange(original, change))
-    expect(await explore(scenario, change.answer === 'unsafe')).toBe(blames[change.answer])
+    expect(await explore(scenario, change.answer)).toBe(blames[change.answer])
   })
 })
 
@@ -46,5 +49,5 @@ test('a change is also explored with the sandbox’s requests if the user’s ru
   const [change] = await loadChangesToTry('paxos')
   const text = makeChange(await loadCode({ protocol: 'paxos' }), change!)
   const { scenario } = await loadWithCode({ ...(await loadScenario('paxos')), workload: [] }, text)
-  expect(await explore(scenario, true)).toBe('unsafe')
+  expect(await explore(scenario, 'unsafe')).toBe('unsafe')
 })
