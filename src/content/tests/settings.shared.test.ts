@@ -16,6 +16,8 @@ import { Simulation } from '#core/engine/simulation.ts'
 import type { TraceEvent } from '#core/engine/trace.ts'
 import { defaultClientSpec } from '#core/protocol-kit/default-client.ts'
 import { isSameJsonValue } from '#lib/json-equality.ts'
+import { lazy } from '#lib/memoize.ts'
+import { omit } from '#lib/omit.ts'
 import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
 import { selectedProtocolIds, selectedScenarioIds } from '#testing/selection.ts'
 
@@ -47,20 +49,19 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   /** Orders the scenarios so that those most likely to show an effect come first. */
   const getCandidates = (isRelevant: (scenario: Scenario) => boolean) =>
     new Set([
-      ...randomScenarios.slice(0, 5),
+      ...randomScenarios.slice(0, 1),
       ...authored.filter(isRelevant),
       ...randomScenarios,
       ...authored,
       ...fiveNodeScenarios,
     ])
   /** Caches each scenario's unmodified run for all comparisons. */
-  const baselines = new Map<Scenario, RunSummary>()
+  const baselines = new Map<Scenario, LazyRun>()
   const isChangedBy = (scenario: Scenario, overrides: Partial<Scenario>): boolean => {
-    const before = baselines.get(scenario) ?? runScenario(scenario, protocol)
+    const before = baselines.get(scenario) ?? createLazyRun(scenario, protocol)
     baselines.set(scenario, before)
-    const after = runScenario({ ...scenario, ...overrides }, protocol)
-    // Compare checksums first, to avoid serializing the whole trace.
-    return after.checksum !== before.checksum || after.snapshot() !== before.snapshot()
+    const after = createLazyRun({ ...scenario, ...overrides }, protocol)
+    return haveDifferentEvents(before, after) || after.finalState() !== before.finalState()
   }
   afterAll(() => baselines.clear())
 
@@ -75,12 +76,13 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
 
   it('the same seed gives the same run, and different seeds give different runs', () => {
     const [first, again] = [1, 2].map(() =>
-      randomScenarios.slice(0, 3).map((scenario) => runScenario(scenario, protocol)),
+      randomScenarios.slice(0, 3).map((scenario) => createLazyRun(scenario, protocol)),
     )
-    const runs = first?.map(({ snapshot }) => snapshot())
-    expect(again?.map(({ snapshot }) => snapshot())).toEqual(runs)
+    const serialize = ({ finalState, trace }: LazyRun) => finalState() + trace()
+    const runs = first?.map(serialize)
+    expect(again?.map(serialize)).toEqual(runs)
     expect(new Set(runs).size).toBe(3)
-    expect(new Set(first?.map(({ checksum }) => checksum)).size).toBe(3)
+    expect(new Set(first?.map(({ checksumAt }) => checksumAt(1))).size).toBe(3)
   })
 
   const hasClientOps = protocol.operations.some(({ by }) => by === 'client')
@@ -101,8 +103,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       )
     const mayNotFit = (scenario: Scenario) =>
       Number(knob.isFixed === true && (scenario.nodes === 1 || hasDedicatedNodes(scenario)))
+    const isIgnored = (scenario: Scenario) =>
+      Number(!appliesWithSettings(knob, resolveInitialConfig(scenario, protocol)))
     const candidates = [...getCandidates(({ knobs }) => name in (knobs ?? {}))].toSorted(
-      (a, b) => mayNotFit(a) - mayNotFit(b),
+      (a, b) => mayNotFit(a) - mayNotFit(b) || isIgnored(a) - isIgnored(b),
     )
     const hasEffect = hasWitness(name, candidates, (scenario) =>
       listOtherValues(knob, resolveInitialConfig(scenario, protocol)[name]).some((value) =>
@@ -127,18 +131,14 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
         const others = scenario.script.filter((entry) => entry.do !== 'restart' && entry.do !== 'add')
         const script = [...others, { atMs: 1, do: 'set', knob: name, value } as Intervention]
         const knobs = { ...scenario.knobs, [name]: initial }
-        return runScenario({ ...scenario, knobs, script }, protocol)
+        return createLazyRun({ ...scenario, knobs, script }, protocol)
       }
       const hasEffect = (initial: unknown, when: 'at the start' | 'later') =>
         hasWitness(name, candidates, (scenario) => {
           const unchanged = run(scenario, initial, initial)
-          return listOtherValues(knob, initial).some((value) => {
-            const changed = run(scenario, when === 'later' ? initial : value, value)
-            return (
-              changed.checksum !== unchanged.checksum ||
-              JSON.stringify(changed.trace) !== JSON.stringify(unchanged.trace)
-            )
-          })
+          return listOtherValues(knob, initial).some((value) =>
+            haveDifferentEvents(unchanged, run(scenario, when === 'later' ? initial : value, value)),
+          )
         })
 
       // If two values give different runs, then the default differs from one of them.
@@ -153,7 +153,10 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       if (knob.kind !== 'number' || knob.min > 0 || knob.isFixed || !name.endsWith('Ms')) continue
       for (const scenario of authored.filter(({ knobs }) => (knobs?.[name] ?? knob.default) !== 0).slice(0, 3)) {
         const set: Intervention = { atMs: Math.round(scenario.endMs / 2), do: 'set', knob: name, value: 0 }
-        expect(() => runScenario({ ...scenario, script: [...scenario.script, set] }, protocol), name).not.toThrow()
+        expect(
+          () => createLazyRun({ ...scenario, script: [...scenario.script, set] }, protocol).checksumAt(1),
+          name,
+        ).not.toThrow()
       }
     }
   })
@@ -206,13 +209,6 @@ const getJoinAndLeaveOps = ({ operations }: Protocol): readonly Intervention[] =
 const getAdditions = ({ admitsServers }: Protocol): readonly Intervention[] =>
   admitsServers === 'all' ? ['n8', 'n9'].map((node, i) => ({ atMs: 101 + 1000 * i, do: 'add', node })) : []
 
-interface RunSummary {
-  readonly checksum: string
-  readonly trace: readonly TraceEvent[]
-  /** Serializes the trace and the final state, without the configuration. */
-  readonly snapshot: () => string
-}
-
 /** Creates a plan. An error names the scenario, so that it is not blamed on the knob or rule under test. */
 function createPlanWithContext(scenario: Scenario, protocol: Protocol): RunPlan {
   try {
@@ -223,15 +219,39 @@ function createPlanWithContext(scenario: Scenario, protocol: Protocol): RunPlan 
   }
 }
 
-function runScenario(scenario: Scenario, protocol: Protocol): RunSummary {
+type LazyRun = ReturnType<typeof createLazyRun>
+
+/** Returns a run that is simulated only as far as it is read. */
+function createLazyRun(scenario: Scenario, protocol: Protocol) {
   const plan = createPlanWithContext(scenario, protocol)
   const trace: TraceEvent[] = []
   const simulation = new Simulation(plan, { trace })
-  simulation.runTo(plan.endsAt)
-  const { config: _, ...world } = simulation.world()
-  let snapshot: string | undefined
-  return { checksum: simulation.checksum(), trace, snapshot: () => (snapshot ??= JSON.stringify([world, trace])) }
+  const checksums = new Map<number, string>()
+
+  /** Call it with increasing fractions of the run. */
+  const checksumAt = (fraction: number): string => {
+    if (!checksums.has(fraction)) simulation.runTo(Math.floor(fraction * plan.endsAt))
+    const checksum = checksums.get(fraction) ?? simulation.checksum()
+    checksums.set(fraction, checksum)
+    return checksum
+  }
+  const serializeAtEnd = (read: () => unknown) =>
+    lazy(() => {
+      checksumAt(1)
+      return JSON.stringify(read())
+    })
+
+  return {
+    checksumAt,
+    trace: serializeAtEnd(() => trace),
+    finalState: serializeAtEnd(() => omit(simulation.world(), 'config')),
+  }
 }
+
+/** Simulates both runs only until their checksums differ. */
+const haveDifferentEvents = (a: LazyRun, b: LazyRun): boolean =>
+  [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1].some((fraction) => a.checksumAt(fraction) !== b.checksumAt(fraction)) ||
+  a.trace() !== b.trace()
 
 /** Returns the values to try for a knob: all choices, or the default and some extremes. */
 function getTestValues(knob: ProtocolKnob): readonly unknown[] {

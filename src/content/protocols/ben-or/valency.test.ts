@@ -6,6 +6,7 @@ import type { EngineEffect, NodeState } from '#core/engine/protocol.ts'
 import { resolveInitialConfig } from '#core/engine/plan.ts'
 import type { InFlightMessage } from '#core/engine/world.ts'
 import { bootNode } from '#core/protocol-kit/node.ts'
+import { memoizeWeak } from '#lib/memoize.ts'
 import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
 import { protocol } from './protocol.ts'
 import { getPhaseIndex, machine, type Config, type Message, type State } from './server.ts'
@@ -19,10 +20,14 @@ interface Cluster {
 
 const chart = compileStatechart<State>(machine)
 
-function handleEvent(cluster: Cluster, id: string, event: { readonly type: string }): Cluster {
+/** The search delivers the same message to the same state in many clusters. */
+const getKnownSteps = memoizeWeak((_node: object) => new Map<object, ReturnType<typeof chart.step>>())
+
+function handleEvent(cluster: Cluster, id: string, event: { readonly type: string }, key: object = event): Cluster {
   const node = cluster.nodes.find(({ context }) => context.self === id)
   if (!node) return cluster
-  const after = chart.step(node, Object.assign({ config: cluster.config }, event))
+  const after = getKnownSteps(node).get(key) ?? chart.step(node, Object.assign({ config: cluster.config }, event))
+  getKnownSteps(node).set(key, after)
   if (after.context === node.context) return cluster
   const sent = (after.effects as EngineEffect[]).flatMap(({ type, params }) =>
     type === 'send' ? { ...(params.message as Message), from: id, to: params.to } : [],
@@ -34,7 +39,7 @@ function handleEvent(cluster: Cluster, id: string, event: { readonly type: strin
 function deliver(cluster: Cluster, delivered: UndeliveredMessage): Cluster {
   const { from, to, ...message } = delivered
   const messages = cluster.messages.filter((other) => other !== delivered)
-  return handleEvent({ ...cluster, messages }, to, Object.assign({ type: message.type }, { from, message }))
+  return handleEvent({ ...cluster, messages }, to, Object.assign({ type: message.type }, { from, message }), delivered)
 }
 
 function startCluster(inputs: string, knobs: object = {}): Cluster {

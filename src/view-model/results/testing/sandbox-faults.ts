@@ -7,6 +7,7 @@ import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
 import type { ResultRules } from '#core/engine/protocol/results.ts'
 import { getUserScriptEdits, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
 import { isFaultOrRepair, type Intervention } from '#core/engine/faults/interventions.ts'
+import { createWeakCache } from '#lib/memoize.ts'
 import { getFirstSkew } from '#runtime/first-skew.ts'
 import { createPlayer, type Player, type UntimedIntervention } from '#runtime/player/player.ts'
 import { extendShownRun, getPlacedFault } from '#runtime/player/session.ts'
@@ -36,6 +37,7 @@ export class SandboxUser {
   readonly player: Player
   readonly sandbox: TrafficSource
   readonly rules: ResultRules | undefined
+  private readonly cacheAnswer = createWeakCache<FaultAnswer | undefined>()
 
   constructor(player: Player, sandbox: TrafficSource, rules: ResultRules | undefined) {
     this.player = player
@@ -162,7 +164,8 @@ export class SandboxUser {
     const run = this.player.run()
     const edits = getUserScriptEdits(run.plan)
     const index = edits.findIndex(({ intervention }) => intervention === action)
-    const answer = findAnswer(run, { index, lastIndex: lastEdit ? edits.indexOf(lastEdit) : index }, this.rules)
+    const lastIndex = lastEdit ? edits.indexOf(lastEdit) : index
+    const answer = this.cacheAnswer(run, [index, lastIndex], () => findAnswer(run, { index, lastIndex }, this.rules))
     if (!answer) throw new Error('The run has no comparison.')
     return answer
   }

@@ -6,14 +6,22 @@ import { getSitePages } from '../site-pages.ts'
 import { pageSearchAliases } from './aliases.ts'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
 import { loadSiteIndex } from './loader.ts'
-import { groupSearchHits, searchSite } from './search.ts'
+import { groupSearchHits, searchSite, type SiteSearchResults } from './search.ts'
 
 const index = await loadSiteIndex()
 
 /** Tests the names that a student of Tanenbaum, Coulouris, Kleppmann or MIT 6.5840 would type. */
 
-const getIds = (query: string) =>
-  groupSearchHits(searchSite(query, index).hits).flatMap(({ hits }) => hits.map(({ id }) => id))
+const results = new Map<string, SiteSearchResults>()
+
+/** Many pages share a name or a term, so each query is searched only once. */
+function search(query: string): SiteSearchResults {
+  const found = results.get(query) ?? searchSite(query, index)
+  results.set(query, found)
+  return found
+}
+
+const getIds = (query: string) => groupSearchHits(search(query).hits).flatMap(({ hits }) => hits.map(({ id }) => id))
 
 /** Converts a table of comma-separated queries by expected value into test cases. */
 const toCases = (table: Readonly<Record<string, string>>) =>
@@ -106,7 +114,7 @@ test.each(
     '/algorithms/': 'sandbox',
   }),
 )('“%s” is an exact match with %s first', (query, first) => {
-  expect([getIds(query)[0], searchSite(query, index).isApproximate]).toEqual([first, false])
+  expect([getIds(query)[0], search(query).isApproximate]).toEqual([first, false])
 })
 
 test.each(questionCatalog)('“$title” finds its practice questions', ({ id, title }) => {
@@ -124,7 +132,7 @@ test.each([
   ['live voting', /^tool/],
 ])('“%s” is an exact match whose first result is %s', (query, first) => {
   expect(getIds(query)[0]).toMatch(first)
-  expect(searchSite(query, index).isApproximate).toBe(false)
+  expect(search(query).isApproximate).toBe(false)
 })
 
 test.each(
@@ -137,7 +145,7 @@ test.each(
     '/notes/leader-election/': 'leader electoin',
   }),
 )('the misspelled “%s” finds %s first', (query, first) => {
-  expect([getIds(query)[0], searchSite(query, index).absence]).toEqual([first, undefined])
+  expect([getIds(query)[0], search(query).absence]).toEqual([first, undefined])
 })
 
 test.each(
@@ -149,21 +157,19 @@ test.each(
     BitTorrent: 'BitTorrent, bitorrent',
   }),
 )('“%s” reports that %s is not included', (query, name) => {
-  expect(searchSite(query, index).absence?.split(' is not')[0]).toBe(name)
+  expect(search(query).absence?.split(' is not')[0]).toBe(name)
 })
 
 test('an absent algorithm names and lists the closest page', () => {
-  expect(searchSite('HotStuff', index).absence).toBe('HotStuff is not included. Closest: PBFT.')
+  expect(search('HotStuff').absence).toBe('HotStuff is not included. Closest: PBFT.')
   expect(getIds('HotStuff')).toEqual(['/algorithms/pbft/', '/notes/pbft/', '/practice/topics/pbft/', 'Q4', 'Q5', 'Q6'])
   for (const { name } of unsupportedAlgorithms)
-    expect(searchSite(name, index).absence?.toLowerCase()).toContain(name.toLowerCase())
+    expect(search(name).absence?.toLowerCase()).toContain(name.toLowerCase())
 })
 
 test('no name or term of a page is reported as absent', () => {
   const names = [...index.entries.values()].flatMap(({ title, aliases, terms = [] }) => [title, aliases, terms].flat())
-  expect(
-    [...names, 'Ben', 'Ana and Ben'].filter((name) => searchSite(name, index).absence?.includes('not included')),
-  ).toEqual([])
+  expect([...names, 'Ben', 'Ana and Ben'].filter((name) => search(name).absence?.includes('not included'))).toEqual([])
 })
 
 test('every page and essay section is found by its title', () => {
