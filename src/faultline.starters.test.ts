@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { explore, simulate, type Scenario } from './faultline.ts'
 import { readClassModule, readStarter } from '#testing/module-texts.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { PausePoint } from '#core/engine/scenario/schema.ts'
@@ -119,7 +120,7 @@ const roundTrips: Readonly<Record<string, (workspace: Workspace) => Promise<Work
     openFileText(JSON.stringify(toStandaloneScenario(runToSharedScenario(player.run()), isPreset)), 'demo.json'),
 }
 
-test('stops survive any sequence of edits and any export format', { tags: 'slow' }, async () => {
+test('stops survive any sequence of edits and any export format', async () => {
   const edit = fc.tuple(fc.constantFrom(...Object.keys(edits)), fc.integer({ min: 1, max: 4000 }))
   const routes = fc.constantFrom(...Object.keys(roundTrips))
   await fc.assert(

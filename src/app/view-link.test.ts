@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterAll, beforeEach, expect, test, vi, beforeAll } from 'vitest'
 import { getComparedRuns, getRunLabel } from '#features/simulator/runs/compare/compared-runs.ts'
 import { computeFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
@@ -57,7 +58,7 @@ test.each([
   ['E3', 0],
   ['E3', 1],
   ['A6', 1],
-])('a link keeps the fix of %s with run %i active', { tags: 'slow' }, async (id, shown) => {
+])('a link keeps the fix of %s with run %i active', async (id, shown) => {
   const sent = await openPresetScenario(id)
   addFixRun(sent)
   sent.player.show(shown)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario } from '#content/scenario-registry.ts'
 import { msToMicros } from '#core/engine/protocol.ts'
@@ -50,7 +51,7 @@ test('a verdict that holds at the original end is kept while nothing happens', a
   expect(resultAt(run, endsAt + msToMicros(10))).toEqual(atEnd)
 })
 
-test('an extended run recreated from its scenario gives the same verdicts', { tags: 'slow' }, async () => {
+test('an extended run recreated from its scenario gives the same verdicts', async () => {
   const scenario = await loadScenario('E1')
   const protocol = await loadProtocolById(scenario.protocol)
   const kill: Intervention = { atMs: 1100, do: 'crash', node: 'c1' }

@@ -84,7 +84,7 @@ describe('--format gradescope', () => {
     },
   )
 
-  test('shows students the same results for every hidden seed', async () => {
+  test('shows students the same results for every hidden seed', { tags: 'slow' }, async () => {
     const getVisible = async (seed: string) => {
       await judge('1', wrong, ...gradescope, '--seed', seed)
       expect(out).not.toContain(seed)

@@ -57,7 +57,7 @@ test.each([
   },
 )
 
-test('a program that cannot start gives exit status 2, and keeps the earlier recording', async () => {
+test('a program that cannot start gives exit status 2, and keeps the earlier recording', { tags: 'slow' }, async () => {
   writeFileSync(out, 'earlier')
   const error = vi.spyOn(console, 'error').mockImplementation(() => {})
   expect(await runProgramCommand(['--workload', 'echo', '--out', out, '--', './no-such-program'])).toBe(2)

@@ -240,7 +240,7 @@ describe('forks', () => {
     every: fc.integer({ min: 1, max: 3 }),
   })
 
-  test('share the prefix, leave the original unchanged, and match a fresh run', () => {
+  test('share the prefix, leave the original unchanged, and match a fresh run', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyScript, anySeed, edit, (script, seed, { at, added, every }) => {
         const a = runTimeline(script, seed)

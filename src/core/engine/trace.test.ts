@@ -55,7 +55,7 @@ test('message ids are unique', () => {
   })
 })
 
-test('a message is delivered or lost at most once, with its id and progress in [0, 1]', () => {
+test('a message is delivered or lost at most once, with its id and progress in [0, 1]', { tags: 'slow' }, () => {
   forAnyTrace((trace) => {
     const ends = trace.filter(isEnd)
     expect(new Set(ends.map((event) => event.send)).size).toBe(ends.length)

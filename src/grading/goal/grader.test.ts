@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
@@ -28,7 +29,7 @@ const withFaults = (...added: Intervention[]) => ({ rulesOff: [], script: [...or
 const right = withFaults(crash('n1'))
 
 describe('gradeGoalSubmission', () => {
-  test('describes a correct answer', { tags: 'slow' }, async () => {
+  test('describes a correct answer', async () => {
     const link = await createLink(right)
     expect(await gradeText(`<p>https://x.example/${link}</p>`)).toMatchObject({
       status: 'graded',
@@ -50,13 +51,13 @@ describe('gradeGoalSubmission', () => {
     ['has another seed', { ...right, seed: 9 }, 0, /random seed/],
     ['has another cluster', { ...right, network: { delayMs: [1, 2] } }, 0, /network settings/],
     ['needs a longer run', { ...withFaults(crash('n1', 6900)), endMs: 12_000 }, 0, /graded at 7.00 s/],
-  ])('scores a run that %s', { tags: 'slow' }, async (_, changes, score, summary) => {
+  ])('scores a run that %s', async (_, changes, score, summary) => {
     const result = await grade(changes)
     expect(result).toMatchObject({ status: 'graded', score, summary: expect.stringMatching(summary) })
     expect(result.requirements.reduce((sum, { weight }) => sum + weight, 0)).toBeCloseTo(1)
   })
 
-  test('gives partial credit only for conditions that the untouched run misses', { tags: 'slow' }, async () => {
+  test('gives partial credit only for conditions that the untouched run misses', async () => {
     const leaderless = { measure: 'leaderlessMs', min: 2000 }
     const oneWriter = { check: 'one-writer-at-once', holds: true }
     const open = { settingsMax: 1, faultsMax: 0 }

@@ -263,7 +263,7 @@ describe('invalid input', () => {
     expect(grade([{ name: 'all.zip', bytes }]).marks).toEqual(['not-graded,skipped-file', ''])
   })
 
-  test('a corrupted archive never yields altered text or an unexpected error', () => {
+  test('a corrupted archive never yields altered text or an unexpected error', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.nat(archive.bytes.length - 1), fc.nat(255), (at, byte) => {
         try {

@@ -125,7 +125,7 @@ describe('grading again', () => {
     )
   })
 
-  test('keeps a tutor’s comments before, between and after the lines, and a tutor’s grade', () => {
+  test('keeps a tutor’s comments before, between and after the lines, and a tutor’s grade', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(anyResult, fc.array(fc.nat(), { maxLength: 3 }), fc.boolean(), (result, places, isChanged) => {
         const graded = gradeInMoodle(createStudent(1), result)

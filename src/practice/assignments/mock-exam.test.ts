@@ -103,15 +103,19 @@ test.each([
   },
 )
 
-test('a topic’s set has each recall question once and each generated type at both sizes, and links restore them', async () => {
-  for (const topic of topics.filter(({ id }) => ['availability', 'lamport-clocks'].includes(id))) {
-    const types = await loadTopicTypes(topic)
-    const questions = generateTopicSet(types, 'set')
-    expect(questions).toHaveLength(types.length + (topic.practice?.length ?? 0))
-    for (const { address, given, type } of questions) {
-      const loaded = await loadQuestionType(address.type, address.version)
-      expect(loaded && poseQuestion(loaded, address).given).toEqual(given)
-      expect(type.grade(given, type.getKey(given)).score).toBe(1)
+test(
+  'a topic’s set has each recall question once and each generated type at both sizes, and links restore them',
+  { tags: 'slow' },
+  async () => {
+    for (const topic of topics.filter(({ id }) => ['availability', 'lamport-clocks'].includes(id))) {
+      const types = await loadTopicTypes(topic)
+      const questions = generateTopicSet(types, 'set')
+      expect(questions).toHaveLength(types.length + (topic.practice?.length ?? 0))
+      for (const { address, given, type } of questions) {
+        const loaded = await loadQuestionType(address.type, address.version)
+        expect(loaded && poseQuestion(loaded, address).given).toEqual(given)
+        expect(type.grade(given, type.getKey(given)).score).toBe(1)
+      }
     }
-  }
-})
+  },
+)

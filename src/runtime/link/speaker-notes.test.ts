@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'

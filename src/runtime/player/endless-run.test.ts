@@ -35,7 +35,7 @@ async function reopen(player: Player) {
 }
 
 describe('a sandbox', () => {
-  it('plays on without a pause, and has the events of a run that was long from the start', () => {
+  it('plays on without a pause, and has the events of a run that was long from the start', { tags: 'slow' }, () => {
     const player = play(readEvery(250))
     playForSeconds(player, 300)
     const { status, at, moment } = player.getState()

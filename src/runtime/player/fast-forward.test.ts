@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
@@ -31,7 +32,7 @@ const toSeconds = (speeds: readonly number[]) => (speeds.length * FRAME_MS) / 10
 const inSeconds = (player: Player, seconds: number) => player.getState().at + seconds * 1000 * player.run().plan.pace
 
 describe('a wait', () => {
-  test('for a timeout after a fault is shortened, but leaves time to act', { tags: 'slow' }, async () => {
+  test('for a timeout after a fault is shortened, but leaves time to act', async () => {
     const player = await play('cache-leases', 40)
     player.intervene({ do: 'crash', node: 'n1' })
     const speeds = playFor(player, 15)
@@ -39,7 +40,7 @@ describe('a wait', () => {
     expect(Math.max(...speeds)).toBeGreaterThan(3)
   })
 
-  test('is not shortened for a user who has slowed playback', { tags: 'slow' }, async () => {
+  test('is not shortened for a user who has slowed playback', async () => {
     const player = await play('cache-leases', 40)
     player.intervene({ do: 'crash', node: 'n1' })
     player.setSpeed(0.5)
@@ -50,7 +51,7 @@ describe('a wait', () => {
     ['heartbeats', 'raft-5'],
     ['periodic rounds', 'cristian'],
     ['a lease in which the user may want to write', 'cache-leases'],
-  ])('does not include %s', { tags: 'slow' }, async (_, id) => {
+  ])('does not include %s', async (_, id) => {
     expect(Math.max(...playFor(await play(id, 20), 50))).toBeCloseTo(1)
   })
 

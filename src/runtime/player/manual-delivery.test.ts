@@ -102,7 +102,7 @@ describe('playback under manual delivery', () => {
     expect(player.getState().at).toBeLessThan(delivery.at)
   })
 
-  it('gives each move of a replay a caption for more than a second', async () => {
+  it('gives each move of a replay a caption for more than a second', { tags: 'slow' }, async () => {
     const player = startElection(await openManualRaft())
     playUntilPaused(deliver(player, 'requestVote', 'n2'))
     const vote = getCaption(player)

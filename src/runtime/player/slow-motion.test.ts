@@ -63,7 +63,7 @@ describe('slow motion', () => {
   })
 })
 
-test('the playhead only moves forward, and only while playing, at any speed', () => {
+test('the playhead only moves forward, and only while playing, at any speed', { tags: 'slow' }, () => {
   const frames = fc.array(
     fc.record({ ms: fc.integer({ min: 1, max: 100 }), speed: fc.constantFrom(0.01, 0.25, 1, 4, 100) }),
     { maxLength: 60 },

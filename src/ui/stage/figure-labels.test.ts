@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
@@ -39,31 +40,27 @@ test.each<[string, Partial<Scenario>?]>([
   ['berkeley-6'],
   ['D15'],
   ['A6'],
-])(
-  '%s: the texts and nodes of the figure neither overlap nor leave the stage',
-  { tags: 'slow' },
-  async (id, changes) => {
-    const run = await openRun(id, changes)
-    const endsAt = (run.plan.scenario.endMs ?? 0) * 1000
-    for (const at of [0, 0.15, 0.5].map((fraction) => Math.round(fraction * endsAt))) {
-      run.timeline.advanceTo(at)
-      const moment = run.timeline.momentAt(at)
-      for (const box of BOXES) {
-        const { marks, positions, sizes } = drawFigure(getFigure(run, moment, at), run.timeline.worldAt(moment), box)
-        const texts = marks.filter((mark) => 'text' in mark)
-        const rects = texts.map((text) => getTextRect(text, estimateTextWidth))
-        const bounds = { left: 0, top: 0, right: box.width, bottom: box.height }
-        const misplaced = texts.filter((_, i) =>
-          rects.some((rect, k) => (k === i ? !isRectWithin(rect, bounds) : rectsOverlap(rect, rects[i] ?? rect))),
-        )
-        const where = `${box.width} px wide at ${at} µs`
-        expect(misplaced, where).toEqual([])
-        expect(JSON.stringify(marks), where).not.toMatch(/NaN|Infinity|null/)
-        expect(minPairDistance([...positions.values()]), where).toBeGreaterThan(1.9 * sizes.client)
-      }
+])('%s: the texts and nodes of the figure neither overlap nor leave the stage', async (id, changes) => {
+  const run = await openRun(id, changes)
+  const endsAt = (run.plan.scenario.endMs ?? 0) * 1000
+  for (const at of [0, 0.15, 0.5].map((fraction) => Math.round(fraction * endsAt))) {
+    run.timeline.advanceTo(at)
+    const moment = run.timeline.momentAt(at)
+    for (const box of BOXES) {
+      const { marks, positions, sizes } = drawFigure(getFigure(run, moment, at), run.timeline.worldAt(moment), box)
+      const texts = marks.filter((mark) => 'text' in mark)
+      const rects = texts.map((text) => getTextRect(text, estimateTextWidth))
+      const bounds = { left: 0, top: 0, right: box.width, bottom: box.height }
+      const misplaced = texts.filter((_, i) =>
+        rects.some((rect, k) => (k === i ? !isRectWithin(rect, bounds) : rectsOverlap(rect, rects[i] ?? rect))),
+      )
+      const where = `${box.width} px wide at ${at} µs`
+      expect(misplaced, where).toEqual([])
+      expect(JSON.stringify(marks), where).not.toMatch(/NaN|Infinity|null/)
+      expect(minPairDistance([...positions.values()]), where).toBeGreaterThan(1.9 * sizes.client)
     }
-  },
-)
+  }
+})
 
 test('a figure has no marks while a node is hidden, and the nodes keep their places', async () => {
   const run = await openRun('chord')

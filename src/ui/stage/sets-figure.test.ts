@@ -125,7 +125,7 @@ test.each([
   expect(await describeAt('quorums', 200, patch)).toContain(sentence)
 })
 
-test('says that no replica is in both sets only of two complete quorums', async () => {
+test('says that no replica is in both sets only of two complete quorums', { tags: 'slow' }, async () => {
   const { workload = [] } = await loadScenario('quorums')
   const patch = {
     script: [crashAt(400, 'n3')],

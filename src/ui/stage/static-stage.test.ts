@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
 import { renderStaticStage } from './static-stage.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
 import { NO_HIGHLIGHT } from '#view-model/scene/highlight.ts'

@@ -99,14 +99,18 @@ test('a crash while sending makes best-effort broadcast reach only some nodes', 
   ])
 })
 
-test('a partition after a crash while sending PRE-COMMIT ends with the split decision of three-phase commit', async () => {
-  const user = await DiagramUser.open('three-phase-commit')
-  const preCommit = user.arrows.find(({ message }) => message.type === 'preCommit')
-  const sentX = (preCommit && getMessageArrowPixels(preCommit, user.coords, Infinity)[0]?.x) ?? NaN
-  user.kill('n1', sentX + 5)
-  user.partition(2, sentX + 1.3 * user.coords.scale)
-  expect(getResult(user)?.text).toMatch(/^Violation: .*commit.*abort|^Violation: .*abort.*commit/)
-})
+test(
+  'a partition after a crash while sending PRE-COMMIT ends with the split decision of three-phase commit',
+  { tags: 'slow' },
+  async () => {
+    const user = await DiagramUser.open('three-phase-commit')
+    const preCommit = user.arrows.find(({ message }) => message.type === 'preCommit')
+    const sentX = (preCommit && getMessageArrowPixels(preCommit, user.coords, Infinity)[0]?.x) ?? NaN
+    user.kill('n1', sentX + 5)
+    user.partition(2, sentX + 1.3 * user.coords.scale)
+    expect(getResult(user)?.text).toMatch(/^Violation: .*commit.*abort|^Violation: .*abort.*commit/)
+  },
+)
 
 describe('a fault that is placed before another', () => {
   test('gets its own result', async () => {

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { msToMicros } from '#core/engine/protocol.ts'
 import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
@@ -41,7 +42,7 @@ function describe(player: Player): string {
 
 const getAnswer = (player: Player) => findAnswer(player.run(), findEdit(player), undefined)!
 
-test('a fault that is moved earlier or later is compared with its original place', { tags: 'slow' }, async () => {
+test('a fault that is moved earlier or later is compared with its original place', async () => {
   const player = await openAtEnd('E6')
   drag(player, 1, 5400)
   expect(describe(player)).toBe('You moved the heal to 5.40 s.')
@@ -88,7 +89,7 @@ test('a fault can be dragged back to exactly its original time', async () => {
   expect(isUneditedRun(player.run().plan)).toBe(true)
 })
 
-test('notices that the run ends before a moved fault shows its harm', { tags: 'slow' }, async () => {
+test('notices that the run ends before a moved fault shows its harm', async () => {
   const player = await openAtEnd('E6')
   const isCutShort = () => getAnswer(player).isCutShort
   drag(player, 1, 5400)
@@ -104,7 +105,7 @@ test('says that a fault which does no harm comes after the last request', async 
   expect(describe(player)).toContain('You moved “Kill S1” to 5.00 s, after the last request.')
 })
 
-test('faults at the same time move as one edit', { tags: 'slow' }, async () => {
+test('faults at the same time move as one edit', async () => {
   const player = await openAtEnd('E6')
   const crashes = ['n2', 'n3'].map((node) => ({ atMs: 1000, do: 'crash' as const, node }))
   const run = player.run().derive({ ...player.run().plan.scenario, stops: [], script: crashes })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
@@ -12,7 +13,7 @@ import { momentAtMs, runLibraryScenario, runWithInterventions } from './testing/
 const crashes = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'crash', node }))
 
-test('the verdict and the caption name all servers that crashed together', { tags: 'slow' }, async () => {
+test('the verdict and the caption name all servers that crashed together', async () => {
   const run = await runLibraryScenario('A8')
   const verdict = verdictsAt(run, momentAtMs(run, 6000)).find(({ check }) => check === 'acked-writes-survive')
   expect(verdict?.why).toMatch(/its last live copies disappeared when n2, n3 and n4 crashed at 2005 ms\./)

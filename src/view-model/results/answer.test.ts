@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import { loadScenario } from '#content/scenario-registry.ts'
@@ -41,7 +42,7 @@ describe('Raft', () => {
     expect(result?.text).not.toContain('majority')
   })
 
-  test('stays blocked after a second fault that it would tolerate', { tags: 'slow' }, async () => {
+  test('stays blocked after a second fault that it would tolerate', async () => {
     const user = (await open('raft')).cutOff(['c1']).wait(8).act({ do: 'crash', node: 'n5' })
     expect(getLast(user)).toMatchObject({ kind: 'blocked', faults: [{ do: 'partition' }], isAnyway: true })
     expect(findRemark(user.answer, 'also')).toContain('“Tolerated”')
@@ -57,7 +58,6 @@ describe('Raft', () => {
 
 test.for([1, 5, 7])(
   'a request that the first crash has stopped keeps that reason after a second, %d s later',
-  { tags: 'slow' },
   async (seconds) => {
     const user = await SandboxUser.open('scenarios/paxos-normal-operation')
     user.player.seek(user.player.run().plan.endsAt / 10)
@@ -80,7 +80,7 @@ describe('primary-backup', () => {
     ])
   })
 
-  test('names the partition and the heal that lose a write, and not a skew', { tags: 'slow' }, async () => {
+  test('names the partition and the heal that lose a write, and not a skew', async () => {
     const user = (await open('primary-backup')).act({ do: 'skew', node: 'n3', offsetMs: 50 })
     user.wait(5).cutOff(['n1', 'c1']).wait(60).act({ do: 'heal' })
     expect(getLast(user)).toMatchObject({ kind: 'lost-write', faults: [{ do: 'partition' }, { do: 'heal' }] })
@@ -130,7 +130,7 @@ test('a cut inside a partition changes nothing', async () => {
   expect(getLast(user)?.text).toBe('Nothing changes: a partition already blocks that link.')
 })
 
-describe('in a scenario', { tags: 'slow' }, () => {
+describe('in a scenario', () => {
   /** Returns the answer to the only edit of a scenario, whose script `change` returns. */
   async function answerEdit(id: string, change: (script: readonly Intervention[]) => readonly Intervention[]) {
     const { player, rules } = await SandboxUser.open(id)

@@ -48,7 +48,7 @@ describe('buildStageScene on scenario E3', () => {
     expect(scene.partitionLabel).toBe('')
   })
 
-  test('shows the start time, blocked messages and a stale leader during the partition', () => {
+  test('shows the start time, blocked messages and a stale leader during the partition', { tags: 'slow' }, () => {
     const scene = sceneAt(7000)
     expect(scene.partitionLabel).toBe('cut at 5.05 s')
     expect(modelOf(sceneAt(5900), 'n1')).toMatchObject({ kind: 'leader', stale: true })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { runScenarioHeadless } from '#runtime/verdicts.ts'
 import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'

@@ -36,7 +36,7 @@ describe('the ring when three shards become four', () => {
     expect(getHeadline(90)).toBe('1,000 keys; on 3 shards; hash mod 3')
   })
 
-  test('with modulo, 3 of 12 remainders stay', () => {
+  test('with modulo, 3 of 12 remainders stay', { tags: 'slow' }, () => {
     const { arcs = [] } = ringAt(320)
     expect(arcs.map(({ previousOwner }) => previousOwner).join(' ')).toBe('d1 d2 d3 d1 d2 d3 d1 d2 d3 d1 d2 d3')
     expect(arcs.map(({ owner }) => owner).join(' ')).toBe('d1 d2 d3 d4 d1 d2 d3 d4 d1 d2 d3 d4')

@@ -117,7 +117,7 @@ describe('map-based placements', () => {
   })
 })
 
-test('keys move only along the migration routes, for any pair of placements', () => {
+test('keys move only along the migration routes, for any pair of placements', { tags: 'slow' }, () => {
   const placement = fc.constantFrom(...schemeIds)
   const shards = fc.uniqueArray(fc.constantFrom(...names(6)), { minLength: 1 })
   const config = fc.record({ placement, tokens: fc.integer({ min: 1, max: 8 }), keys: fc.constant(200) })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { withModule } from '#content/changeable-registry.ts'
 import { loadProtocolFor } from '#content/protocol-registry.ts'

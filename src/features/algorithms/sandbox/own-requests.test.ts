@@ -104,7 +104,7 @@ describe('a fault that touches a request of the user’s', () => {
     expect(user.answer.results.at(-1)?.subject.request).toBe(operations.at(-1)?.op.id)
   })
 
-  it('keeps that result if a later request fails, and names the failure', async () => {
+  it('keeps that result if a later request fails, and names the failure', { tags: 'slow' }, async () => {
     const user = (await send('quorums', 25)).wait(0.2).cutOff(['n1', 'c2'])
     const own = user.player.world().operations.at(-1)
     expect(user.answer.results.at(-1)?.subject.request).toBe(own?.op.id)

@@ -4,7 +4,7 @@ import { decodeWorksheetFragment, encodeWorksheetFragment, MAX_WORKSHEET_CHARS }
 
 const text = 'quorum\nN=5 R=2 W=3 # e₁ → e₂'
 
-test('a link holds any text', () => {
+test('a link holds any text', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (any) => decodeWorksheetFragment(encodeWorksheetFragment(any)) === any),
     { numRuns: 300 },

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -31,7 +32,7 @@ test('a part link keeps the exercise and drops the speaker note', () => {
 test.each<[string, Scenario, boolean]>([
   ['a library scenario', safeMode, true],
   ['a custom scenario', createStarterScenario(protocol), false],
-])('drops overlong stops from %s, which can still be graded', { tags: 'slow' }, async (_, origin, isPreset) => {
+])('drops overlong stops from %s, which can still be graded', async (_, origin, isPreset) => {
   const script = [pause, ...origin.script]
   const scenario = { ...origin, script, stops }
   const run = createShareLink({ origin: isPreset ? origin : scenario, isPreset, scenario, ...linkMeta }, protocol)

@@ -36,7 +36,7 @@ const snapshot = (player: Player) => {
 const roundTrip = (workspace: Workspace) => openFileText(JSON.stringify(serializeWorkspace(workspace)), 'mine.json')
 
 describe('workspace round trip', () => {
-  test('preserves runs, names, forks and the playback position', async () => {
+  test('preserves runs, names, forks and the playback position', { tags: 'slow' }, async () => {
     const workspace = await createEditedWorkspace()
     expect(snapshot((await roundTrip(workspace)).player)).toEqual(snapshot(workspace.player))
   })
@@ -79,7 +79,7 @@ describe('workspace round trip', () => {
     expect(snapshot((await roundTrip(opened)).player)).toEqual(snapshot(opened.player))
   })
 
-  test('gives a new run an unused letter', async () => {
+  test('gives a new run an unused letter', { tags: 'slow' }, async () => {
     const { player } = await roundTrip(await createEditedWorkspace())
     player.seek(200_000)
     player.intervene({ do: 'crash', node: 'n3' })

@@ -33,18 +33,22 @@ test('a changed sandbox restarts, plays on, keeps its faults, and can be undone'
   expect(player.run()).toBe(before)
 })
 
-test('a changed scenario has no questions or captions, also in its link and after saving', async () => {
-  const workspace = await openPresetScenario('F1')
-  addServer(workspace)
-  const { plan } = workspace.player.run()
-  const linked = (await openLinkedWorkspace(await createWorkspaceLink(workspace))).player.run().plan
-  const restored = (await restoreWorkspace(serializeWorkspace(workspace), 'saved')).player.run().plan
-  for (const other of [plan, linked, restored]) {
-    expect(getApplicablePausePoints(other)).toEqual([])
-    expect(other.nodes).toEqual(plan.nodes)
-  }
-  expect([linked.scenario.beats, isUneditedRun(plan), isUneditedRun(restored)]).toEqual([undefined, false, false])
-})
+test(
+  'a changed scenario has no questions or captions, also in its link and after saving',
+  { tags: 'slow' },
+  async () => {
+    const workspace = await openPresetScenario('F1')
+    addServer(workspace)
+    const { plan } = workspace.player.run()
+    const linked = (await openLinkedWorkspace(await createWorkspaceLink(workspace))).player.run().plan
+    const restored = (await restoreWorkspace(serializeWorkspace(workspace), 'saved')).player.run().plan
+    for (const other of [plan, linked, restored]) {
+      expect(getApplicablePausePoints(other)).toEqual([])
+      expect(other.nodes).toEqual(plan.nodes)
+    }
+    expect([linked.scenario.beats, isUneditedRun(plan), isUneditedRun(restored)]).toEqual([undefined, false, false])
+  },
+)
 
 test('an invalid change leaves the run as it is', async () => {
   const { player } = await openPresetScenario('F1')

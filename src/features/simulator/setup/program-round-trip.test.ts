@@ -33,7 +33,7 @@ const createLink = (run: Scenario) =>
     protocol,
   )
 
-test('opens a program from a link and marks it as third-party content', async () => {
+test('opens a program from a link and marks it as third-party content', { tags: 'slow' }, async () => {
   const workspace = await openLinkedWorkspace(createLink(scenario))
   expect(workspace.protocol.source?.text).toBe(text)
   expect(workspace.shareLinkHasCustomText).toBe(true)

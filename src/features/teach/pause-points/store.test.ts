@@ -1,11 +1,12 @@
 // @vitest-environment happy-dom
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '#ui/state/workspace.ts'
 import { prepareDemo } from './demo.ts'
 import { withCurrentAnchors } from './draft.ts'
 import { openNewPausePointForm, restorePausePointDrafts, setPausePointDraft, getPausePointDrafts } from './store.ts'
 
-test('restores a saved stop draft with all its text and skips invalid drafts', { tags: 'slow' }, async () => {
+test('restores a saved stop draft with all its text and skips invalid drafts', async () => {
   const { player } = await openPresetScenario('E1')
   const { player: reloaded } = await openPresetScenario('E1')
   player.seek(1_000_000)

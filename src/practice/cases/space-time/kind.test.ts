@@ -78,7 +78,7 @@ describe('the space-time solver', () => {
   })
 })
 
-it('fits 16 full columns with vector timestamps on a page', () => {
+it('fits 16 full columns with vector timestamps on a page', { tags: 'slow' }, () => {
   const rows = ['WWWW', 'B', 'C', 'D'].map((name) => `${name}: ${numbered(name.slice(-1), 16).join(' ')}`)
   const lines = [...rows, 'W1 -> B4 m1, B6 -> D9, D10 -> W15 m2, C1 -> C5', 'cut 8 7 9 12'].join('\n')
   const figure = caseKind.draw(parse(lines), solve(lines), { layout: 'print', view: { clock: 'vector' } })

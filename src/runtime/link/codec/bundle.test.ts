@@ -53,7 +53,7 @@ describe('malicious links fail only with LinkError', () => {
     )
   })
 
-  test('a long run of highly predictable bits', () => {
+  test('a long run of highly predictable bits', { tags: 'slow' }, () => {
     for (const byte of [0, 255])
       expect(open(wrapLinkBody('C', new Uint8Array(70_000).fill(byte))).join()).not.toMatch('none')
   })

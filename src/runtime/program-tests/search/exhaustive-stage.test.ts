@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { toProgramFields } from '#core/engine/program/user-program.ts'
@@ -50,7 +51,7 @@ describe('exploring a program', () => {
       `${declarations}every('t', 10, () => { if (++state.ticks === 30) state.role = 'leader' })`,
       'one-leader-per-term',
     ],
-  ])('decides %s', { tags: 'slow' }, async (_, challenge, text, check) => {
+  ])('decides %s', async (_, challenge, text, check) => {
     const { outcome, counterexample } = await explore(challenge, text)
     expect([outcome, counterexample?.verdict.check]).toEqual([check ? 'violated' : 'holds', check])
   })
@@ -68,7 +69,7 @@ describe('exploring a program', () => {
   })
 })
 
-test('the exhaustive stage continues a run to a violation that replays', { tags: 'slow' }, async () => {
+test('the exhaustive stage continues a run to a violation that replays', async () => {
   const challenge = getChallenge(8)
   const protocol = await load(forgetful)
   let failure

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, test } from 'vitest'
 import { loadResultRules } from '#content/protocol-displays.ts'
 import { getStageCaption } from '#view-model/narration/caption.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { assert, describe, expect, it } from 'vitest'
 import { loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadScenario } from '#content/scenario-registry.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { getEditDiff } from '#view-model/results/edit-diff.ts'
 import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'

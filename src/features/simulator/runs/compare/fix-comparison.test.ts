@@ -73,14 +73,18 @@ test('reports the violations that remain after the fix, with their explanation',
   })
 })
 
-test('K3: runs with different initial data diverge at time 0 and have a neutral outcome', async () => {
-  const { player } = await openComparedWithFix('K3')
-  player.seek(20_000)
-  expect(haveSameInitialState(getPair(player))).toBe(false)
-  expect(findRunDivergence(getPair(player))?.at).toBe(0)
-  const [a, b] = player.getState().runs.map(({ run }) => ({ run, moment: run.timeline.momentAt(20_000) }))
-  expect(a && b && summarizeComparedRuns(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
-})
+test(
+  'K3: runs with different initial data diverge at time 0 and have a neutral outcome',
+  { tags: 'slow' },
+  async () => {
+    const { player } = await openComparedWithFix('K3')
+    player.seek(20_000)
+    expect(haveSameInitialState(getPair(player))).toBe(false)
+    expect(findRunDivergence(getPair(player))?.at).toBe(0)
+    const [a, b] = player.getState().runs.map(({ run }) => ({ run, moment: run.timeline.momentAt(20_000) }))
+    expect(a && b && summarizeComparedRuns(a, b)?.[1]).toMatchObject({ text: 'S1 has 318 keys.', isNeutral: true })
+  },
+)
 
 test('E3: runs with the same initial state diverge after time 0', async () => {
   const { player } = await openComparedWithFix('E3')

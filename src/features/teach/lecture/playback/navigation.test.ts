@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { Lecture } from '#runtime/lecture/schema.ts'
 import { createPlayer } from '#runtime/player/player.ts'
@@ -52,31 +53,27 @@ test('passes a title or text slide with one press in either direction, also afte
   expect(getTextSlide(reloaded)).toEqual(title.slide)
 })
 
-test.each([{}, { to: 1 }])(
-  'reaches an exercise after its lesson, and keeps the attempt (%o)',
-  { tags: 'slow' },
-  async (range) => {
-    const goal = { say: 'Lose no write.', reached: { expect: [{ measure: 'ackedLost', max: 0 }] } }
-    await goToLecturePart({ ...lecture, parts: [{ scenario: 'E3', goal, ...range }, { scenario: 'A1' }] }, 0, page.show)
-    const isAtExercise = () => page.workspace !== undefined && isAtExerciseSlide(page.workspace)
-    let lastOfLesson = ''
-    for (let presses = 0; presses < 50 && !isAtExercise(); presses++) {
-      lastOfLesson = page.view
-      await page.press()
-    }
-    expect(lastOfLesson).toMatch('to' in range ? /The correct answer is/ : /with the fix$/)
-    page.player.intervene({ do: 'crash', node: 'n2' })
-    const attempt = page.player.run()
-    await page.press(-1)
-    expect([isAtExercise(), page.view]).toEqual([false, lastOfLesson])
+test.each([{}, { to: 1 }])('reaches an exercise after its lesson, and keeps the attempt (%o)', async (range) => {
+  const goal = { say: 'Lose no write.', reached: { expect: [{ measure: 'ackedLost', max: 0 }] } }
+  await goToLecturePart({ ...lecture, parts: [{ scenario: 'E3', goal, ...range }, { scenario: 'A1' }] }, 0, page.show)
+  const isAtExercise = () => page.workspace !== undefined && isAtExerciseSlide(page.workspace)
+  let lastOfLesson = ''
+  for (let presses = 0; presses < 50 && !isAtExercise(); presses++) {
+    lastOfLesson = page.view
     await page.press()
-    expect(page.player.run()).toBe(attempt)
-    await page.press()
-    expect(page.view).toMatch(/^A1/)
-    await page.press(-1)
-    expect(isAtExercise()).toBe(true)
-  },
-)
+  }
+  expect(lastOfLesson).toMatch('to' in range ? /The correct answer is/ : /with the fix$/)
+  page.player.intervene({ do: 'crash', node: 'n2' })
+  const attempt = page.player.run()
+  await page.press(-1)
+  expect([isAtExercise(), page.view]).toEqual([false, lastOfLesson])
+  await page.press()
+  expect(page.player.run()).toBe(attempt)
+  await page.press()
+  expect(page.view).toMatch(/^A1/)
+  await page.press(-1)
+  expect(isAtExercise()).toBe(true)
+})
 
 test('a student leaves an exercise only through the menu, and finds their run again', async () => {
   const goal = { say: 'Lose no write.', reached: { expect: [{ measure: 'ackedLost', max: 0 }] } }
@@ -130,7 +127,7 @@ const detours: Readonly<Record<string, () => unknown>> = {
   },
 }
 
-test.each(Object.entries(detours))('returns to the current slide after %s', { tags: 'slow' }, async (_, detour) => {
+test.each(Object.entries(detours))('returns to the current slide after %s', async (_, detour) => {
   for (let slide = 0; slide < 4; slide++) {
     await page.press()
     if (page.player.getState().status === 'playing') await page.press()

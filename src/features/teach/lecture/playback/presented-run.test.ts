@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, expect, test, vi } from 'vitest'
 import { followWithTraffic } from '#ui/state/actions/traffic.ts'
 import { getLecturePosition, leaveLecture } from '#ui/state/lecture-position.ts'
@@ -24,14 +25,10 @@ async function present(name: string): Promise<Workspace> {
   return workspace
 }
 
-test.each(['last-write-wins-clock-skew', 'write-concern'])(
-  'the clicker leads to the fix of %s',
-  { tags: 'slow' },
-  async (name) => {
-    const { origin } = await present(name)
-    await expectWholeStory(page, [origin.id])
-  },
-)
+test.each(['last-write-wins-clock-skew', 'write-concern'])('the clicker leads to the fix of %s', async (name) => {
+  const { origin } = await present(name)
+  await expectWholeStory(page, [origin.id])
+})
 
 test('the clicker sorts the logs if that is the fix', async () => {
   await present('distributed-tracing')
@@ -53,7 +50,7 @@ test('a presentation can start at the fix, and asks its questions again after a 
   expect((await page.walk(1, true)).slice(1)).toEqual(views.slice(1))
 })
 
-test('a run is presented alone after its lecture is left, and so is the next run', { tags: 'slow' }, async () => {
+test('a run is presented alone after its lecture is left, and so is the next run', async () => {
   const part = await openLectureAtSlide({ lecture: 1, title: '', parts: [{ scenario: 'E3', to: 1 }] }, 0)
   page.show(part)
   useUiStore.setState({ isPresenting: true })
@@ -99,7 +96,7 @@ test('the original run is presented after the edits are undone', async () => {
   await expectWholeStory(page, ['E3'])
 })
 
-test('forward plays an unplanned fault to its result and then returns, on every slide', { tags: 'slow' }, async () => {
+test('forward plays an unplanned fault to its result and then returns, on every slide', async () => {
   await present('write-concern')
   await page.walk(1)
   for (const view of (await page.walk(-1)).toReversed()) {
@@ -127,7 +124,7 @@ test('forward reveals a question about the changed run', async () => {
   expect(page.view).toContain('changed')
 })
 
-test('forward shows the result of a fault in a sandbox before the next part', { tags: 'slow' }, async () => {
+test('forward shows the result of a fault in a sandbox before the next part', async () => {
   await goToLecturePart({ lecture: 1, title: '', parts: [{ scenario: 'raft' }, { scenario: 'A1' }] }, 0, page.show)
   page.player.seek(500_000)
   for (const node of ['n1', 'n2', 'n3']) page.player.intervene({ do: 'crash', node })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { eventually } from '#testing/eventually.ts'
 import { createPresentationStore } from '../store.ts'
@@ -170,7 +171,7 @@ describe('two windows', () => {
     await eventually(() => expect(audience.shown.loop).toBeUndefined())
   })
 
-  test('syncs a run that is too large for a link', { tags: 'slow' }, async () => {
+  test('syncs a run that is too large for a link', async () => {
     const stops = Array.from({ length: 9000 }, (_, i) => ({
       when: 1,
       say: `a stop that says ${(i * 7919) % 9973} ${i * i}`,
@@ -182,7 +183,7 @@ describe('two windows', () => {
     await eventually(() => expect(audience.shown).toEqual(speaker.shown))
   })
 
-  test('during playback, corrects a large drift and tolerates a small one', { tags: 'slow' }, async () => {
+  test('during playback, corrects a large drift and tolerates a small one', async () => {
     speaker.player.play()
     await inSync(speaker, audience)
     for (let frame = 0; frame < 40; frame++) speaker.player.tick(20)

@@ -31,7 +31,7 @@ async function createExtendedRun(id: string, ...interventions: readonly Interven
   return Run.create({ ...base, script }, await loadProtocolById(base.protocol))
 }
 
-test('removes the line when one node gives up its conflicting state', async () => {
+test('removes the line when one node gives up its conflicting state', { tags: 'slow' }, async () => {
   const healed = await createExtendedRun('C1', { atMs: 12_000, do: 'heal', all: true })
   expect(conflictAt(healed, 11_900)).toEqual(['w2', 'spare'])
   expect(conflictAt(healed, 13_000)).toBeUndefined()

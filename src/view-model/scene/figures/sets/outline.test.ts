@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
 import { distance, type Point } from '../../layout/geometry.ts'

@@ -25,7 +25,7 @@ const stroke = fc
     }),
   )
 
-test('separates all nodes on opposite sides of any drawn line with a crack', () => {
+test('separates all nodes on opposite sides of any drawn line with a crack', { tags: 'slow' }, () => {
   fc.assert(
     fc.property(stroke, (points) => {
       const along = simplifyStroke(points, laptop)
