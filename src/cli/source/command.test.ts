@@ -68,16 +68,7 @@ test('gives a changed algorithm no tick, and none of the original’s outcomes',
 
 test('does not decide a change that depends on the clock', async () => {
   const file = await writeCode('paxos', ['n >= promised', 'n >= promised || this.now > 1e12'])
-  const { status, stdout } = await run(
-    runExploreCommand,
-    'paxos',
-    '--source',
-    file,
-    '--timeouts',
-    '0',
-    '--check',
-    'one-value',
-  )
+  const { status, stdout } = await run(runExploreCommand, 'paxos', '--source', file, '--timeouts', '0')
 
   expect(stdout).toContain('The change uses the clock')
   expect(status).toBe(3)
