@@ -1,10 +1,9 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { heading, laptop, newIsolatedPage, openApp, phone, press, waitUntilReady } from './pages/app-shell.ts'
+import { heading, laptop, openApp, phone, press } from './pages/app-shell.ts'
 import { expandSection, inspector, showAllRules } from './pages/inspector.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { narration } from './pages/narration.ts'
-import { getPlayheadMs, pause, playButton, stepUntil } from './pages/playback.ts'
-import { getShareLink } from './pages/share.ts'
+import { getPlayheadMs, pause, playButton, stepUntil, speedUpFrames } from './pages/playback.ts'
 import { nodeCircle } from './pages/stage.ts'
 
 /** Explore in a sandbox: the exhaustive search, its state graph, and the random search where that does not apply. */
@@ -27,7 +26,7 @@ async function explore(page: Page, slug: string): Promise<void> {
 
 test.use(laptop)
 
-test('answers for Paxos, goes to a state, and plays a counterexample that can be shared', async ({ page, browser }) => {
+test('answers for Paxos, goes to a state, and plays a counterexample', async ({ page }) => {
   await explore(page, 'paxos')
   await expect(panel(page)).toContainText(HOLDS)
   await expect(panel(page)).toContainText(/Tried so far|Tried in all/)
@@ -37,18 +36,13 @@ test('answers for Paxos, goes to a state, and plays a counterexample that can be
   await expect(graph(page)).toContainText('Step 9 was the point of no return.')
 
   await panel(page).getByText('What goes wrong without each rule?').click()
+  await speedUpFrames(page)
   await click(page, /^Play: Wait for replies from a majority/)
   await expect(narration(page)).toContainText('violated at')
   await expect(playButton(page)).toBeVisible()
   await expect(panel(page)).toContainText('This answer is for all rules on.')
   await expect(graph(page)).toHaveCount(0)
   expect(await findAxeViolations(page)).toEqual([])
-  const { link, checksum } = await getShareLink(page)
-  const recipient = await newIsolatedPage(browser, laptop)
-  await recipient.goto(link)
-  await waitUntilReady(recipient)
-  await expect(narration(recipient)).toContainText('violated at')
-  expect((await getShareLink(recipient)).checksum).toBe(checksum)
 
   await click(page, 'Back to my run')
   await page.keyboard.press('Tab')

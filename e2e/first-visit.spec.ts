@@ -12,7 +12,7 @@ import {
   toast,
 } from './pages/app-shell.ts'
 import { crack, drag, node } from './pages/stage.ts'
-import { scrubber, pauseButton } from './pages/playback.ts'
+import { scrubber, pauseButton, speedUpFrames } from './pages/playback.ts'
 
 /** The first visit. The prerendered page takes strokes before any script has loaded, and disables what does not work yet. */
 
@@ -73,6 +73,7 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       await waitUntilReady(page)
       await expect(crack(page)).toBeVisible()
       await expect(scrubber(page)).toHaveCount(0)
+      await speedUpFrames(page)
       await button(page, /survives?$/).click()
       await expect(welcome(page)).toContainText(/writes are lost.*This is split brain.*you assumed that an OK/s)
       await expect(page.locator('.stage .mark-plate').filter({ hasText: 'writes lost' }).first()).toBeVisible()

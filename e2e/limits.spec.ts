@@ -1,6 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp, phone } from './pages/app-shell.ts'
 import { killByKey } from './pages/stage.ts'
+import { skipUntilVisible, speedUpFrames } from './pages/playback.ts'
 
 const name = 'What would break it?'
 const limits = (page: Page) => page.getByRole('region', { name })
@@ -10,11 +11,13 @@ test.use(laptop)
 test('two clicks lead from a harmless crash to a split brain, and a third to the remedy', async ({ page }) => {
   const caption = page.getByRole('region', { name: 'Caption' })
   await openApp(page, 'algorithms/bully/')
+  await speedUpFrames(page)
   await killByKey(page, 'P2')
+  await skipUntilVisible(page, caption.getByRole('button', { name }))
   await caption.getByRole('button', { name }).click()
   await limits(page).getByRole('button', { name: 'Show me' }).click()
 
-  await expect(caption).toContainText('Split brain')
+  await skipUntilVisible(page, caption.filter({ hasText: /Split brain/ }))
   await expect(limits(page)).toContainText('each side gets its own coordinator')
 
   await limits(page).getByRole('link', { name: 'Remedy: Raft' }).click()
@@ -25,6 +28,7 @@ test('a slide and a phone show one limit at a time, and a clicker plays it', asy
   await openApp(page, 'algorithms/paxos/?limits&theme=projector')
   await limits(page).getByRole('button', { name: 'Set up' }).click()
   await expect(limits(page)).toContainText('Press Play for the result')
+  await speedUpFrames(page)
   await page.keyboard.press('PageDown')
   await expect(limits(page).getByRole('listitem')).toContainText('which is a livelock')
 

@@ -5,6 +5,7 @@ import { root } from '../scripts/process.mjs'
 import { chapters, getHandoutPath } from '#content/course/course.ts'
 import { heading, laptop, phone, waitUntilReady } from './pages/app-shell.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
+import { skipUntilVisible } from './pages/playback.ts'
 
 /** The revision notes are static pages that print well, and whose links open what they name. */
 
@@ -68,9 +69,9 @@ test.describe('on a laptop', () => {
   test('links open the demonstration of a task, and the full listing', async ({ page }) => {
     await page.goto(notes)
     await link(page, 'partition').click()
-    await expect(page.getByRole('region', { name: 'Try this' })).toContainText('each side gets its own coordinator', {
-      timeout: 60_000,
-    })
+    await waitUntilReady(page)
+    const tasks = page.getByRole('region', { name: 'Try this' })
+    await skipUntilVisible(page, tasks.filter({ hasText: 'each side gets its own coordinator' }))
     await page.goBack()
     await link(page, 'Open the full listing').click()
     await expect(page.getByRole('button', { name: 'Show less' })).toBeVisible()

@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { root } from '../scripts/process.mjs'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
-import { nextEvent, play, seekToStart, stepUntil } from './pages/playback.ts'
+import { nextEvent, play, seekToStart, stepUntil, skipUntilVisible } from './pages/playback.ts'
 import { chooseAction, drag, getCenter, node, nodeCircle } from './pages/stage.ts'
 
 /** Follows each row of the README's table to the letter. */
@@ -62,6 +62,6 @@ for (const [instruction, follow] of Object.entries(instructions)) {
     await pauseAtFixedMoment(page)
     await follow(page)
     await play(page)
-    await expect(page.locator('.caption-text[data-result]')).toContainText(`${result}:`)
+    await skipUntilVisible(page, page.locator('.caption-text[data-result]', { hasText: `${result}:` }))
   })
 }

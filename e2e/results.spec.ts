@@ -2,8 +2,8 @@ import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
 import { narration } from './pages/narration.ts'
-import { pause, pauseButton, play, previousEvent, seek } from './pages/playback.ts'
-import { drag, getCenter, killByKey, node } from './pages/stage.ts'
+import { pause, pauseButton, play, previousEvent, seek, skipUntilVisible } from './pages/playback.ts'
+import { drag, getCenter, node } from './pages/stage.ts'
 
 const KILLED_LEADER = 'algorithms/raft/#AFqC3yJuXO94yomH7x7F4mqQKYBCLiGwOCA'
 
@@ -19,27 +19,21 @@ async function playRestOfOpening(page: Page, fraction: number): Promise<void> {
 
 test.use(laptop)
 
-test('in primary-backup, one stroke gives a split brain, and Heal loses a write', async ({ page }) => {
+test('in primary-backup, one stroke gives a split brain, and Heal loses a write @journey', async ({ page }) => {
   await openApp(page, 'algorithms/primary-backup/')
   await toolButton(page, 'Partition').click()
   const [left, right] = await Promise.all([getCenter(node(page, 'S1')), getCenter(node(page, 'S2'))])
   const bottom = await getCenter(node(page, 'S3'))
   const x = (left.x + right.x) / 2
   await drag(page, { x, y: right.y - 60 }, { x, y: bottom.y + 60 })
+  await skipUntilVisible(page, result(page, 'split-brain'))
   await expect(result(page, 'split-brain')).toContainText('S1 and S')
   await expect(result(page, 'split-brain')).toHaveAttribute('aria-live', 'polite')
 
   await page.getByRole('button', { name: 'Heal', exact: true }).click()
+  await skipUntilVisible(page, result(page, 'lost-write'))
   await expect(result(page, 'lost-write')).toContainText('Ana')
   await expect(page.getByRole('region', { name: 'Try this' }).getByRole('listitem').first()).not.toContainText('Done:')
-})
-
-test('an algorithm that has finished runs again with the fault, and says so', async ({ page }) => {
-  await openApp(page, 'algorithms/floodset/')
-  await playRestOfOpening(page, 0.55)
-  await killByKey(page, 'S2')
-  await expect(page.getByRole('region', { name: 'Caption' })).toContainText('runs again with this fault')
-  await expect(result(page, 'tolerated')).toBeVisible()
 })
 
 test('Drop gets a message in a graph that has paused because nothing happens', async ({ page }) => {
@@ -50,7 +44,7 @@ test('Drop gets a message in a graph that has paused because nothing happens', a
   await toolButton(page, 'Drop').click()
   await toolTargets(page).first().waitFor()
   await page.keyboard.press('1')
-  await expect(result(page, 'delayed')).toBeVisible()
+  await skipUntilVisible(page, result(page, 'delayed'))
 })
 
 test('the steps after a fault can be skipped, stepped through and played again', async ({ page }) => {

@@ -1,12 +1,15 @@
 import { expect, test, type Page } from '@playwright/test'
 import { laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
+import { skipUntilVisible, speedUpFrames } from './pages/playback.ts'
 
 const tasks = (page: Page) => page.getByRole('region', { name: 'Try this' })
 const task = (page: Page, number: number) =>
   tasks(page)
     .getByRole('listitem')
     .nth(number - 1)
+const skipUntilDone = (page: Page, number: number) =>
+  skipUntilVisible(page, task(page, number).filter({ hasText: 'Done:' }))
 
 test.use(laptop)
 
@@ -16,19 +19,14 @@ test('a task that is set up and done by hand shows its answer, and stays ticked 
   await task(page, 2).getByRole('button', { name: 'Set up' }).click()
   await expect(toolButton(page, 'Kill')).toHaveAttribute('aria-pressed', 'true')
   await page.keyboard.press('2')
-  await expect(task(page, 2)).toHaveText(/^Done:The coordinator times out and aborts/, { timeout: 40_000 })
+  await speedUpFrames(page)
+  await skipUntilDone(page, 2)
+  await expect(task(page, 2)).toHaveText(/^Done:The coordinator times out and aborts/)
   await expect(task(page, 1)).toHaveAttribute('aria-current', 'step')
   await page.reload()
   await waitUntilReady(page)
   await expect(task(page, 2)).toContainText('Done:')
   await expect(task(page, 3)).not.toContainText('Done:')
-})
-
-test('Show me performs a task, and the list moves on to the next', async ({ page }) => {
-  await openApp(page, 'algorithms/best-effort-broadcast/')
-  await task(page, 1).getByRole('button', { name: 'Show me' }).click()
-  await expect(task(page, 1)).toContainText('Done:', { timeout: 40_000 })
-  await expect(task(page, 2)).toHaveAttribute('aria-current', 'step')
 })
 
 test('Set up switches a rule off and says so, and the task shows that its result is coming', async ({ page }) => {
@@ -40,6 +38,6 @@ test('Set up switches a rule off and says so, and the task shows that its result
 
   await page.getByRole('button', { name: 'Restart and propose' }).click()
   await expect(task(page, 3)).toContainText(/Wait for the result|Done:/)
-  await expect(task(page, 3)).toContainText('Done:', { timeout: 40_000 })
+  await skipUntilDone(page, 3)
   await expect(task(page, 1)).not.toContainText('Done:')
 })

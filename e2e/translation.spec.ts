@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { notice, openApp } from './pages/app-shell.ts'
 import { skipToVerdict, answers, narration, question } from './pages/narration.ts'
-import { seekToEnd } from './pages/playback.ts'
+import { seekToEnd, speedUpFrames } from './pages/playback.ts'
 
 /**
  * Translates the page into upper case from now on, as Chrome does: it joins adjacent text nodes and replaces them with
@@ -33,6 +33,7 @@ const expectText = (locator: Locator, text: RegExp) => expect(locator).toContain
 
 test('a translated scenario keeps playing, and its node names stay as they are', async ({ page }) => {
   await openApp(page)
+  await speedUpFrames(page)
   const errors = await startTranslation(page)
   await page.getByRole('button', { name: 'Play' }).first().click()
   await expectText(question(page), /THE PRIMARY, S1, IS CUT OFF/)

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { continueButton, continueRun, question, skipQuestion } from './narration.ts'
 
 /** Page object for playback controls and switching between runs. */
@@ -52,6 +52,24 @@ export async function stepUntil(page: Page, isDone: () => Promise<boolean>): Pro
   }
   throw new Error('The condition was not met within 80 events')
 }
+
+/** Skips the steps to the next result, which play in real time, until `target` is visible. */
+export const skipUntilVisible = (page: Page, target: Locator): Promise<void> =>
+  expect(async () => {
+    await page.keyboard.press('=')
+    expect(await target.isVisible(), String(target)).toBe(true)
+  }).toPass({ intervals: [50] })
+
+/**
+ * Makes every animation frame count as 100 ms, the most that the player accepts, until the next page load. Use it only
+ * to wait for a state that lasts, because a test could miss a short one.
+ */
+export const speedUpFrames = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const requestFrame = requestAnimationFrame
+    let aheadMs = 0
+    window.requestAnimationFrame = (onFrame) => requestFrame((now) => onFrame(now + (aheadMs += 100)))
+  })
 
 /** Jumps to the end of the default scenario (E3), skipping its question. */
 export async function playToEnd(page: Page): Promise<void> {
