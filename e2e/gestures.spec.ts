@@ -50,12 +50,25 @@ async function openAtStart(page: Page, path: string): Promise<void> {
   await press(page, 'ArrowRight', 'Home')
 }
 
+/** The soak test also tries each page with the other input. */
 const pages = [
-  { name: 'the home page', path: 'index.html?welcome', figure: graph, hasTools: false },
-  { name: 'a graph sandbox', path: 'algorithms/raft/', figure: graph, hasTools: true },
-  { name: 'a diagram sandbox', path: 'algorithms/two-phase-commit/', figure: spaceTime, hasTools: true },
-  { name: 'a scenario', path: 'scenarios/write-concern/', figure: graph, hasTools: true },
-  { name: 'a presentation', path: 'algorithms/primary-backup/?theme=projector', figure: graph, hasTools: true },
+  { name: 'the home page', path: 'index.html?welcome', figure: graph, hasTools: false, mainInput: 'mouse' },
+  { name: 'a graph sandbox', path: 'algorithms/raft/', figure: graph, hasTools: true, mainInput: 'touch' },
+  {
+    name: 'a diagram sandbox',
+    path: 'algorithms/two-phase-commit/',
+    figure: spaceTime,
+    hasTools: true,
+    mainInput: 'touch',
+  },
+  { name: 'a scenario', path: 'scenarios/write-concern/', figure: graph, hasTools: true, mainInput: 'mouse' },
+  {
+    name: 'a presentation',
+    path: 'algorithms/primary-backup/?theme=projector',
+    figure: graph,
+    hasTools: true,
+    mainInput: 'mouse',
+  },
 ]
 const devices = { mouse: { viewport: { width: 1366, height: 650 } }, touch: phone }
 
@@ -63,8 +76,9 @@ for (const [input, device] of Object.entries(devices)) {
   test.describe(`by ${input}`, () => {
     test.use({ ...device, reducedMotion: 'reduce' })
 
-    for (const { name, path, figure, hasTools } of pages) {
-      test(`the same gestures work on ${name}`, async ({ page, hasTouch }) => {
+    for (const { name, path, figure, hasTools, mainInput } of pages) {
+      const tag = input === mainInput ? '' : ' @soak'
+      test(`the same gestures work on ${name}${tag}`, async ({ page, hasTouch }) => {
         const clickAt = ({ x, y }: Point) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y))
         const click = (target: Locator) => (hasTouch ? target.tap() : target.click())
         const clickServer = () => click(figure.server(page, 'S2'))
