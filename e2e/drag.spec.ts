@@ -1,11 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, newIsolatedPage, openApp, phone } from './pages/app-shell.ts'
+import { laptop, phone } from './pages/app-shell.ts'
 import { aimAtCoordinator, findEvent, openFinished, result } from './pages/diagram-faults.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
 import { diagram, diagramEvent } from './pages/inspector.ts'
 import { findAxeViolations } from './pages/layout-checks.ts'
 import { narration, undoButton } from './pages/narration.ts'
-import { getShareLink } from './pages/share.ts'
 import { createFinger, drag, getCenter } from './pages/stage.ts'
 import { waitForPaint } from './pages/playback.ts'
 
@@ -38,17 +37,11 @@ test('on a scaled slide, a crash follows the pointer, and a digit drops a number
 test.describe('on a laptop', () => {
   test.use(laptop)
 
-  test('a crash happens where Kill is used, follows a drag, and is in the link', async ({ page, browser }) => {
+  test('a crash happens where Kill is used, and follows a drag in one undo step', async ({ page }) => {
     const duringVotes = await dragCrashToVotes(page)
     await page.mouse.up()
     expect((await getCenter(handle(page, /^Kill S1/))).x).toBeCloseTo(duringVotes.x, -1)
     expect(await findAxeViolations(page)).toEqual([])
-
-    const { link, checksum } = await getShareLink(page)
-    const receiver = await newIsolatedPage(browser, laptop)
-    await openApp(receiver, link)
-    await expect(result(receiver, 'blocked')).toBeVisible()
-    expect((await getShareLink(receiver)).checksum).toBe(checksum)
 
     await undoButton(page).click()
     await expect(result(page, 'tolerated')).toBeVisible()

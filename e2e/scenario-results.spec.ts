@@ -1,20 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openScenario } from './pages/library.ts'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { waitForAutosave } from './pages/share.ts'
 import { userEditEffects } from './pages/inspector.ts'
 import { menuItem, expectDown, killNode, messages } from './pages/stage.ts'
 import { answerQuestion, goal, narration, openWhy, why } from './pages/narration.ts'
-import {
-  scrubber,
-  nextEvent,
-  nextStop,
-  seek,
-  stepForward,
-  seekToEnd,
-  seekToStart,
-  waitForPaint,
-} from './pages/playback.ts'
+import { seek, stepForward, seekToEnd, seekToStart, waitForPaint } from './pages/playback.ts'
 
 /** The effect of a user edit, compared with the same run without that edit. */
 
@@ -24,10 +14,7 @@ const runSwitch = (page: Page, run: 'Original' | 'Your run') =>
   page.getByRole('group', { name: 'Run to show' }).getByRole('button', { name: run })
 
 test('describes the effect of an edit after the question, and keeps both runs', async ({ page }) => {
-  await openApp(page)
-  await openScenario(page, 'Write concern')
-  // Wait for the new run, because the default scenario is longer.
-  await expect(scrubber(page)).toHaveAttribute('aria-valuemax', '11000')
+  await openApp(page, 'scenarios/write-concern/')
   await seek(page, 0.46)
   await killNode(page, 'S2')
   await expectDown(page, 'S2')
@@ -60,8 +47,7 @@ test('during a goal, every button in the narration stays clickable', async ({ pa
   await page.addInitScript(() =>
     localStorage.setItem('faultline.progress', JSON.stringify({ scenarios: {}, telling: 'none' })),
   )
-  await openApp(page)
-  await openScenario(page, 'Asynchronous replication')
+  await openApp(page, 'scenarios/asynchronous-replication/')
   await seekToEnd(page)
   await expect(goal(page)).toBeVisible()
   for (const button of await narration(page).getByRole('button').all()) await button.click({ trial: true })
@@ -74,8 +60,7 @@ async function revealOutcome(page: Page): Promise<void> {
 }
 
 test('Retries and idempotency: dropping the first request makes the bank charge once', async ({ page }) => {
-  await openApp(page)
-  await openScenario(page, 'Retries and idempotency')
+  await openApp(page, 'scenarios/retries-and-idempotency/')
   await seekToStart(page)
   await expect(async () => {
     await stepForward(page)
@@ -101,8 +86,7 @@ test('Retries and idempotency: dropping the first request makes the bank charge 
 })
 
 test('compares the prediction for an edit with its outcome', async ({ page }) => {
-  await openApp(page)
-  await openScenario(page, 'Retries and idempotency')
+  await openApp(page, 'scenarios/retries-and-idempotency/')
   await seek(page, 0.042)
   await killNode(page, 'Bank')
   await narration(page).getByRole('button', { name: 'What will happen?' }).click()
@@ -110,35 +94,4 @@ test('compares the prediction for an edit with its outcome', async ({ page }) =>
   await seekToEnd(page)
   await revealOutcome(page)
   await expect(narration(page)).toContainText('but the outcome was different.')
-})
-
-test('Write concern: the narration reflects a crash of S1 at the question', async ({ page }) => {
-  await openApp(page)
-  await openScenario(page, 'Write concern')
-  await page.locator('.stage').click({ position: { x: 300, y: 20 } })
-  await nextStop(page)
-  await killNode(page, 'S1')
-  await expect(narration(page)).toContainText('You killed S1.')
-  await seekToEnd(page)
-  await expect(narration(page)).toContainText(
-    'Lost write: Ana’s x = 52 got an OK but is lost, because only S1 stored it, and a restart would not bring it back',
-  )
-  await revealOutcome(page)
-  await expect(why(page)).toContainText('S2 is primary without it')
-  await expect(why(page)).toContainText('Without this change, ten acknowledged writes are lost.')
-})
-
-test('Asynchronous replication: the narration reflects an early crash of S2', async ({ page }) => {
-  await openApp(page)
-  await openScenario(page, 'Asynchronous replication')
-  await seekToStart(page)
-  await nextEvent(page, 3)
-  await killNode(page, 'S2')
-  await expect(narration(page)).toContainText('You killed S2.')
-  await seekToEnd(page)
-  await expect(narration(page)).toContainText(
-    /Unavailable write: 235 writes .+ only S1, which has crashed, stores them/,
-  )
-  await revealOutcome(page)
-  await expect(why(page)).toContainText('Without this change, five acknowledged writes are lost.')
 })

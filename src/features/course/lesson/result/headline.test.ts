@@ -1,0 +1,13 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest'
+import { openPresetScenario } from '#ui/state/workspace.ts'
+import type { Result } from '#view-model/results/result.ts'
+import { getResultName } from './headline.ts'
+
+test('while a question is open, the end of a scenario is named only if it is a failure', { tags: 'slow' }, async () => {
+  const { player } = await openPresetScenario('E3')
+  const nameEnding = (kind: Result['kind']) => getResultName({ kind, isEnding: true } as Result, player)
+
+  expect(nameEnding('lost-write')).toBe('Lost write')
+  expect(nameEnding('prevented')).toBeUndefined()
+})
