@@ -20,7 +20,7 @@ async function editAdoptionRule(page: Page): Promise<void> {
 
 test.use(laptop)
 
-test('a student changes Paxos, plays the counterexample and shares it @journey', async ({ page, browser }) => {
+test('a student changes Paxos, plays the counterexample and shares it', async ({ page, browser }) => {
   await openApp(page, 'algorithms/paxos/')
 
   await test.step('a syntax error names its line, and the draft survives a reload', async () => {

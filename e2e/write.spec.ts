@@ -14,7 +14,7 @@ const myRing = readFileSync('docs/examples/token-ring.mjs', 'utf8').replace("'To
 
 test.use(laptop)
 
-test('a lecturer repairs a module, returns to it and shares it @journey', async ({ page, browser }) => {
+test('a lecturer repairs a module, returns to it and shares it', async ({ page, browser }) => {
   await openApp(page, 'algorithms/')
 
   await test.step('a dropped file with an error opens at its line', async () => {

@@ -33,8 +33,8 @@ const laterSteps = {
   pages: { writes: /^\/sitemap\.xml$|^\/(?!(assets|icons|room)\b)[\w-]+(\/|$)/, needs: ['thumbnails'] },
 }
 
-/** The steps that write the site's pages. The journeys of `npm test` need no others. */
-export const pageSteps = ['pages', 'book']
+/** The steps that write the site's pages, without the book. The journeys of `npm test` need no others. */
+export const pageSteps = ['pages']
 
 /** Returns a key for the build's inputs: the sources, and the variables that `vite.config.ts` reads. */
 const currentInput = () =>
