@@ -103,6 +103,34 @@ describe('stage tools', () => {
     const killed = run.edit([...run.plan.script, { atMs: 5000, do: 'crash', node: 'n2' }])
     expect(interventionForTool('kill', s2, advanceTestRunToMs(killed, 5100).world)).toBeUndefined()
   })
+
+  test.each([
+    ['up', [], { do: 'crash', node: 'n2' }],
+    ['paused', [{ atMs: 1000, do: 'pause', node: 'n2' }], { do: 'crash', node: 'n2' }],
+    ['down', [{ atMs: 1000, do: 'crash', node: 'n2' }], undefined],
+  ] as const)('each tool has its effect on a server that is %s', (up, script, killing) => {
+    const { world } = advanceTestRunToMs(run.edit(script), 1100)
+    const applies = (tool: FaultTool) => canApplyFaultTool(tool, s2, world, run.plan)
+    expect(world.nodes.find(({ state }) => state.id === 'n2')?.state.up).toBe(up)
+
+    expect((['kill', 'cut', 'skew', 'drop'] as const).filter(applies)).toEqual(['kill', 'cut', 'skew'])
+    expect(interventionForTool('kill', s2, world)).toEqual(killing)
+    expect(interventionForTool('cut', s2, world)).toEqual({ do: 'partition', sides: [['n2'], ['n1', 'n3', 'c1']] })
+    expect(interventionForTool('cut', link, world)).toEqual({ do: 'cut', from: 'n1', to: 'n2' })
+    expect(interventionForTool('skew', s2, world)).toBeUndefined()
+  })
+
+  test('Drop loses a clicked message, and Partition isolates a clicked region', () => {
+    const region: StageClickTarget = { kind: 'region', name: 'West', nodes: ['n2', 'n3'] }
+    expect(interventionForTool('drop', message, worldAt(3010))).toMatchObject({ do: 'drop', from: messageId.from })
+    expect(interventionForTool('cut', region, worldAt(1000))).toEqual({
+      do: 'partition',
+      sides: [
+        ['n2', 'n3'],
+        ['n1', 'c1'],
+      ],
+    })
+  })
 })
 
 test('pauseWithMessageInFlight always stops with a message in flight, even during a partition', () => {
