@@ -72,6 +72,11 @@ export interface ProtocolBehavior {
   validateSetup?(config: Config, servers: readonly NodeId[]): InvalidKnobReason | undefined
   /** Returns the servers whose ids give them a special role, such as a controller. Resizing the cluster keeps them. */
   dedicatedNodes?(config: Config, servers: readonly NodeId[]): readonly NodeId[]
+  /**
+   * A server's number has no meaning, so a student's variant of an exercise can list any server first, for example as the
+   * primary. Default: the servers stay in the order of their numbers.
+   */
+  readonly hasUnrankedServers?: true
   /** Which servers added mid-run may join the cluster: those with a `new` id, or `all`. Default: none. */
   readonly admitsServers?: 'new' | 'all'
   /** Set if a sandbox can add and remove servers during a run. */

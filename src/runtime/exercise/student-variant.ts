@@ -122,7 +122,7 @@ function applyTransform(exercise: ExerciseTemplate, transform: VariantTransform,
   const { goal, say, hint, authored, solution } = exercise
   return {
     ...renameServers({ goal, say, hint }, transform),
-    authored: createRunPlan(transformScenario(authored, transform), protocol).scenario,
+    authored: createRunPlan(transformScenario(authored, transform, protocol), protocol).scenario,
     solution: solution && transformSolution(solution, transform),
     transform,
   }

@@ -1,7 +1,7 @@
 import { getNodeDisplayName, toNodeSpecs } from '#core/engine/scenario/node-names.ts'
 import type { Intervention } from '#core/engine/faults/interventions.ts'
 import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
+import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
 import { sortInterventionsByTime } from '#core/engine/plan.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
@@ -19,12 +19,6 @@ interface NamedServer {
   readonly id: string
   readonly name: string
 }
-
-/**
- * Protocols in which a server's number has no meaning, so that any server can be listed first and, for example, start
- * as the primary. In all others, the servers stay in the order of their numbers.
- */
-const PROTOCOLS_WITHOUT_RANKS = new Set(['primary-backup', 'raft', 'quorum', 'heartbeat', 'mapreduce'])
 
 /** Matches ids and names such as `n1` and `S1`, which can be replaced in a text without ambiguity. */
 const NUMBERED_NAME = /\b[a-z]\d+\b/gi
@@ -95,13 +89,17 @@ export const transformSolution = (solution: ExerciseSolution, transform: Variant
 })
 
 /** Transforms a scenario and removes the texts and expectations that were written for the original run. */
-export function transformScenario(scenario: Scenario, transform: VariantTransform): Scenario {
+export function transformScenario(
+  scenario: Scenario,
+  transform: VariantTransform,
+  { hasUnrankedServers }: Protocol,
+): Scenario {
   const { shiftMs } = transform
   const { id, protocol, program, script, endMs } = scenario
   const kept = withoutNarration(scenario)
   const renamed = renameServers({ ...kept, nodes: toNodeSpecs('n', scenario.nodes), script: [] }, transform)
   const order = listServers(scenario).map((server) => server.id)
-  const nodes = PROTOCOLS_WITHOUT_RANKS.has(protocol)
+  const nodes = hasUnrankedServers
     ? renamed.nodes
     : renamed.nodes.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
   return {

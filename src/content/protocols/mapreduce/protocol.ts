@@ -471,6 +471,7 @@ export const protocol = defineProtocol(
     id: 'mapreduce',
     version: 1,
     title: 'MapReduce',
+    hasUnrankedServers: true,
     leaderTitle: null,
     operations: [
       {

@@ -253,6 +253,7 @@ export const protocol = defineProtocol(spec, machines, {
   id: 'primary-backup',
   version: 5,
   title: 'Primary-backup replication',
+  hasUnrankedServers: true,
   idLabels: {
     timers: {
       detect: 'failure detection',

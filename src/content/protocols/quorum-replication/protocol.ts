@@ -287,6 +287,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'quorum',
   version: 3,
   title: 'Read and write quorums',
+  hasUnrankedServers: true,
   choiceFields: { why: Object.keys(STORE_NOTES) },
   idLabels: {
     timers: { again: 'retry', handoff: 'hinted handoff', scrub: 'anti-entropy' },

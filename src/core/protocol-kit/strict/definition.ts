@@ -23,6 +23,7 @@ const isFunctionByOption: {
   dedicatedNodes: true,
   diskSchema: true,
   whenDiskIsFull: false,
+  hasUnrankedServers: false,
   admitsServers: false,
   membership: false,
   adjustsClocks: false,
