@@ -60,6 +60,11 @@ export interface SearchOptions {
   readonly shouldStop?: () => boolean
 }
 
+interface SearchResult {
+  readonly found?: FaultSearchCounterexample
+  readonly runs: number
+}
+
 /** For this many simulation steps, most runs check only the protocol's invariants. */
 const INVARIANT_PHASE_STEPS = 6 * SIM_STEPS_PER_CPU_SECOND
 /** The step budget for removing unrelated faults that obscure the cause of a violation. */
@@ -78,59 +83,118 @@ export function searchForViolation(
   request: FaultSearchRequest,
   protocol: Protocol,
   options: SearchOptions,
-): { readonly found?: FaultSearchCounterexample; readonly runs: number } {
-  const { library, seed = 0, maxRuns = Infinity, maxSteps = Infinity } = options
-  const { onProgress, onOwnViolations, shouldStop } = options
-  const runner = new TrialRunner(protocol)
-  const input: SearchRoundInput = {
-    original: getFaultSearchScenario(request, protocol),
-    underTest: request.underTest,
-    libraryRuns: listLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
-    seed,
-  }
+): SearchResult {
+  return new ViolationSearch(request, protocol, options).run()
+}
 
-  let best: FaultSearchCounterexample | undefined
-  let stage: FaultSearchProgress['stage'] = 'own'
-  let runs = 0
-  let stepLimit = maxSteps
-  const isOver = () => runner.stepsUsed > stepLimit || (best !== undefined && shouldStop?.() === true)
-  const isDone = () => runs >= maxRuns || isOver() || (best !== undefined && isMinimal(best))
+/**
+ * A search looks for any counterexample, first with the user's configuration (`own`) and then with others too (`elsewhere`).
+ * Once it has one, it spends a budget of steps on finding a simpler one (`improving`).
+ */
+type SearchState =
+  | { readonly is: 'own' | 'elsewhere' }
+  | { readonly is: 'improving'; readonly best: FaultSearchCounterexample; readonly stepLimit: number }
 
-  /** The first counterexample sets the budget for finding a simpler one. */
-  function keepIfSimpler(violation: Violation, origin: FaultSearchCounterexample['origin']): void {
-    const startSteps = runner.stepsUsed
-    const found = buildCounterexample(runner, { ...violation, origin }, input, best && isOver)
+/** The runs with one configuration. */
+interface Round {
+  readonly origin: FaultSearchCounterexample['origin']
+  /** Checks that fail in this configuration regardless of the setting under test. */
+  readonly ruledOut: Set<string>
+  /** The number of runs before this round. */
+  readonly firstRun: number
+}
 
-    if (!best) stepLimit = startSteps + improvementSteps(found)
-    if (!best || isLexicographicallyLess(costsOf(found, runner), costsOf(best, runner))) best = found
-  }
+class ViolationSearch {
+  private readonly runner: TrialRunner
+  private readonly input: SearchRoundInput
+  private readonly options: SearchOptions
+  private state: SearchState = { is: 'own' }
+  private runs = 0
 
-  for (const { origin, runs: round } of generateRounds(runner, input)) {
-    if (stage === 'own' && origin.is !== 'own') stage = 'elsewhere'
-
-    // Checks that fail in this configuration regardless of the setting under test.
-    const ruledOut = new Set<string>()
-    let index = 0
-    for (const scenario of round) {
-      if (isDone()) return { ...(best && { found: best }), runs }
-
-      runs++
-      const violations = runner.findViolations(scenario, chooseChecks(index++, protocol, runner)) ?? []
-      const isOwnConfig = origin.is === 'own' && hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
-      if (isOwnConfig) onOwnViolations?.(scenario, violations)
-
-      const violation = findCausedViolation(runner, scenario, violations, input, ruledOut)
-      if (violation) stage = 'shrinking'
-      onProgress?.({ runs, stage, ...(runner.undecided && { undecided: runner.undecided }) })
-      if (violation) keepIfSimpler(violation, origin)
+  constructor(request: FaultSearchRequest, protocol: Protocol, options: SearchOptions) {
+    const { library, seed = 0 } = options
+    this.options = options
+    this.runner = new TrialRunner(protocol)
+    this.input = {
+      original: getFaultSearchScenario(request, protocol),
+      underTest: request.underTest,
+      libraryRuns: listLibraryRuns(library.filter((entry) => entry.protocol === protocol.id)),
+      seed,
     }
   }
-  return { runs }
+
+  run(): SearchResult {
+    for (const { origin, runs: scenarios } of generateRounds(this.runner, this.input)) {
+      if (this.state.is === 'own' && origin.is !== 'own') this.state = { is: 'elsewhere' }
+
+      const round: Round = { origin, ruledOut: new Set(), firstRun: this.runs }
+      for (const scenario of scenarios) {
+        if (this.isDone()) return this.getResult()
+        this.tryScenario(scenario, round)
+      }
+    }
+    return this.getResult()
+  }
+
+  private getResult(): SearchResult {
+    const { state, runs } = this
+    return state.is === 'improving' ? { found: state.best, runs } : { runs }
+  }
+
+  private isDone(): boolean {
+    const { state, runs, options } = this
+    if (runs >= (options.maxRuns ?? Infinity)) return true
+    if (this.isOutOfTime()) return true
+    return state.is === 'improving' && isMinimal(state.best)
+  }
+
+  private isOutOfTime(): boolean {
+    const { state, runner, options } = this
+    if (state.is !== 'improving') return runner.stepsUsed > (options.maxSteps ?? Infinity)
+    return runner.stepsUsed > state.stepLimit || options.shouldStop?.() === true
+  }
+
+  private tryScenario(scenario: Scenario, { origin, ruledOut, firstRun }: Round): void {
+    const { runner, input, options } = this
+    const checks = chooseChecks(this.runs - firstRun, runner)
+    this.runs++
+
+    const violations = runner.findViolations(scenario, checks) ?? []
+    const isOwnConfig = origin.is === 'own' && hasSameJsonText(scenario.rulesOff, input.original.rulesOff)
+    if (isOwnConfig) options.onOwnViolations?.(scenario, violations)
+
+    const violation = findCausedViolation(runner, scenario, violations, input, ruledOut)
+    this.reportProgress(violation)
+    if (violation) this.state = this.keepSimplest({ ...violation, origin })
+  }
+
+  private reportProgress(violation: Violation | undefined): void {
+    const { state, runs, runner, options } = this
+    const stage = violation || state.is === 'improving' ? 'shrinking' : state.is
+    options.onProgress?.({ runs, stage, ...(runner.undecided && { undecided: runner.undecided }) })
+  }
+
+  /** Returns the state after a violation. */
+  private keepSimplest(violation: ViolationWithOrigin): SearchState {
+    const { state, runner, input } = this
+    if (state.is !== 'improving') return this.startImproving(violation)
+
+    const found = buildCounterexample(runner, violation, input, () => this.isOutOfTime())
+    const isSimpler = isLexicographicallyLess(costsOf(found, runner), costsOf(state.best, runner))
+    return isSimpler ? { ...state, best: found } : state
+  }
+
+  /** The first counterexample sets the budget for finding a simpler one. */
+  private startImproving(violation: ViolationWithOrigin): SearchState {
+    const startSteps = this.runner.stepsUsed
+    const best = buildCounterexample(this.runner, violation, this.input)
+    return { is: 'improving', best, stepLimit: startSteps + improvementSteps(best) }
+  }
 }
 
 /** Full checking doubles the cost of a run, so only every third run of a round gets it until the invariant phase ends. */
-function chooseChecks(index: number, { invariants }: Protocol, runner: TrialRunner): 'all' | 'invariants' {
-  const isInvariantPhase = invariants.length > 0 && runner.stepsUsed <= INVARIANT_PHASE_STEPS
+function chooseChecks(index: number, { protocol, stepsUsed }: TrialRunner): 'all' | 'invariants' {
+  const isInvariantPhase = protocol.invariants.length > 0 && stepsUsed <= INVARIANT_PHASE_STEPS
   return isInvariantPhase && index % 3 !== 0 ? 'invariants' : 'all'
 }
 
@@ -146,6 +210,7 @@ export function getFaultSearchScenario({ scenario, underTest }: FaultSearchReque
 }
 
 type Violation = Pick<FaultSearchCounterexample, 'scenario' | 'check'>
+type ViolationWithOrigin = Omit<FaultSearchCounterexample, 'failingSeeds'>
 
 /** Returns the first violation caused by the setting under test. Adds checks that fail anyway to `ruledOut`. */
 function findCausedViolation(
@@ -161,20 +226,52 @@ function findCausedViolation(
     return guaranteed && { scenario, check: guaranteed.check }
   }
 
-  const isRuleUnderTest = underTest.current.rule !== undefined
-  for (const { check, isNotGuaranteed } of violations) {
-    // A property that is not guaranteed counts only if the setting under test may be the reason.
-    if (isNotGuaranteed && isRuleUnderTest && runner.isInvariant(check)) continue
-    if (ruledOut.has(check) || !isCausedBySetting(runner, scenario, check, underTest, 0)) continue
-    if (isCausedBySetting(runner, scenario, check, underTest)) return { scenario, check }
+  for (const verdict of violations) {
+    const violation = { scenario, check: verdict.check }
+    if (ruledOut.has(verdict.check) || !mayBeCausedBy(underTest, verdict, runner)) continue
 
-    // Other faults may violate the same guarantee by chance, so remove them and test again.
-    const reduced = shrinkViolation(runner, { scenario, check }, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
-    if (reduced !== scenario && isCausedBySetting(runner, reduced, check, underTest))
-      return { scenario: reduced, check }
-    ruledOut.add(check)
+    const cause = findCause(runner, violation, underTest)
+    if (cause === 'setting') return violation
+    if (cause === 'other') continue
+
+    const isolated = isolateViolation(runner, violation, input, underTest)
+    if (isolated) return isolated
+    ruledOut.add(verdict.check)
   }
   return undefined
+}
+
+/** A rule is not the reason why an invariant fails that the other settings do not guarantee. */
+function mayBeCausedBy(
+  { current }: SettingUnderTest,
+  { check, isNotGuaranteed }: Verdict,
+  runner: TrialRunner,
+): boolean {
+  const isRule = current.rule !== undefined
+  return !(isRule && isNotGuaranteed && runner.isInvariant(check))
+}
+
+/** The cause is `unclear` if this run needs the setting to fail, but its reruns with other seeds do not confirm that. */
+function findCause(
+  runner: TrialRunner,
+  { scenario, check }: Violation,
+  underTest: SettingUnderTest,
+): 'setting' | 'other' | 'unclear' {
+  if (!isCausedBySetting(runner, scenario, check, underTest, 0)) return 'other'
+  return isCausedBySetting(runner, scenario, check, underTest) ? 'setting' : 'unclear'
+}
+
+/** Other faults may violate the same guarantee by chance. Removes them, and returns the rest if the setting is its cause. */
+function isolateViolation(
+  runner: TrialRunner,
+  violation: Violation,
+  input: SearchRoundInput,
+  underTest: SettingUnderTest,
+): Violation | undefined {
+  const { check } = violation
+  const scenario = shrinkViolation(runner, violation, input, createStepDeadline(runner, ISOLATION_STEPS), 0)
+  const isIsolated = scenario !== violation.scenario && isCausedBySetting(runner, scenario, check, underTest)
+  return isIsolated ? { scenario, check } : undefined
 }
 
 /** Returns a function that becomes true once `steps` more steps have been used, or a user's code has used this much `fuel`. */
@@ -202,7 +299,7 @@ function shrinkViolation(
 /** Shrinks a failing scenario until `isOver()` (default: a step limit), then counts how many other seeds fail too. */
 function buildCounterexample(
   runner: TrialRunner,
-  first: Omit<FaultSearchCounterexample, 'failingSeeds'>,
+  first: ViolationWithOrigin,
   input: SearchRoundInput,
   isOver?: () => boolean,
 ): FaultSearchCounterexample {

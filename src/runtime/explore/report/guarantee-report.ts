@@ -127,24 +127,47 @@ interface Searches {
   readonly liveness: SearchFacts | undefined
   readonly found: SearchFacts['found']
   readonly dependsOn: FixedInput | undefined
+  /** The first violation of a guarantee. */
+  readonly counterexample: Counterexample | undefined
 }
 
 /** `liveness` is the search for a livelock, if there was one. It decides the guarantees that it has checked. */
 export function createReport(facts: SearchFacts, liveness?: SearchFacts): GuaranteeReport {
-  const { model, store, isExhausted } = facts
+  const searches = combineSearches(facts, liveness)
+  const details = listDetails(searches)
+
+  const { counterexample } = searches
+  if (counterexample) {
+    const { check: id, title } = counterexample.verdict
+    return { outcome: 'violated', counterexample, ...details, checked: [...details.checked, { id, title }] }
+  }
+
+  const whyIncomplete = findWhyIncomplete(searches, details.checked)
+  return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...details } : { outcome: 'holds', ...details }
+}
+
+function combineSearches(facts: SearchFacts, liveness: SearchFacts | undefined): Searches {
   const found = new Map([...facts.found, ...(liveness?.found ?? [])])
-  const dependsOn = model.nodes.dependsOn ?? liveness?.model.nodes.dependsOn
-  const searches = { facts, liveness, found, dependsOn }
-
-  const { checked, unchecked } = splitGuarantees(searches)
+  const dependsOn = facts.model.nodes.dependsOn ?? liveness?.model.nodes.dependsOn
   const counterexample = [...found].find(([check, { isHeldBack }]) => check.isGuaranteed && !isHeldBack)?.[1]
-  const confirmsLiveness = isExhausted && !counterexample && includesLiveness(checked, facts)
-  const decidesLiveness = confirmsLiveness || hasLivelock(searches)
-  const conditions = [...listConditions(model), ...(decidesLiveness ? listLivenessConditions(liveness ?? facts) : [])]
+  return { facts, liveness, found, dependsOn, counterexample }
+}
 
-  const report = {
+/** Returns how the searches have ended: with a counterexample, or else after every state or at the limit. */
+function getEnding({ facts, counterexample }: Searches): 'counterexample' | 'exhausted' | 'limit' {
+  if (counterexample) return 'counterexample'
+  return facts.isExhausted ? 'exhausted' : 'limit'
+}
+
+/** Returns the part of a report that every outcome has. */
+function listDetails(searches: Searches): Omit<GuaranteeReport, 'outcome' | 'counterexample' | 'whyIncomplete'> {
+  const { facts, liveness, found, dependsOn, counterexample } = searches
+  const { model, store } = facts
+  const { checked, unchecked } = splitGuarantees(searches)
+
+  return {
     isFinished: isFinished(facts) && !dependsOn,
-    isCutShort: !isExhausted && !counterexample,
+    isCutShort: getEnding(searches) === 'limit',
     ...(dependsOn && { dependsOn }),
     states: store.size,
     nodeSteps: model.nodes.stepCount + (liveness?.model.nodes.stepCount ?? 0),
@@ -153,23 +176,29 @@ export function createReport(facts: SearchFacts, liveness?: SearchFacts): Guaran
     notGuaranteed: [...found.values()].filter((other) => other !== counterexample),
     unviolated: listUnviolated(searches, { isGuaranteed: false }),
     servesClients: servesClients(model),
-    conditions,
-    assumptions: [
-      ...conditions,
-      ...listAssumptions(model, checked),
-      ...(decidesLiveness ? describeLiveness(liveness ?? facts) : []),
-    ],
-    warnings: isExhausted ? listWarnings(model, store.size) : [],
+    ...listPremises(searches, checked),
+    warnings: facts.isExhausted ? listWarnings(model, store.size) : [],
   }
+}
 
-  if (counterexample) {
-    const { check: id, title } = counterexample.verdict
-    return { outcome: 'violated', counterexample, ...report, checked: [...checked, { id, title }] }
-  }
+/** An answer about liveness assumes more than one about safety. */
+function listPremises(
+  searches: Searches,
+  checked: readonly CheckName[],
+): Pick<GuaranteeReport, 'conditions' | 'assumptions'> {
+  const { facts, liveness = facts } = searches
+  const conditions = listConditions(facts.model)
+  const assumptions = listAssumptions(facts.model, checked)
+  if (judgeLiveness(searches, checked) === 'undecided')
+    return { conditions, assumptions: [...conditions, ...assumptions] }
 
-  const reasons = getDependencyReasons(model.problem.protocol)
-  const whyIncomplete = dependsOn ? reasons[dependsOn] : findWhyIncomplete(facts, checked)
-  return whyIncomplete ? { outcome: 'incomplete', whyIncomplete, ...report } : { outcome: 'holds', ...report }
+  const allConditions = [...conditions, ...listLivenessConditions(liveness)]
+  return { conditions: allConditions, assumptions: [...allConditions, ...assumptions, ...describeLiveness(liveness)] }
+}
+
+function judgeLiveness(searches: Searches, checked: readonly CheckName[]): 'holds' | 'livelock' | 'undecided' {
+  if (hasLivelock(searches)) return 'livelock'
+  return getEnding(searches) === 'exhausted' && includesLiveness(checked, searches.facts) ? 'holds' : 'undecided'
 }
 
 /** Splits the guarantees without a violation into those that the searches have checked, and the others. */
@@ -239,12 +268,14 @@ function findUnconfirmed({ failedReplays, found }: SearchFacts): Check | undefin
   return failed.find((check) => check.isGuaranteed && check.id !== DURABILITY_CHECK && !found.has(check))
 }
 
-function findWhyIncomplete(facts: SearchFacts, checked: readonly CheckName[]): string | false {
+function findWhyIncomplete({ facts, dependsOn }: Searches, checked: readonly CheckName[]): string | undefined {
+  if (dependsOn) return getDependencyReasons(facts.model.problem.protocol)[dependsOn]
+
   const unconfirmed = findUnconfirmed(facts)
   if (unconfirmed)
     return `The search found a violation of “${unconfirmed.title}” that the simulator does not reproduce.`
   if (!facts.isExhausted) return 'The search reached its limit before it had tried every execution.'
-  return checked.length === 0 && 'These executions test none of the guarantees.'
+  return checked.length === 0 ? 'These executions test none of the guarantees.' : undefined
 }
 
 function findWhyUnchecked(check: Check, facts: SearchFacts): Unviolated['whyUnchecked'] {
