@@ -1,11 +1,11 @@
 import { easeCubicOut } from 'd3-ease'
-import { line } from 'd3-shape'
 import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
 import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
 import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
 import { roundToTenth } from '#view-model/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'
+import { formatPolyline } from '../svg/polyline.ts'
 
 const DURATION_MS = 900
 /** The splinters that fly off a crashing server: direction in radians, distance flown, and size. */
@@ -31,7 +31,7 @@ const CRACK_POINTS: readonly [number, number][] = [
 
 /** Returns the crack across a disc as SVG path data, without the leading `M`. */
 const getCrackPath = (radius: number): string =>
-  line()(CRACK_POINTS.map(([x, y]) => [roundToTenth(x * radius), roundToTenth(y * radius)]))?.slice(1) ?? ''
+  formatPolyline(CRACK_POINTS.map(([x, y]) => ({ x: x * radius, y: y * radius }))).slice(1)
 
 /** Animates a server crash: the disc cracks, drops and fades, revealing the grey disc of a crashed server. */
 export class CrashAnimation {

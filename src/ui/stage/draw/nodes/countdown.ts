@@ -1,4 +1,3 @@
-import { arc } from 'd3-shape'
 import type { NodeId } from '#core/engine/protocol.ts'
 import { placeCountdown, type CountdownPlacement } from '#view-model/scene/layout/annotations/countdown.ts'
 import { rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
@@ -81,10 +80,9 @@ export class CountdownRenderer {
   }
 
   private drawPie({ x, y, radius }: CountdownPlacement, fractionLeft: number): void {
-    const endAngle = (Math.round(fractionLeft * STEPS) / STEPS) * 2 * Math.PI
     this.group.moveTo(x, y)
     this.rim.set('r', roundToTenth(radius))
-    this.sector.set('d', arc()({ innerRadius: 0, outerRadius: radius, startAngle: 0, endAngle }) ?? '')
+    this.sector.set('d', formatSector(radius, Math.round(fractionLeft * STEPS) / STEPS))
   }
 
   private drawLabel(text: string, { radius, towards }: CountdownPlacement, fontPx: number): void {
@@ -92,6 +90,13 @@ export class CountdownRenderer {
     this.text.setTextAt(text, towards === 'left' ? -offset : offset, fontPx * 0.35, fontPx)
     this.text.set('text-anchor', towards === 'left' ? 'end' : 'start')
   }
+}
+
+/** Returns the path of a sector that starts at the top and runs clockwise. It has two arcs, because one cannot be a circle. */
+function formatSector(radius: number, turns: number): string {
+  const arcTo = (angle: number) =>
+    `A${radius},${radius},0,0,1,${(radius * Math.sin(angle)).toFixed(3)},${(-radius * Math.cos(angle)).toFixed(3)}`
+  return `M0,${-radius}${arcTo(turns * Math.PI)}${arcTo(turns * 2 * Math.PI)}L0,0Z`
 }
 
 const getLabelOffset = (radius: number, fontPx: number): number => radius + fontPx * 0.4
