@@ -3,7 +3,7 @@ import { buildScenarioLink, busyScenario } from './benchmark-scenarios.ts'
 import { laptop, openApp } from './pages/app-shell.ts'
 import { toolButton } from './pages/fault-toolbar.ts'
 import { play } from './pages/playback.ts'
-import { chooseAction, drag, getCenter, messageEndMark, node, nodeCircle } from './pages/stage.ts'
+import { chooseAction, drag, getCenter, messageEndMark, node, nodeCircle, waitForZoom } from './pages/stage.ts'
 
 test.use(laptop)
 
@@ -50,6 +50,7 @@ test('a small node can be dragged, and a zoom gesture ends with a new layout', a
   const anchor = await getCenter(nodeCircle(page, 'S10'))
   const getRadius = async () => Number(await nodeCircle(page, 'S10').getAttribute('r'))
   const radius = await getRadius()
+  await waitForZoom(page)
   await page.mouse.move(anchor.x, anchor.y)
   await page.mouse.wheel(0, -120)
   await expect.poll(getRadius).toBeGreaterThan(radius * 1.2)

@@ -98,3 +98,7 @@ export async function createFinger(page: Page) {
     lift: () => send('touchEnd', []),
   }
 }
+
+/** Waits for D3's zoom, which loads after the page is ready. */
+export const waitForZoom = (page: Page) =>
+  page.waitForFunction(() => [...document.querySelectorAll('#root .stage')].some((svg) => Reflect.get(svg, '__zoom')))

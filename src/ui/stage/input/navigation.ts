@@ -1,6 +1,5 @@
 import { drag, type D3DragEvent } from 'd3-drag'
 import { select } from 'd3-selection'
-import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent } from 'd3-zoom'
 import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
 import type { NodeId } from '#core/engine/protocol.ts'
 import type { Player } from '#runtime/player/player.ts'
@@ -10,10 +9,11 @@ import type { StageRenderer } from '../draw/stage-renderer.ts'
 import { attachBatchedMessageDots } from '../draw/network/message-dots.ts'
 import { findEnclosingStageTarget } from './element-targets.ts'
 import { TARGET_DRAG_THRESHOLD_PX } from './gesture.ts'
-import { getPageRect, pageScale } from '#ui/browser/page-scale.ts'
+import type { StageZoom } from './zoom.ts'
+import { pageReady } from '#ui/browser/page-ready-marker.ts'
+import { pageScale } from '#ui/browser/page-scale.ts'
 import './zoom-controls.css'
 
-const MAX_ZOOM = 6
 const ZOOM_STEP = 1.5
 /** The distance in pixels by which one key press moves a node or pans the view. */
 const KEY_STEP_PX = { move: 16, pan: 60 }
@@ -33,7 +33,6 @@ const ZOOM_KEYS: Readonly<Record<string, keyof ZoomActions>> = {
 type ZoomActions = Record<'zoomIn' | 'zoomOut' | 'reset', () => void>
 type DraggedNode = Point & { readonly id: NodeId }
 type NodeDragEvent = D3DragEvent<SVGSVGElement, unknown, DraggedNode>
-type Extent = [[number, number], [number, number]]
 
 /** D3 locates the pointer with `getScreenCTM`, which in WebKit leaves out the scale of a slide. */
 function correctScreenMatrix(svg: SVGSVGElement): void {
@@ -49,13 +48,29 @@ function correctScreenMatrix(svg: SVGSVGElement): void {
  */
 export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRenderer, player: Player): () => void {
   correctScreenMatrix(svg)
+  const stage = select(svg)
+  const controller = new AbortController()
+  const { signal } = controller
   const nodes = createNodeMover(svg, renderer, player)
-  const view = createStageZoom(svg, renderer, nodes.endDrag)
 
+  // `d3-zoom` brings D3's transitions and colors with it, so the page does not wait for it.
+  let view: StageZoom | undefined
+  async function loadZoom(): Promise<void> {
+    await pageReady
+    // The document reports a failed download.
+    const zoom = await import('./zoom.ts').catch(() => undefined)
+    if (!zoom || signal.aborted) return
+    view = zoom.createStageZoom(svg, renderer, nodes.endDrag)
+    attachZoom(svg, view, nodes, signal)
+  }
+  const zoomLoading = loadZoom()
+
+  const zoomBy = (factor: number) =>
+    void zoomLoading.then(() => view?.zoomBy(factor, nodes.find(document.activeElement)))
   const actions: ZoomActions = {
-    zoomIn: () => view.zoomBy(ZOOM_STEP, nodes.find(document.activeElement)),
-    zoomOut: () => view.zoomBy(1 / ZOOM_STEP, nodes.find(document.activeElement)),
-    reset: () => (view.isZoomed() ? view.reset() : player.moveNodes([])),
+    zoomIn: () => zoomBy(ZOOM_STEP),
+    zoomOut: () => zoomBy(1 / ZOOM_STEP),
+    reset: () => (view?.isZoomed() ? view.reset() : player.moveNodes([])),
   }
   const controls = addStageZoomControls(svg, actions)
 
@@ -66,27 +81,13 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
     event.stopPropagation()
     action()
   }
-  const onFocus = ({ target }: FocusEvent): void => {
-    const isOnStage = target instanceof SVGElement && svg.contains(target)
-    if (view.isZoomed() && isOnStage && target.matches(':focus-visible')) view.reveal(target)
-  }
 
-  const stage = select(svg)
-  const controller = new AbortController()
-  const { signal } = controller
-  const observer = new ResizeObserver(view.resize)
-
-  // Zoom comes first, so that a second finger takes over from a node drag.
-  stage.call(view.zooming).on('dblclick.zoom', null).call(nodes.dragging)
+  stage.call(nodes.dragging)
   svg.addEventListener('keydown', onKey, { signal, capture: true })
-  // A wheel gesture ends after a delay, and a press before that needs the final positions.
-  svg.addEventListener('pointerdown', view.endZoom, { signal, capture: true })
   attachBatchedMessageDots(svg, renderer, player, signal)
-  document.addEventListener('focusin', onFocus, { signal })
-  observer.observe(svg)
   renderer.addDrawHook(() => {
     controls.update({
-      isZoomed: view.isZoomed(),
+      isZoomed: view?.isZoomed() ?? false,
       hasMovedNodes: player.session().movedNodes.length > 0,
       isCrowded: renderer.layoutController.layout?.sizes.crowded ?? false,
     })
@@ -95,17 +96,33 @@ export function attachStageNavigation(svg: SVGSVGElement, renderer: StageRendere
 
   return () => {
     controller.abort()
-    observer.disconnect()
     controls.remove()
-    view.endZoom()
+    view?.endZoom()
     stage.on('.zoom .drag', null).property('__zoom', null)
   }
+}
+
+function attachZoom(svg: SVGSVGElement, view: StageZoom, nodes: NodeMover, signal: AbortSignal): void {
+  const onFocus = ({ target }: FocusEvent): void => {
+    const isOnStage = target instanceof SVGElement && svg.contains(target)
+    if (view.isZoomed() && isOnStage && target.matches(':focus-visible')) view.reveal(target)
+  }
+
+  // Attaching the drag again puts it after the zoom, so that a second finger takes over from a node drag.
+  select(svg).call(view.zooming).on('dblclick.zoom', null).call(nodes.dragging)
+  // A wheel gesture ends after a delay, and a press before that needs the final positions.
+  svg.addEventListener('pointerdown', view.endZoom, { signal, capture: true })
+  document.addEventListener('focusin', onFocus, { signal })
+
+  const observer = new ResizeObserver(view.resize)
+  observer.observe(svg)
+  signal.addEventListener('abort', () => observer.disconnect())
 }
 
 function findKeyAction(
   { key, altKey, ctrlKey, metaKey, target }: KeyboardEvent,
   nodes: NodeMover,
-  view: StageZoom,
+  view: StageZoom | undefined,
   actions: ZoomActions,
 ): (() => void) | undefined {
   if (ctrlKey || metaKey) return undefined
@@ -120,7 +137,7 @@ function findKeyAction(
   const node = nodes.find(target)
   if (altKey && node) return () => nodes.move({ id: node.id, x: node.x + arrow.x * move, y: node.y + arrow.y * move })
 
-  const canPan = view.isZoomed() && target instanceof HTMLButtonElement
+  const canPan = view !== undefined && view.isZoomed() && target instanceof HTMLButtonElement
   return canPan ? () => view.panBy(-arrow.x * pan, -arrow.y * pan) : undefined
 }
 
@@ -171,87 +188,6 @@ function createNodeMover(svg: SVGSVGElement, renderer: StageRenderer, player: Pl
     })
 
   return { dragging, find, move, endDrag }
-}
-
-type StageZoom = ReturnType<typeof createStageZoom>
-
-function createStageZoom(svg: SVGSVGElement, renderer: StageRenderer, onStart: () => void) {
-  const stage = select(svg)
-  let size = { width: svg.clientWidth, height: svg.clientHeight }
-  const getExtent = (): Extent => [
-    [0, 0],
-    [size.width, size.height],
-  ]
-  const isZoomed = () => zoomTransform(svg).k > 1
-  const endZoom = () => renderer.setView(zoomTransform(svg))
-
-  const zooming = zoom<SVGSVGElement, unknown>()
-    .scaleExtent([1, MAX_ZOOM])
-    .extent(getExtent)
-    .translateExtent(getExtent())
-    .filter((event: MouseEvent | TouchEvent) => {
-      if ('touches' in event) return event.touches.length > 1
-      if (event.type === 'wheel') return event.ctrlKey || event.metaKey || !canScrollPage(svg)
-      return isZoomed() && (event.button === 1 || (event.button === 0 && event.shiftKey))
-    })
-    .wheelDelta(getWheelDelta)
-    .on('start', onStart)
-    .on('zoom', ({ transform }: D3ZoomEvent<SVGSVGElement, unknown>) => renderer.setView(transform, true))
-    .on('end', endZoom)
-
-  const reset = () => zooming.transform(stage, zoomIdentity)
-
-  /** Zooms around `node`, or else around the center. */
-  const zoomBy = (factor: number, node: Point | undefined): void => {
-    const { x, y } = zoomTransform(svg)
-    zooming.scaleBy(stage, factor, node && [node.x + x, node.y + y])
-  }
-
-  const panBy = (dxPx: number, dyPx: number): void => {
-    const { k } = zoomTransform(svg)
-    zooming.translateBy(stage, dxPx / k, dyPx / k)
-  }
-
-  /** Pans to an element that is outside the visible area. */
-  const reveal = (element: SVGElement): void => {
-    const view = getPageRect(svg)
-    const { x, y, width, height } = getPageRect(element)
-    const dx = view.x + view.width / 2 - x - width / 2
-    const dy = view.y + view.height / 2 - y - height / 2
-    if (Math.abs(dx) > view.width * 0.45 || Math.abs(dy) > view.height * 0.45) panBy(dx, dy)
-  }
-
-  /** Adopts the stage's new size, and keeps the same part of the graph in view. */
-  const resize = (): void => {
-    if (svg.clientWidth === 0 || svg.clientHeight === 0) return
-
-    const before = size
-    size = { width: svg.clientWidth, height: svg.clientHeight }
-    zooming.translateExtent(getExtent())
-    if (!isZoomed()) return
-
-    const { x, y, k } = zoomTransform(svg)
-    const moved = zoomIdentity.translate((x * size.width) / before.width, (y * size.height) / before.height)
-    zooming.transform(stage, moved.scale(k))
-  }
-
-  return { zooming, isZoomed, zoomBy, panBy, reset, reveal, resize, endZoom }
-}
-
-/** D3's default is ten times faster with Ctrl, which suits a trackpad pinch but not a mouse wheel. */
-function getWheelDelta({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
-  const perPixel = ctrlKey ? 0.02 : 0.003
-  const perUnit = deltaMode === WheelEvent.DOM_DELTA_PIXEL ? perPixel : 0.05
-  return clamp(-deltaY * perUnit, -0.4, 0.4)
-}
-
-/** Returns true if the wheel over `element` would scroll something, including the page around an embedded simulator. */
-function canScrollPage(element: Element): boolean {
-  for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-    const isScroller = parent === document.scrollingElement || /auto|scroll/.test(getComputedStyle(parent).overflowY)
-    if (isScroller && parent.scrollHeight > parent.clientHeight + 1) return true
-  }
-  return window.parent !== window
 }
 
 interface ZoomControlsState {
