@@ -22,7 +22,7 @@ const groupPatterns = Object.entries({
     /\/(pages\/(sandbox|execution)|outage-registry|actions\/traffic|ManualDeliveryBar|manual-delivery\/keyboard-shortcuts)\./,
   results: /\/(worker\/result|result-playback|share-link|link-comparison|SharedContentLabel|runtime\/verdicts)\./,
   slides:
-    /\/(view-model\/scene\/.*|ui\/stage\/(draw|input|figures)\/.*|figure|pages\/scenario|workspace-switch|sandbox-registry|lecture-link|serializer|LectureMenu|RunMenu|MainDiagram|SeparateFigure|CutOverlay|StateTablePanel|StateGraphsView|DiagnosticLogView|SliderHandles|TimelineLanes|TimelineViewContainers|ChartsView)\.tsx?$/,
+    /\/(view-model\/scene\/.*|ui\/stage\/(draw|input|figures)\/.*|figure|pages\/scenario|workspace-switch|position-sync|playback\/(navigation|questions)|GlossaryTerms|sandbox-registry|lecture-link|serializer|LectureMenu|RunMenu|MainDiagram|SeparateFigure|CutOverlay|StateTablePanel|StateGraphsView|DiagnosticLogView|SliderHandles|TimelineLanes|TimelineViewContainers|ChartsView)\.tsx?$/,
 })
 
 /** @param {string} id */

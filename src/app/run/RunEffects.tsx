@@ -1,18 +1,21 @@
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
+import { markPagePartLoading, pageReady } from '#ui/browser/page-ready-marker.ts'
 import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { syncNarrationMode } from '#features/course/lesson/store.ts'
 import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
 import { MenuSlot } from './parts/MenuSlot.tsx'
 import { trackLearnerProgress } from '#features/course/lesson/progress-tracker.ts'
-import { persistLecturePosition } from '#features/teach/lecture/playback/position-sync.ts'
-import { trackCurrentSlide } from '#features/teach/lecture/playback/slide-sync.ts'
-import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
 import { usePresentation } from '#features/teach/presentation/store.ts'
 import { useAutosave } from '#features/share/saved-work/useAutosave.ts'
 import { syncUrlWithWorkspace } from '../navigation/url-sync.ts'
 import { toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
-import { useTextSlide } from '#ui/state/lecture-position.ts'
+import {
+  activateLecturePosition,
+  getLecturePosition,
+  useLecturePosition,
+  useTextSlide,
+} from '#ui/state/lecture-position.ts'
 import { openTraitorTabOnTurn } from '#ui/state/actions/traitor.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
@@ -31,8 +34,7 @@ export function RunEffects({ isShown }: { isShown: boolean }) {
   const workspace = useWorkspace()
   const isTextSlide = useTextSlide(workspace) !== undefined
   useEffect(() => openTraitorTabOnTurn(workspace.player), [workspace])
-  useEffect(() => trackCurrentSlide(workspace), [workspace])
-  useEffect(() => persistLecturePosition(workspace), [workspace])
+  useLectureTracking()
   useEffect(() => trackLearnerProgress(workspace), [workspace])
   useEffect(() => followGoalLimits(workspace), [workspace])
   useEffect(() => syncNarrationMode(workspace), [workspace])
@@ -58,6 +60,26 @@ export function RunEffects({ isShown }: { isShown: boolean }) {
   )
 }
 
+const loadLectureSync = () => import('#features/teach/lecture/playback/position-sync.ts')
+
+/** A lecture or a presentation waits for the code that follows its slides. Any other page loads it once it is ready. */
+function useLectureTracking(): void {
+  const workspace = useWorkspace()
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const isInLecture = useLecturePosition(({ slide }) => slide !== null || getLecturePosition(workspace) !== undefined)
+  const isNeeded = isPresenting || isInLecture
+  const [sync, setSync] = useState<Awaited<ReturnType<typeof loadLectureSync>>>()
+
+  useEffect(() => activateLecturePosition(workspace), [workspace])
+  useEffect(() => sync?.followLecture(workspace), [sync, workspace])
+  useEffect(() => {
+    if (sync) return
+    // The document reports a failed download.
+    if (isNeeded) void loadLectureSync().then(setSync, reportError).finally(markPagePartLoading())
+    else void pageReady.then(loadLectureSync).then(setSync, () => undefined)
+  }, [sync, isNeeded])
+}
+
 function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
@@ -65,9 +87,12 @@ function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
 
   useEffect(() => {
     if (!isEnabled) return undefined
-    const step = (direction: 1 | -1) =>
-      void stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, { isInExercise })
-    return installKeyBindings(workspace.player, step, isTextSlide)
+    async function step(direction: 1 | -1): Promise<void> {
+      const { createWorkspaceSwitcher, stepToAdjacentSlide } =
+        await import('#features/teach/lecture/playback/navigation.ts')
+      await stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, { isInExercise })
+    }
+    return installKeyBindings(workspace.player, (direction) => void step(direction), isTextSlide)
   }, [workspace, opener, isEnabled, isInExercise, isTextSlide])
 }
 

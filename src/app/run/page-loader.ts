@@ -5,7 +5,7 @@ import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
 import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
 import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
 import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { getTextSlide } from '#ui/state/lecture-position.ts'
+import { getLecturePosition, getTextSlide } from '#ui/state/lecture-position.ts'
 import { isBuildingExecution } from '#ui/state/selectors/execution.ts'
 import { runOffers } from '#ui/state/selectors/capabilities.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
@@ -60,6 +60,7 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   const { isPresenting } = useUiStore.getState()
   const kind = getPageKind(workspace)
 
+  if (isPresenting || getLecturePosition(workspace)) yield import('#features/teach/lecture/playback/position-sync.ts')
   if (isPresenting) {
     yield import('#features/teach/presentation/PresentationLayer.tsx')
     yield import('#features/teach/presentation/PresentationMenu.tsx')
@@ -67,6 +68,7 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   if (getTextSlide(workspace)) return yield import('./TextSlidePage.tsx')
 
   yield import('#ui/stage/input/navigation.ts')
+  if (player.getState().status !== 'playing') yield import('#features/course/lesson/glossary/GlossaryTerms.tsx')
   if (kind === 'challenge') return
 
   if (!isUneditedRun(plan)) yield import('#ui/timeline/drag/SliderHandles.tsx')

@@ -6,9 +6,9 @@ import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 import { AnswerButtons } from '#features/course/lesson/AnswerButtons.tsx'
-import { answerQuestion } from '#features/teach/lecture/playback/questions.ts'
 
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
+const loadQuestions = () => import('#features/teach/lecture/playback/questions.ts')
 
 /** Renders the timeline (`children`), or in its place a question's answers or the next steps after a lesson. */
 export function TimelineSlot({ children }: { children: ReactNode }) {
@@ -33,7 +33,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
           options: (stop.stop.options ?? []).map(({ say }) => say),
-          onAnswer: (answer: PausePointAnswer) => answerQuestion(workspace, answer),
+          onAnswer: async (answer: PausePointAnswer) => (await loadQuestions()).answerQuestion(workspace, answer),
         }
       : sideQuestion
   if (question) {

@@ -3,8 +3,7 @@ import { formatTime } from '#view-model/scene/text/format.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
-import { GlossaryText } from './glossary/GlossaryText.tsx'
-import { splitAtGlossaryTerms } from './glossary/terms.ts'
+import { AnswerTerms } from './glossary/GlossaryText.tsx'
 import './lesson.css'
 
 interface AnswerOptionsProps {
@@ -28,25 +27,11 @@ export function AnswerButtons({ options, onAnswer }: AnswerOptionsProps) {
       </ol>
       <p className="answers-footer">
         <span className="answers-time">{`Paused at ${formatTime(at, player.run().plan)}. Answer the question to return to the timeline.`}</span>
-        <Terms options={options} />
+        <AnswerTerms options={options} />
         <Button variant="link" onClick={() => onAnswer('skip')}>
           Just show me
         </Button>
       </p>
     </section>
-  )
-}
-
-/** Lists the glossary terms that appear in the answer buttons, which have no room for tooltips themselves. */
-function Terms({ options }: { options: readonly string[] }) {
-  const terms = splitAtGlossaryTerms(options.join('. '))
-    .filter(({ term }) => term)
-    .map(({ text }) => text.toLowerCase())
-  return (
-    terms.length > 0 && (
-      <span className="answers-terms">
-        <GlossaryText text={`Definitions: ${terms.join(', ')}`} />
-      </span>
-    )
   )
 }

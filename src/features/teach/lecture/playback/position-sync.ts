@@ -11,7 +11,7 @@ import {
   activateLecturePosition,
 } from '#ui/state/lecture-position.ts'
 import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
-import { isPresentedAlone, loadCurrentSlides, syncSlideFromPlayer } from './slide-sync.ts'
+import { isPresentedAlone, loadCurrentSlides, syncSlideFromPlayer, trackCurrentSlide } from './slide-sync.ts'
 import * as v from 'valibot'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
@@ -88,8 +88,14 @@ export const lecturePositionSync: LecturePositionSync = {
   },
 }
 
+/** Keeps the lecture position up to date with the workspace's player, and stores it. Returns a function that stops this. */
+export function followLecture(workspace: Workspace): () => void {
+  const cleanups = [trackCurrentSlide(workspace), persistLecturePosition(workspace)]
+  return () => cleanups.forEach((cleanup) => cleanup())
+}
+
 /** Stores the lecture position on every change, to survive a reload. Returns a function that stops this. */
-export function persistLecturePosition(workspace: Workspace): () => void {
+function persistLecturePosition(workspace: Workspace): () => void {
   const save = () => savePresentationState(lecturePositionSync.read(workspace))
   save()
   const unsubscribers = [
