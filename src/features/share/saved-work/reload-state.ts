@@ -1,3 +1,4 @@
+import { hashId } from '#core/engine/primitives/random.ts'
 import { isRecord } from '#core/engine/scenario/errors.ts'
 import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
 import { useUiStore, type Appearance } from '#ui/state/ui-store.ts'
@@ -21,12 +22,7 @@ const ONLY_FOR_RELOAD = 'reload'
  */
 const workspaceUrls = new Set<string>()
 
-/** The engine's `hashId` would add its module to every page's first download. */
-function hashUrl(): string {
-  let hash = 0
-  for (const char of getUrlKey()) hash = Math.imul(hash, 31) + char.charCodeAt(0)
-  return String(hash)
-}
+const hashUrl = (): string => String(hashId(getUrlKey()))
 
 export const rememberWorkspaceUrl = (): void => void workspaceUrls.add(hashUrl())
 export const forgetWorkspaceUrls = (): void => workspaceUrls.clear()
