@@ -7,17 +7,17 @@ import { chunkListFile, findChunksWithImports } from '../build/plugins/preload.j
 import { findProtocolFolder } from '../build/plugins/protocol-ids.js'
 import { root } from '../process.mjs'
 
-/** Budgets are in kB of 1000 bytes, gzipped. Set each 10% above the actual size: it should catch a new library, not a new sentence. */
+/** Budgets are in kB of 1000 bytes, gzipped. Set each 2 to 10% above the actual size: it should catch a new library, not a new sentence. */
 const budgets = {
-  firstScreen: { requests: 9, kB: 256 },
-  scenarioPage: { requests: 13, kB: 256 },
-  algorithmPage: { requests: 17, kB: 259 },
-  shareLink: { requests: 15, kB: 281 },
+  firstScreen: { requests: 9, kB: 255 },
+  scenarioPage: { requests: 13, kB: 253 },
+  algorithmPage: { requests: 17, kB: 254 },
+  shareLink: { requests: 15, kB: 279 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
-  app: { requests: 14, kB: 335 },
+  app: { requests: 14, kB: 310 },
   // Tighter, because the aim for this page is 500 kB.
-  raftSandbox: { requests: 37, kB: 712 },
+  raftSandbox: { requests: 37, kB: 690 },
   chapter: { kB: 296 },
   notes: { requests: 4, kB: 60 },
   searchText: { kB: 450 },
@@ -26,6 +26,8 @@ const budgets = {
 
 /** Modules that a first gesture does not need. */
 const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/runtime\/verdicts\.ts|^src\/core\/interpreter\//
+/** Modules that the Raft sandbox loads only after it is ready. */
+const laterModules = /^node_modules\/d3-(shape|zoom)\/|\/glossary\/glossary\.ts|\/teach\/lecture\/playback\//
 
 /** @typedef {Record<string, { file: string, name?: string, imports?: string[] }>} Manifest */
 
@@ -80,6 +82,10 @@ function checkBudget(label, downloads, { requests = Infinity, kB }) {
   process.exitCode = 1
 }
 
+/** Returns the first matching module in these files. @param {readonly string[]} files @param {RegExp} pattern */
+const findModule = (files, pattern) =>
+  chunks.flatMap(({ file, modules }) => (files.includes(file) ? modules : [])).find((id) => pattern.test(id))
+
 /**
  * Returns a page's document and the files that it requests itself. Throws if an early stage needs a late module.
  * @param {string} path @param {'withoutLink' | 'withLink'} kind @param {readonly string[]} more further files
@@ -93,9 +99,7 @@ function getStartupFiles(path, kind = 'withoutLink', more = []) {
   /** @type {string[]} */
   const preloaded = JSON.parse(preloads)[kind]
   const files = [...new Set([page, ...linked, ...preloaded.map((url) => url.slice('./'.length)), ...more])]
-  const late = chunks
-    .flatMap(({ file, modules }) => (files.includes(file) ? modules : []))
-    .find((id) => lateModules.test(id))
+  const late = findModule(files, lateModules)
   if (late && html.includes('data-stage-slot='))
     throw new Error(`${path} loads ${late} before the first gesture. Import it lazily.`)
   return files
@@ -173,6 +177,8 @@ const fonts = readdirSync(join(root, 'dist/assets')).flatMap((file) =>
 )
 const raftSandbox = new Set([...getStartupFiles('/algorithms/raft/'), ...runPageFiles, ...partFiles, ...fonts])
 checkBudget('The Raft sandbox, until it is ready', [[...raftSandbox]], budgets.raftSandbox)
+const unneeded = findModule([...raftSandbox], laterModules)
+if (unneeded) throw new Error(`The Raft sandbox loads ${unneeded} before it is ready. Import it lazily.`)
 
 const chapters = readdirSync(join(root, 'dist/course'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
