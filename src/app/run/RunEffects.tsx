@@ -1,21 +1,18 @@
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { markPagePartLoading, pageReady } from '#ui/browser/page-ready-marker.ts'
 import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { syncNarrationMode } from '#features/course/lesson/store.ts'
 import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
+import { loadLectureCode, useLectureCode, withLectureCode } from './lecture-code.ts'
+import { needsLectureCode } from './page-loader.ts'
 import { MenuSlot } from './parts/MenuSlot.tsx'
 import { trackLearnerProgress } from '#features/course/lesson/progress-tracker.ts'
 import { usePresentation } from '#features/teach/presentation/store.ts'
 import { useAutosave } from '#features/share/saved-work/useAutosave.ts'
 import { syncUrlWithWorkspace } from '../navigation/url-sync.ts'
 import { toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
-import {
-  activateLecturePosition,
-  getLecturePosition,
-  useLecturePosition,
-  useTextSlide,
-} from '#ui/state/lecture-position.ts'
+import { activateLecturePosition, useLecturePosition, useTextSlide } from '#ui/state/lecture-position.ts'
 import { openTraitorTabOnTurn } from '#ui/state/actions/traitor.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
@@ -60,24 +57,21 @@ export function RunEffects({ isShown }: { isShown: boolean }) {
   )
 }
 
-const loadLectureSync = () => import('#features/teach/lecture/playback/position-sync.ts')
-
-/** A lecture or a presentation waits for the code that follows its slides. Any other page loads it once it is ready. */
+/** A page that does not need the code of lectures yet loads it once it is ready. */
 function useLectureTracking(): void {
   const workspace = useWorkspace()
   const isPresenting = useUiStore((ui) => ui.isPresenting)
-  const isInLecture = useLecturePosition(({ slide }) => slide !== null || getLecturePosition(workspace) !== undefined)
-  const isNeeded = isPresenting || isInLecture
-  const [sync, setSync] = useState<Awaited<ReturnType<typeof loadLectureSync>>>()
+  const isNeeded = useLecturePosition(({ slide }) => slide !== null || needsLectureCode(workspace, isPresenting))
+  const { code } = useLectureCode()
 
   useEffect(() => activateLecturePosition(workspace), [workspace])
-  useEffect(() => sync?.followLecture(workspace), [sync, workspace])
+  useEffect(() => code?.followLecture(workspace), [code, workspace])
   useEffect(() => {
-    if (sync) return
+    if (code) return
     // The document reports a failed download.
-    if (isNeeded) void loadLectureSync().then(setSync, reportError).finally(markPagePartLoading())
-    else void pageReady.then(loadLectureSync).then(setSync, () => undefined)
-  }, [sync, isNeeded])
+    if (isNeeded) void loadLectureCode().catch(reportError).finally(markPagePartLoading())
+    else pageReady.then(loadLectureCode).catch(() => undefined)
+  }, [code, isNeeded])
 }
 
 function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
@@ -87,12 +81,11 @@ function useKeyBindings(isEnabled: boolean, isTextSlide: boolean): void {
 
   useEffect(() => {
     if (!isEnabled) return undefined
-    async function step(direction: 1 | -1): Promise<void> {
-      const { createWorkspaceSwitcher, stepToAdjacentSlide } =
-        await import('#features/teach/lecture/playback/navigation.ts')
-      await stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, { isInExercise })
-    }
-    return installKeyBindings(workspace.player, (direction) => void step(direction), isTextSlide)
+    const step = (direction: 1 | -1) =>
+      void withLectureCode(({ stepToAdjacentSlide, createWorkspaceSwitcher }) =>
+        stepToAdjacentSlide(workspace, createWorkspaceSwitcher(workspace, opener), direction, { isInExercise }),
+      )
+    return installKeyBindings(workspace.player, step, isTextSlide)
   }, [workspace, opener, isEnabled, isInExercise, isTextSlide])
 }
 

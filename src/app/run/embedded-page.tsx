@@ -37,6 +37,7 @@ import { Icon } from '#ui/components/Icon.tsx'
 import { useFullAppLink } from '#features/share/link/useShareLink.ts'
 import { forwardClicker } from '#features/share/embed/clicker.ts'
 import { stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
+import { answerQuestion } from '#features/teach/lecture/playback/questions.ts'
 import { trackCurrentSlide } from '#features/teach/lecture/playback/slide-sync.ts'
 import type { TextSlide } from '#runtime/lecture/text-slide.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
@@ -185,7 +186,7 @@ function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boole
         controls={!isComparing && verdicts}
         caption={!isComparing && <CaptionBand />}
         side={<WhySlot />}
-        timeline={<TimelineSlot>{playback}</TimelineSlot>}
+        timeline={<TimelineSlot onAnswer={answerQuestion}>{playback}</TimelineSlot>}
       />
       <MenuSlot />
       <ToastBar />

@@ -36,6 +36,12 @@ export function getPageKind(workspace: Workspace): PageKind {
   return player.run().plan.scenario.sandbox === undefined ? 'scenario' : 'sandbox'
 }
 
+/** Only the introduction and a sandbox open without slides and questions. */
+export function needsLectureCode(workspace: Workspace, isPresenting: boolean): boolean {
+  if (isPresenting || getLecturePosition(workspace)) return true
+  return !workspace.isWelcome && getPageKind(workspace) !== 'sandbox'
+}
+
 export async function loadPageKind(kind: PageKind): Promise<void> {
   useLoadedPages.setState({ [kind]: await pages[kind]() })
 }
@@ -60,7 +66,7 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   const { isPresenting } = useUiStore.getState()
   const kind = getPageKind(workspace)
 
-  if (isPresenting || getLecturePosition(workspace)) yield import('#features/teach/lecture/playback/position-sync.ts')
+  if (needsLectureCode(workspace, isPresenting)) yield import('#features/teach/lecture/playback/position-sync.ts')
   if (isPresenting) {
     yield import('#features/teach/presentation/PresentationLayer.tsx')
     yield import('#features/teach/presentation/PresentationMenu.tsx')

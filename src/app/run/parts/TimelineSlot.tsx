@@ -6,12 +6,21 @@ import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
 import { useAdHocQuestion } from '#features/course/lesson/ad-hoc-question.ts'
 import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
 import { AnswerButtons } from '#features/course/lesson/AnswerButtons.tsx'
+import type { Workspace } from '#ui/state/workspace.ts'
+import { withLectureCode } from '../lecture-code.ts'
 
 const LessonNextSteps = lazyComponent(() => import('./LessonNextSteps.tsx'), 'LessonNextSteps')
-const loadQuestions = () => import('#features/teach/lecture/playback/questions.ts')
+
+interface TimelineSlotProps {
+  readonly children: ReactNode
+  readonly onAnswer?: (workspace: Workspace, answer: PausePointAnswer) => Promise<void>
+}
+
+const answerWhenLoaded = (workspace: Workspace, answer: PausePointAnswer) =>
+  withLectureCode((code) => code.answerQuestion(workspace, answer))
 
 /** Renders the timeline (`children`), or in its place a question's answers or the next steps after a lesson. */
-export function TimelineSlot({ children }: { children: ReactNode }) {
+export function TimelineSlot({ children, onAnswer = answerWhenLoaded }: TimelineSlotProps) {
   const state = usePlayerState()
   const { status, stop } = state
   const workspace = useWorkspace()
@@ -33,7 +42,7 @@ export function TimelineSlot({ children }: { children: ReactNode }) {
     status === 'asking' && stop?.stop.ask !== undefined
       ? {
           options: (stop.stop.options ?? []).map(({ say }) => say),
-          onAnswer: async (answer: PausePointAnswer) => (await loadQuestions()).answerQuestion(workspace, answer),
+          onAnswer: (answer: PausePointAnswer) => onAnswer(workspace, answer),
         }
       : sideQuestion
   if (question) {
