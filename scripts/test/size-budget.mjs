@@ -15,7 +15,7 @@ const budgets = {
   shareLink: { requests: 15, kB: 279 },
   textPage: { requests: 12, kB: 220 },
   sitePage: { requests: 25, kB: 400 },
-  app: { requests: 14, kB: 310 },
+  app: { requests: 14, kB: 330 },
   // Tighter, because the aim for this page is 500 kB.
   raftSandbox: { requests: 37, kB: 690 },
   chapter: { kB: 296 },
@@ -158,9 +158,14 @@ checkBudget(
 )
 
 const runPageFiles = getBuiltFiles([...appFiles, ...simulatorFiles, ...scenarioFiles])
+/** A scenario opens paused and has questions, so `loadRunPage` also requests these. */
+const lessonFiles = getBuiltFiles([
+  'src/features/course/lesson/glossary/GlossaryTerms.tsx',
+  'src/features/teach/lecture/playback/position-sync.ts',
+])
 checkBudget(
   'The app, with a scenario’s page',
-  [runPageFiles.filter((file) => !firstScreen.includes(file))],
+  [[...new Set([...runPageFiles, ...lessonFiles])].filter((file) => !firstScreen.includes(file))],
   budgets.app,
 )
 
