@@ -21,5 +21,6 @@ const challenges = import.meta.glob<Outline>('./challenges/*/challenge.ts', {
 })
 
 export const challengeOutlines: readonly (Outline & { readonly path: string })[] = Object.entries(challenges).map(
-  ([file, outline]) => Object.assign({ path: file.replaceAll(/^\.|(?<=\/)\d+-|challenge\.ts$/g, '') }, outline),
+  ([file, outline]) =>
+    Object.assign({ path: file.replace(/^.*\/\d+-([^/]+)\/challenge\.ts$/, '/challenges/$1/') }, outline),
 )

@@ -10,8 +10,7 @@ import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
 import { loadProblem, type ProblemRequest } from '#runtime/explore/cases/loader.ts'
 import { StateGraph } from '#runtime/explore/search/outcomes.ts'
 import { createOpening, type Problem } from '#runtime/explore/cases/problem.ts'
-import { findContinuedRun } from '#runtime/explore/report/run-end.ts'
-import { findScenarioViolations } from '#runtime/program-tests/challenge-case.ts'
+import { findContinuedRun, type findRunViolations } from '#runtime/explore/report/run-end.ts'
 
 /** Explore's searches. They do not yield, so the page reserves a worker, and ends it to cancel. */
 
@@ -36,7 +35,8 @@ async function loadSupported(request: ProblemRequest): Promise<Problem> {
   return problem
 }
 
-export const api = {
+/** `findScenarioViolations` returns the violations in a scenario's run. A challenge judges its runs in its own way. */
+export const createExploreApi = (findScenarioViolations: typeof findRunViolations) => ({
   async describeOpening(request: ProblemRequest) {
     const { requests, healing } = createOpening(await loadSupported(request))
     return { requests, healing }
@@ -66,4 +66,4 @@ export const api = {
   },
   witnessTo: (state: number) => graph?.witnessTo(state),
   follow: (scenario: Scenario) => graph?.follow(scenario),
-}
+})

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
 import { findChapter, findFirstScenarioId, findTopic } from '#content/course/items.ts'
 import { getProtocolFolder, loadProtocolFor } from '#content/protocol-registry.ts'
 import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
@@ -38,7 +38,7 @@ function addDetails(page: SitePage): PrerenderedPage {
   return {
     ...page,
     shownTitle: challenge?.title ?? page.title,
-    picture: page.picture ?? findFirstScenarioId(findTopic('code', challenge?.id ?? '')),
+    picture: page.picture ?? findFirstScenarioId(challenge && findTopic('code', getChallengeName(challenge))),
   }
 }
 

@@ -15,7 +15,7 @@ const RunsPanel = lazyComponent<'RunsPanel', object>(
 )
 const ComparePanel = lazyComponent(() => import('#features/simulator/runs/compare/ComparePanel.tsx'), 'ComparePanel')
 const SharePanel = lazyComponent(() => import('#features/share/panel/SharePanel.tsx'), 'SharePanel')
-const QrDialog = lazyComponent(() => import('#features/share/qr/QrDialog.tsx'), 'QrDialog')
+const QrDialog = lazyComponent(() => import('./QrDialog.tsx'), 'QrDialog')
 const LectureEditorPage = lazyComponent<'LectureEditorPage', { onStart: () => void }>(
   () => import('#features/teach/lecture/editor/LectureEditorPage.tsx'),
   'LectureEditorPage',

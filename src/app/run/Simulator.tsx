@@ -12,6 +12,7 @@ import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
 import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
 import { toComparisonPage } from './pages/comparison.tsx'
 import { FiguresContext, type Figures, type RunPage } from './run-page.ts'
+import { PageExtrasProvider } from './PageExtrasProvider.tsx'
 import { RunEffects } from './RunEffects.tsx'
 import { RunLayout } from './RunLayout.tsx'
 import { useFigures } from './useFigures.ts'
@@ -44,14 +45,14 @@ export function Simulator({ isShown }: { isShown: boolean }) {
   const drawer = useUiStore((ui) => ui.drawer)
   const isStudent = useClassroomRoleStore(({ role }) => role === 'phone')
   return (
-    <>
+    <PageExtrasProvider>
       {isShown && (slide ? <TextSlidePage slide={slide} /> : <ShownRun />)}
       {isStudent && <StudentView />}
       {drawer && <Drawers open={drawer} />}
       <ErrorBoundary view="RunEffects">
         <RunEffects isShown={isShown} />
       </ErrorBoundary>
-    </>
+    </PageExtrasProvider>
   )
 }
 

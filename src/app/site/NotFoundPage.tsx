@@ -1,8 +1,5 @@
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 
-const SearchPage = lazyComponent<'SearchPage', { isNotFound: boolean }>(
-  () => import('#features/course/search/SearchPage.tsx'),
-  'SearchPage',
-)
+const SiteSearch = lazyComponent<'SiteSearch', { isNotFound: boolean }>(() => import('./SiteSearch.tsx'), 'SiteSearch')
 
-export const NotFoundPage = () => <SearchPage isNotFound />
+export const NotFoundPage = () => <SiteSearch isNotFound />

@@ -1,24 +1,10 @@
-/** Finds the items of the course by their ids. The course's files list scenarios and challenges by name. */
+/** Finds the items of the course by their ids. A challenge is identified here by the name in its URL. */
 import { toScenarioId } from '../scenario-registry.ts'
 import { chapters, topics } from './course.ts'
 import type { Activity, Chapter, Topic } from './definition.ts'
 
-const challengeIds = import.meta.glob<string>('../challenges/*/challenge.ts', {
-  query: '?id',
-  import: 'id',
-  eager: true,
-})
-
-const challengeIdsByName = new Map(
-  Object.entries(challengeIds).map(([file, id]) => [/\d+-([^/]+)/.exec(file)?.[1], id]),
-)
-
-/** Returns the id of an item that a topic lists. Sandboxes, recordings and question types have only one name. */
-export function toItemId(activity: Activity, name: string): string {
-  if (activity === 'watch') return toScenarioId(name)
-  if (activity === 'code') return challengeIdsByName.get(name) ?? name
-  return name
-}
+/** Returns the id of an item that a topic lists. Only a scenario's id differs from its name. */
+export const toItemId = (activity: Activity, name: string): string => (activity === 'watch' ? toScenarioId(name) : name)
 
 /** Returns the ids of a topic's items of one kind: first the required ones, and then the optional ones. */
 export function listTopicItems(topic: Topic, activity: Activity): readonly string[] {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { questionCatalog } from '#practice/questions/catalog.ts'
 import { getFamilyMembers } from '#content/algorithm-groups.ts'
 import { algorithmCatalog } from '#content/algorithms.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
 import { chapters, topics } from '#content/course/course.ts'
 import { findChapter, findScenarioChapter, listTopicItems } from '#content/course/items.ts'
 import type { Activity } from '#content/course/definition.ts'
@@ -14,7 +14,7 @@ test.each<[Activity, readonly string[]]>([
   ['watch', [...scenarioIds, ...recordingIds]],
   ['experiment', algorithmCatalog.map(({ slug }) => slug)],
   ['practice', questionCatalog.map(({ id }) => id)],
-  ['code', codingChallenges.map(({ id }) => id)],
+  ['code', codingChallenges.map(getChallengeName)],
 ])('everything to %s is in exactly one topic', (activity, ids) => {
   expect(listItems(activity).toSorted()).toEqual(ids.toSorted())
 })
@@ -27,7 +27,7 @@ test.each([
 })
 
 test('the challenges come in the order of their numbers, so each follows the one that it extends', () => {
-  expect(listItems('code')).toEqual(codingChallenges.map(({ id }) => id))
+  expect(listItems('code')).toEqual(codingChallenges.map(getChallengeName))
 })
 
 test.each(questionCatalog)(

@@ -19,9 +19,6 @@ export type WorksheetKindId = keyof typeof worksheetKindTitles
 
 export const worksheetKindIds = Object.keys(worksheetKindTitles) as readonly WorksheetKindId[]
 
-/** The protocols that a kind of the same name runs. Each of their sandboxes has an example in that kind. */
-export const timedProtocolIds: readonly string[] = ['broadcast', 'mutex', 'election'] satisfies WorksheetKindId[]
-
 const simplify = (name: string): string => name.toLowerCase().replaceAll(/[\s:‐–—-]/g, '')
 
 /** Throws `NotationError`. */

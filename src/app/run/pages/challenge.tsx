@@ -1,9 +1,14 @@
 import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
 import { ChallengeEditor } from '#features/challenges/editor/ChallengeEditor.tsx'
+import { openGradebook } from '#features/teach/gradebook/entry-points.ts'
+import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { setWorkspace } from '../../navigation/workspace-store.ts'
 import { ExploreFigure, SidePanel } from '../parts/SidePanel.tsx'
 import type { RunPage } from '../run-page.ts'
 import { scenarioPage } from './scenario.tsx'
+
+const grade = (challenge: CodingChallenge) =>
+  void openGradebook({ kind: 'challenge', title: challenge.title, challenge })
 
 /** The run of a user's program. Its editor takes the room of the side panel, the table and the diagram. */
 export const challengePage: RunPage = {
@@ -11,7 +16,7 @@ export const challengePage: RunPage = {
   beforeFigure: (
     <>
       <ErrorBoundary view="ChallengeEditor">
-        <ChallengeEditor setWorkspace={setWorkspace} />
+        <ChallengeEditor setWorkspace={setWorkspace} onGrade={grade} />
       </ErrorBoundary>
       <ExploreFigure />
     </>

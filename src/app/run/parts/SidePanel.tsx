@@ -8,9 +8,11 @@ import { useIsExploring } from '../run-state.ts'
 import { WhySlot } from '#features/course/lesson/why/WhySlot.tsx'
 
 const Inspector = lazyComponent(() => import('#features/simulator/inspector/Inspector.tsx'), 'Inspector')
-const loadExplore = () => import('#features/simulator/explore/ExplorePanel.tsx')
-const ExplorePanel = lazyComponent(loadExplore, 'ExplorePanel')
-const StateGraphFigure = lazyComponent(loadExplore, 'StateGraphFigure')
+const ExplorePanel = lazyComponent(() => import('./Explore.tsx'), 'ExplorePanel')
+const StateGraphFigure = lazyComponent(
+  () => import('#features/simulator/explore/StateGraphFigure.tsx'),
+  'StateGraphFigure',
+)
 
 interface SidePanelProps {
   /** The task that the user should try next. A narrow screen or a slide shows it below the caption. */

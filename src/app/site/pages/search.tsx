@@ -1,3 +1,3 @@
-import { SearchPage } from '#features/course/search/SearchPage.tsx'
+import { SiteSearch } from '../SiteSearch.tsx'
 
-export const Page = () => <SearchPage />
+export const Page = () => <SiteSearch />

@@ -8,9 +8,10 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
 import { StatechartDiagram } from '#features/simulator/statechart/StatechartDiagram.tsx'
-import { type CallSelectionProps, HistoryCallRows } from './LinearizabilityEvidence.tsx'
+import { HistoryCallRows } from './LinearizabilityEvidence.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { formatAnomalyName, formatTxnDependency } from './labels.ts'
+import type { CallSelectionProps } from '#ui/timeline/history/Linearization.tsx'
 
 interface SelectionProps extends CallSelectionProps {
   readonly checked: DisplayedHistoryCheck

@@ -13,7 +13,6 @@ import {
   formatHeadline,
   formatInitialValue,
   isIsolationResult,
-  capitalizeExplanation,
   formatProcessName,
   formatCallTimeSpan,
 } from './labels.ts'
@@ -21,6 +20,7 @@ import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '#
 import { parseHistoryInitialValue } from '#core/history/edn/json-conversion.ts'
 import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
 import { plural } from '#lib/format-text.ts'
+import { capitalizeExplanation } from '#ui/timeline/history/Linearization.tsx'
 
 interface HistoryResultProps {
   readonly checked: DisplayedHistoryCheck

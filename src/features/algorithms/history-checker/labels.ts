@@ -5,7 +5,7 @@ import type { IsolationResult } from '#core/checkers/isolation/result.ts'
 import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
 import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
 import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import { capitalize, countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#lib/format-text.ts'
 import type { ImportedHistoryMetadata } from '#worker/history.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 
@@ -95,6 +95,3 @@ function formatAnomalies(anomalies: readonly IsolationAnomaly[]): string {
   const [first, ...rest] = anomalies
   return first && rest.length === 0 ? formatAnomalyName(first) : countWithNoun(anomalies.length, 'anomaly', 'anomalies')
 }
-
-/** Capitalizes a checker's explanation if it begins with "before", "it", "process" or "then". */
-export const capitalizeExplanation = (text: string): string => text.replace(/^(before|it|process|then) /, capitalize)

@@ -6,7 +6,7 @@ import { getChapterPath, getNotesPath, getTopicPracticePath } from '#content/cou
 import { findChapter, findTopic } from '#content/course/items.ts'
 import { scenarioCards } from '#content/scenario-cards.ts'
 import { getScenarioPath } from '#content/scenario-registry.ts'
-import { timedProtocolIds } from '#practice/cases/kind-ids.ts'
+import { timedProtocolIds } from '#content/course/worksheet-protocols.ts'
 import { DropdownMenuGroup, DropdownMenuItem, PopoverMenu } from '#ui/components/DropdownMenu.tsx'
 import { type MenuProps } from '#ui/components/MenuButton.tsx'
 import { navigate } from '#ui/state/navigation.ts'

@@ -1,10 +1,9 @@
-import { useEffect, useState } from 'react'
+import { use, useEffect, useState } from 'react'
 import { getAlgorithmPath } from '#content/algorithms.ts'
 import { getUserPausePoints } from '#runtime/player/pause-points.ts'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { Prose } from '#ui/components/Prose.tsx'
 import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { recordStepDone } from '#features/course/path/storage.ts'
 import { usePausePointDrafts } from '#features/teach/pause-points/store.ts'
 import { LIMITS_TITLE, openLimits, useShowsLimits } from './limits.ts'
@@ -14,6 +13,7 @@ import { useAlgorithmSandbox, useIsOutageSandbox, useSandboxKey } from './useAlg
 import { useAnswers } from './useAnswers.ts'
 import { useIsCodeEditorShown } from '#ui/state/code-editor.ts'
 import './try-this.css'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 const LimitList = lazyComponent<'LimitList', TaskListProps>(() => import('./LimitList.tsx'), 'LimitList')
 
@@ -45,6 +45,7 @@ export function TryThis({ isCompact }: { isCompact: boolean }) {
 }
 
 function TaskList({ sandbox, isCompact }: TaskListProps) {
+  const { courseStep } = use(PageExtrasContext)
   const { tasks } = sandbox
   const slug = useSandboxSlug() ?? ''
   const answers = useAnswers(sandbox, tasks)
@@ -87,7 +88,7 @@ function TaskList({ sandbox, isCompact }: TaskListProps) {
           )
         }}
       </TaskRows>
-      {isDone && <RunContinueLink className="col-span-full m-1 py-1!" />}
+      {isDone && courseStep && <courseStep.ContinueLink className="col-span-full m-1 py-1!" />}
     </section>
   )
 }

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
 import { groupByChapter } from '#content/course/items.ts'
 import { Icon } from '#ui/components/Icon.tsx'
 import { PageHeading } from '#ui/components/PageHeading.tsx'
@@ -14,7 +14,7 @@ import { ChallengeFileButton } from './ChallengeFileButton.tsx'
 import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
 import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 
-const groups = groupByChapter('code', (id) => codingChallenges.find((challenge) => challenge.id === id))
+const groups = groupByChapter('code', findChallenge)
 
 const PREVIEW_LINES = 9
 

@@ -31,9 +31,14 @@ import { useShownRun } from './grading/useShownRun.ts'
 import { GradingVerdict, VerdictLayout } from './grading/GradingVerdict.tsx'
 import { replayWithProgram } from './programs/workspace.ts'
 import './challenge-editor.css'
+import type { ProgramsPanelProps } from './programs/ProgramsPanel.tsx'
+
+interface ChallengeEditorProps extends Pick<ProgramsPanelProps, 'onGrade'> {
+  readonly setWorkspace: (workspace: Workspace) => void
+}
 
 /** Adds the program editor and grader to the page. `setWorkspace` swaps runs without asking for confirmation. */
-export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Workspace) => void }) {
+export function ChallengeEditor(props: ChallengeEditorProps) {
   const workspace = useWorkspace()
   const context = getEditingContext(workspace)
   useEffect(() => {
@@ -49,7 +54,7 @@ export function ChallengeEditor({ setWorkspace }: { setWorkspace: (workspace: Wo
   return (
     <>
       <SideTabs />
-      <ProgramEditorPane key={context.key} context={context} setWorkspace={setWorkspace} />
+      <ProgramEditorPane key={context.key} context={context} {...props} />
     </>
   )
 }
@@ -67,13 +72,7 @@ function SideTabs() {
   )
 }
 
-function ProgramEditorPane({
-  context,
-  setWorkspace,
-}: {
-  context: EditingContext
-  setWorkspace: (workspace: Workspace) => void
-}) {
+function ProgramEditorPane({ context, setWorkspace, onGrade }: ChallengeEditorProps & { context: EditingContext }) {
   const workspace = useWorkspace()
   const { challenge } = context
   const text = useStoredPrograms(({ programs }) => programs.get(context.key)?.text ?? context.initialText)
@@ -124,7 +123,7 @@ function ProgramEditorPane({
         <UngradedProgramNotice />
       )}
       <StepSummary isStale={isStale} />
-      <EditorPanels context={context} text={text} />
+      <EditorPanels context={context} text={text} onGrade={onGrade} />
     </>
   )
 }

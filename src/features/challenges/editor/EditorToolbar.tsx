@@ -16,8 +16,9 @@ import { openChallenge } from './programs/workspace.ts'
 import { ApiReference } from './ApiReference.tsx'
 import { showEditorPanel, showPane, useChallengeEditorUi } from './ui-state.ts'
 import { SaveWarning } from '#ui/notifications/SaveStatus.tsx'
+import type { ProgramsPanelProps } from './programs/ProgramsPanel.tsx'
 
-const ProgramsPanel = lazyComponent<'ProgramsPanel', EditingProps>(
+const ProgramsPanel = lazyComponent<'ProgramsPanel', ProgramsPanelProps>(
   () => import('./programs/ProgramsPanel.tsx'),
   'ProgramsPanel',
 )
@@ -81,11 +82,11 @@ export function NotOwnAttemptNotice({ context, text }: EditingProps) {
   )
 }
 
-export function EditorPanels({ context, text }: EditingProps) {
+export function EditorPanels({ context, text, onGrade }: ProgramsPanelProps) {
   const panel = useChallengeEditorUi((ui) => ui.panel)
   const hasDrawer = useUiStore((ui) => ui.drawer !== null)
   if (hasDrawer) return null
   if (panel === 'reference') return <ApiReference onClose={() => showEditorPanel(null)} />
   if (panel === 'submit') return <HandInPanel context={context} text={text} />
-  return panel === 'programs' && <ProgramsPanel context={context} text={text} />
+  return panel === 'programs' && <ProgramsPanel context={context} text={text} onGrade={onGrade} />
 }

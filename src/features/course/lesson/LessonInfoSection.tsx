@@ -1,21 +1,20 @@
+import { use } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { RadioGroup } from '#ui/components/Select.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
-import { getEssayPath } from '#content/course/course.ts'
 import { findScenarioChapter } from '#content/course/items.ts'
-import type { Chapter } from '#content/course/definition.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
 import { startGoalAttempt } from './goal/attempt.ts'
 import { ScenarioCitations } from './ScenarioCitations.tsx'
 import { getCurrentGoal } from './goal/current-goal.ts'
 import { setNarrationPreference, useLearnerProgress } from './progress.ts'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 export function LessonInfoSection() {
   const workspace = useWorkspace()
   const { origin, isPreset } = workspace
   const { lesson } = origin
+  const { RelatedReading } = use(PageExtrasContext)
   const chapter = findScenarioChapter(origin)
   const task = getCurrentGoal(workspace)
   const goalText = task?.say ?? lesson?.goal
@@ -34,7 +33,7 @@ export function LessonInfoSection() {
           {lesson && <Details title="Takeaway">{lesson.principle}</Details>}
         </TitledSection>
       )}
-      {chapter && <EssayLink chapter={chapter} />}
+      {chapter && RelatedReading && <RelatedReading chapter={chapter} />}
       {isPreset && <NarrationSetting />}
       <TitledSection title="Sources">
         <ScenarioCitations scenario={origin} />
@@ -70,17 +69,6 @@ function NarrationSetting() {
         onChange={setNarrationPreference}
         className="flex-col"
       />
-    </TitledSection>
-  )
-}
-
-function EssayLink({ chapter }: { chapter: Chapter }) {
-  return (
-    <TitledSection title="Related reading">
-      <a href={toPageHref(getEssayPath(chapter))} className="block min-h-11 text-14">
-        <span className="block underline underline-offset-4">{chapter.title}</span>{' '}
-        <span className="text-muted">{getEssaySummary(chapter).question}</span>
-      </a>
     </TitledSection>
   )
 }

@@ -78,8 +78,9 @@ function createExperimentStep(slug: string, topic: Topic): Step {
   }
 }
 
-function createCodeStep(id: string, topic: Topic): Step {
-  const outline = challengeOutlines.find((challenge) => challenge.id === id) ?? throwUnknown('challenge', id)
+function createCodeStep(name: string, topic: Topic): Step {
+  const outline =
+    challengeOutlines.find(({ path }) => path === `/challenges/${name}/`) ?? throwUnknown('challenge', name)
   return { action: 'code', label: shortenTitle(outline.title, topic), ...outline }
 }
 
@@ -111,7 +112,7 @@ function listTopicSteps(chapter: Chapter, topic: Topic): readonly Step[] {
       label: 'Questions',
       minutes: estimatePracticeMinutes(topic),
     },
-    ...(topic.code ?? []).map((name) => createCodeStep(toItemId('code', name), topic)),
+    ...(topic.code ?? []).map((name) => createCodeStep(name, topic)),
   ]
 
   const place = (isOptional: boolean) => (step: Step) => ({ ...step, chapter, topic, isOptional })

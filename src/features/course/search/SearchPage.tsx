@@ -18,9 +18,6 @@ import { countWithNoun } from '#lib/format-text.ts'
 import { glossary } from '#features/course/lesson/glossary/glossary.ts'
 import { ResultRow, type SearchResultItem } from './ResultRow.tsx'
 import { useSiteIndex, type SiteIndexState } from './useSiteIndex.ts'
-import { openLectureInEditor } from '#features/teach/lecture/editor/store.ts'
-import { refreshLectures, useLectureStore } from '#features/teach/lecture/lecture-store.ts'
-import { sortProgramsByRecency, useStoredPrograms } from '#features/challenges/editor/programs/storage.ts'
 
 interface ResultGroup {
   readonly title: string
@@ -106,12 +103,17 @@ function saveQueryInUrl(query: string): void {
   history.replaceState(history.state, '', url)
 }
 
+interface SearchPageProps {
+  readonly isNotFound: boolean
+  readonly userWork: readonly SearchResultItem[]
+}
+
 /** Searches the whole site. With `isNotFound`, it is the page for an unknown URL. */
-export function SearchPage({ isNotFound = false }: { isNotFound?: boolean }) {
+export function SearchPage({ isNotFound, userWork }: SearchPageProps) {
   const field = useRef<HTMLInputElement>(null)
   const [query, setQuery] = useState('')
   const index = useSiteIndex(query)
-  const found = search(query, index, useSavedWorkSearchResults())
+  const found = search(query, index, userWork)
   const results = found.groups.flatMap((group) => group.results)
   const status = typeof index === 'string' && query.trim() !== '' && indexStatuses[index]
 
@@ -261,29 +263,4 @@ function Definition({ query }: { query: string }) {
       <dfn className="font-bold not-italic">{match.term}</dfn>: {glossary[match.term] ?? ''}
     </p>
   )
-}
-
-/** Returns the lectures and programs in this browser, except attempts at challenges. */
-function useSavedWorkSearchResults(): readonly SearchResultItem[] {
-  const lectures = useLectureStore((state) => state.lectures)
-  const programs = useStoredPrograms((state) => state.programs)
-  useEffect(() => void refreshLectures(), [])
-  return [
-    ...lectures.map(({ id, lecture }): SearchResultItem => ({
-      id: `lecture ${id}`,
-      title: lecture.title,
-      description: 'Lecture',
-      icon: 'screen',
-      target: () => openLectureInEditor(lecture, id),
-    })),
-    ...sortProgramsByRecency(programs)
-      .filter(({ scenario }) => scenario !== undefined)
-      .map(({ key, title }): SearchResultItem => ({
-        id: `program ${key}`,
-        title,
-        description: 'Program',
-        icon: 'code',
-        target: `/simulator/?workshop=${encodeURIComponent(key)}`,
-      })),
-  ]
 }

@@ -28,6 +28,7 @@ import {
 import { formatMoodleBank, formatMoodleQuestion } from '#practice/assignments/moodle-xml.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import type { PracticeAssignment } from '#grading/practice/assignment.ts'
 
 const SIZES = [
   { id: 'short', title: 'Short questions' },
@@ -138,8 +139,14 @@ function TypeCheckboxes() {
   )
 }
 
+interface QuestionSheetsProps {
+  readonly title: string
+  readonly description: string
+  readonly onGrade: (assignment: PracticeAssignment) => void
+}
+
 /** The lecturer's page: sets an online assignment, prints personal sheets and their key, and exports a question bank for Moodle. */
-export function QuestionSheetsPage({ title, description }: { title: string; description: string }) {
+export function QuestionSheetsPage({ title, description, onGrade }: QuestionSheetsProps) {
   const form = useSheetsForm()
   const [error, setError] = useState<{ readonly isBank: boolean; readonly text: string; readonly form: object }>()
   useEffect(() => removePrintout, [])
@@ -233,6 +240,7 @@ export function QuestionSheetsPage({ title, description }: { title: string; desc
               />
             </div>
             <OnlineAssignmentSection
+              onGrade={onGrade}
               assignment={{
                 kind: 'practice',
                 title: name,

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useState, type ComponentType } from 'react'
 import { Link } from 'wouter'
 import { create } from 'zustand'
 import {
@@ -19,7 +19,6 @@ import { getQuestionUrlPath, MAX_QUESTION_SEED, parseAuthoredFragment } from '#p
 import { webStorageItem } from '#ui/browser/web-storage.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
 import { recordStepDone } from '#features/course/path/storage.ts'
 import { usePageFragment } from '#features/practice/figure/usePageFragment.ts'
 import { createUnseededRandom } from './answer-store.ts'
@@ -30,14 +29,27 @@ import { useQuestionTypes, useRecallTypes, useWrittenTypes } from './useQuestion
 import { readWrittenWork } from './written/store.ts'
 import './practice.css'
 
+interface TopicProps {
+  readonly topic: Topic
+  /** Leads from the page at `from` to the course's next step. */
+  readonly ContinueLink: ComponentType<{ from: string; variant?: 'bar'; className?: string }>
+}
+
 /** A topic's Practice step. With a fragment, it shows the one authored question that the fragment names. */
-export function TopicPracticePage({ topic }: { topic: Topic }) {
+export function TopicPracticePage({ topic, ContinueLink }: TopicProps) {
   const fragment = usePageFragment()
   const recall = useRecallTypes([topic])
   const generated = useQuestionTypes(getTopicEntries(topic))
   const written = useWrittenTypes(topic)
   if (fragment === '' && !recall.isLoading && !generated.isLoading && !written.isLoading)
-    return <TopicSet key={topic.id} topic={topic} types={[...recall.types, ...generated.types, ...written.types]} />
+    return (
+      <TopicSet
+        key={topic.id}
+        topic={topic}
+        ContinueLink={ContinueLink}
+        types={[...recall.types, ...generated.types, ...written.types]}
+      />
+    )
   const page = { ...topic, path: getTopicPracticePath(topic) }
   return <LinkedQuestion address={parseAuthoredFragment(topic.id, fragment)} page={page} />
 }
@@ -54,7 +66,7 @@ function nameNewSet(topic: Topic): string {
   return name
 }
 
-function TopicSet({ topic, types }: { topic: Topic; types: readonly LoadedQuestionType[] }) {
+function TopicSet({ topic, types, ContinueLink }: TopicProps & { types: readonly LoadedQuestionType[] }) {
   const [questions, setQuestions] = useState(() =>
     generateTopicSet(types, getSetStorage(topic).read() ?? nameNewSet(topic)),
   )

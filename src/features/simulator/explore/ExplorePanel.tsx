@@ -18,11 +18,14 @@ import { changeQuestion, useExploration } from './store.ts'
 import { useSearch } from './useSearch.ts'
 import { findOwnRun } from './witness-runs.ts'
 import './explore.css'
+import type { ProgramCaseLister } from './search.ts'
 
-export { StateGraphFigure }
+interface ExploreProps {
+  readonly listProgramCases: ProgramCaseLister
+}
 
 /** Explore's answer. It takes the place of the side panel's tabs, and waits above them while one of them is open. */
-export function ExplorePanel() {
+export function ExplorePanel(props: ExploreProps) {
   const player = usePlayer()
   const isShown = useUiStore((ui) => ui.tab === 'explore')
   const hasOwnCode = useOffers('ownCode')
@@ -52,14 +55,18 @@ export function ExplorePanel() {
         <Button aria-label="Close Explore" className="explore-close" onClick={close}>
           <Icon name="close" />
         </Button>
-        {isSandbox || hasOwnCode || player.run().plan.scenario.program ? <SandboxExploration /> : <RandomRuns />}
+        {isSandbox || hasOwnCode || player.run().plan.scenario.program ? (
+          <SandboxExploration {...props} />
+        ) : (
+          <RandomRuns />
+        )}
       </section>
     </>
   )
 }
 
-function SandboxExploration() {
-  const search = useSearch()
+function SandboxExploration({ listProgramCases }: ExploreProps) {
+  const search = useSearch(listProgramCases)
   const whyUnsupported = useExploration((state) => state.whyUnsupported)
   const isFromHere = useExploration(({ question }) => question?.moment !== undefined)
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)

@@ -19,7 +19,6 @@ import { limitRequestStream, type Problem } from '#runtime/explore/cases/problem
 import { hasOwnRequests, loadUserCase, loadUserVariants } from '#runtime/explore/cases/user-case.ts'
 import { disabledRuleUnderTest, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
 import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
-import { listProgramCases } from '#runtime/program-tests/challenge-case.ts'
 import { reserveWorker, runInWorker, type ReservedWorker } from '#ui/browser/workers.ts'
 import { loadLibraryScenarios } from '#features/simulator/fault-search/library.ts'
 import {
@@ -31,6 +30,7 @@ import {
   type Question,
   type RuleResult,
 } from './store.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
 
 /** About 125 MB for each of the two searches. */
 const MAX_STATES = 500_000
@@ -42,8 +42,15 @@ const toMessage = (error: unknown): string => (error instanceof Error ? error.me
 const hasDeclaredCases = ({ sandbox: { sandbox = '', program } }: Question): boolean =>
   !program && sandboxSlugs.includes(sandbox)
 
+/** Returns the small cases for the program of a scenario. A challenge has its own. */
+export type ProgramCaseLister = (scenario: Scenario) => readonly [ProblemRequest, ...ProblemRequest[]]
+
 /** Returns the case that a question is about, and then the other small cases. Empty if the sandbox declares none. */
-async function listCases(question: Question, user: RunPlan): Promise<readonly ProblemRequest[]> {
+async function listCases(
+  question: Question,
+  user: RunPlan,
+  listProgramCases: ProgramCaseLister,
+): Promise<readonly ProblemRequest[]> {
   const { sandbox, moment, servers, isHealed } = question
   const [small, ...variants] = hasDeclaredCases(question)
     ? [await loadUserCase(user, { servers }), ...(await loadUserVariants(user, servers))]
@@ -61,6 +68,7 @@ async function listCases(question: Question, user: RunPlan): Promise<readonly Pr
 export class ExplorationSearch {
   private readonly question: Question
   private readonly protocol: Protocol
+  private readonly listProgramCases: ProgramCaseLister
   private readonly cancelled = new AbortController()
   private readonly workers: ReservedWorker<'explore'>[] = []
   private planner: ReservedWorker<'explore'> | undefined
@@ -68,9 +76,10 @@ export class ExplorationSearch {
   private longer: AbortController | undefined
   private grapher: ReservedWorker<'explore'> | undefined
 
-  constructor(question: Question, protocol: Protocol) {
+  constructor(question: Question, protocol: Protocol, listProgramCases: ProgramCaseLister) {
     this.question = question
     this.protocol = protocol
+    this.listProgramCases = listProgramCases
     const { status, evidence, states, outcomes, rules } = useExploration.getInitialState()
     this.update({
       status,
@@ -144,7 +153,7 @@ export class ExplorationSearch {
   private async run(): Promise<void> {
     const { sandbox, moment, bounds } = this.question
     const user = createRunPlan(sandbox, this.protocol)
-    const [asked, ...variants] = await listCases(this.question, user)
+    const [asked, ...variants] = await listCases(this.question, user, this.listProgramCases)
     const loaded = await loadProblem(asked ?? { scenario: sandbox })
     if ('whyUnsupported' in loaded) return this.runWithoutCases(loaded)
     if (!asked) return this.runWithoutCases(NO_CASE)

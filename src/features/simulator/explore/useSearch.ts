@@ -9,7 +9,7 @@ import { getAddedInterventions, hasSameJsonText } from '#core/engine/scenario/us
 import type { Player } from '#runtime/player/player.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { getScenarioWithCurrentSettings } from '#features/algorithms/sandbox/current-settings.ts'
-import { ExplorationSearch } from './search.ts'
+import { ExplorationSearch, type ProgramCaseLister } from './search.ts'
 import { changeQuestion, useExploration, type Moment, type Question } from './store.ts'
 import { getWitnessOrigin } from './witness-runs.ts'
 import { clusterFields } from '#core/engine/scenario/fields.ts'
@@ -118,15 +118,15 @@ function useRunPath(): void {
 }
 
 /** Keeps `useExploration` up to date with the shown sandbox. */
-export function useSearch(): Record<'cancel' | 'searchLonger', () => void> {
+export function useSearch(listProgramCases: ProgramCaseLister): Record<'cancel' | 'searchLonger', () => void> {
   const { protocol } = usePlayer().run().plan
   const question = useExploration((state) => state.question)
   const search = useRef<ExplorationSearch>(undefined)
   useQuestion()
   useRunPath()
   useLayoutEffect(() => {
-    search.current = question && new ExplorationSearch(question, protocol)
+    search.current = question && new ExplorationSearch(question, protocol, listProgramCases)
     return () => search.current?.dispose()
-  }, [question, protocol])
+  }, [question, protocol, listProgramCases])
   return { cancel: () => search.current?.cancel(), searchLonger: () => search.current?.searchLonger() }
 }

@@ -4,9 +4,10 @@ import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts
 import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
 import { Run } from '#runtime/run.ts'
 import { getWorksheetEditor } from '../editor-registry.ts'
-import { timedProtocolIds, worksheetKindIds } from '../kind-ids.ts'
+import { worksheetKindIds } from '../kind-ids.ts'
 import { loadWorksheetCase } from '../kind-registry.ts'
 import type { TimedSolution } from './model.ts'
+import { timedProtocolIds } from '#content/course/worksheet-protocols.ts'
 
 /** `lines` are separated by ` / `. `when` lists the events of one type as `P1@3` or `P1 a@3`. */
 async function solve(lines: string) {

@@ -1,4 +1,5 @@
 import { getTopicPracticePath, topics } from '#content/course/course.ts'
+import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
 import { QuestionPage } from '#features/practice/questions/QuestionPage.tsx'
 import { TopicPracticePage } from '#features/practice/questions/TopicPracticePage.tsx'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
@@ -10,5 +11,5 @@ export function Page({ path }: { path: string }) {
   if (entry) return <QuestionPage entry={entry} />
 
   const topic = topics.find((item) => getTopicPracticePath(item) === path)
-  return topic ? <TopicPracticePage topic={topic} /> : <NotFoundPage />
+  return topic ? <TopicPracticePage topic={topic} ContinueLink={ContinueLink} /> : <NotFoundPage />
 }

@@ -1,4 +1,4 @@
-import { useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
+import { use, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
 import type { Micros } from '#core/engine/protocol.ts'
 import type { Scenario } from '#core/engine/scenario/schema.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
@@ -9,14 +9,13 @@ import { openInspector, closeInspector } from '#ui/state/actions/inspector.ts'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
 import { countWithNoun, plural } from '#lib/format-text.ts'
-import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
-import { useRunStep } from '#features/course/path/useRunStep.ts'
 import { countPassedRuns, formatGradingSummary, countUndecidedRuns, type ChallengeRunResults } from './run-results.ts'
 import { LineButton } from '../tracing/LineButton.tsx'
 import { findFailureLine } from '../tracing/line-events.ts'
 import { ShownRunVerdict } from './ShownRunVerdict.tsx'
 import type { GradingState, Counterexample } from './useGrading.ts'
 import { isBugSearchRunning, toggleBugSearch, useBugSearchProgress } from './bug-search.ts'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 /** Shows a run of the student's program, seeking to `at` (by default, to its first message or fault). */
 type ShowRun = (scenario: Scenario, at?: Micros) => void
@@ -234,10 +233,10 @@ function FailureSteps({ failure, onShow }: { failure: Counterexample; onShow: Sh
 }
 
 function NextStep({ hasSearch }: { hasSearch: boolean }) {
-  const step = useRunStep()
+  const { courseStep } = use(PageExtrasContext)
   return (
     <p className="mt-1 flex flex-wrap items-center gap-x-4">
-      {step && <ContinueLink from={step.path} className="py-1!" />}
+      {courseStep && <courseStep.ContinueLink className="py-1!" />}
       {!hasSearch && (
         <span className="text-14">
           Passing the tests does not prove that your program is correct. Try injecting faults yourself.

@@ -1,5 +1,11 @@
 import { create } from 'zustand'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
+import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Verdict } from '#core/checkers/verdict.ts'
+
+interface FailedRun {
+  readonly scenario: Scenario
+  readonly verdicts: readonly Verdict[]
+}
 
 /** The test runs that the program in the editor has failed so far, and the run with which the bug search has ended. */
-export const useFailedRuns = create<{ readonly runs: readonly GradedRun[] }>()(() => ({ runs: [] }))
+export const useFailedRuns = create<{ readonly runs: readonly FailedRun[] }>()(() => ({ runs: [] }))

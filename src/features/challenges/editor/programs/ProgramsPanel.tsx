@@ -7,7 +7,6 @@ import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { useWorkspace } from '#ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { openGradebook } from '#features/teach/gradebook/entry-points.ts'
 import { formatTimeAgo } from '#features/share/saved-work/relative-time.ts'
 import type { CodingChallenge } from '#content/challenges/challenge.ts'
 import { formatChallengeFile } from '#runtime/program-tests/challenge-file.ts'
@@ -33,8 +32,12 @@ import { showEditorPanel } from '../ui-state.ts'
 import { ChallengeLinkBox } from '../sharing/ChallengeLinkBox.tsx'
 import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
 
+export interface ProgramsPanelProps extends EditingProps {
+  readonly onGrade: (challenge: CodingChallenge) => void
+}
+
 /** Panel for importing and exporting the program, running it in other scenarios and opening stored programs. */
-export function ProgramsPanel(props: EditingProps) {
+export function ProgramsPanel({ onGrade, ...props }: ProgramsPanelProps) {
   const opener = useWorkspaceOpener()
   const { challenge } = props.context
   const others = sortProgramsByRecency(useStoredPrograms(({ programs }) => programs)).filter(
@@ -57,11 +60,7 @@ export function ProgramsPanel(props: EditingProps) {
       {challenge && (!challenge.isCustom || isOwnChallengeAttempt(props.context)) && (
         <TitledSection title="For instructors">
           <div className="flex flex-wrap gap-2">
-            <Button
-              variant="outline"
-              className="text-14"
-              onClick={() => void openGradebook({ kind: 'challenge', title: challenge.title, challenge })}
-            >
+            <Button variant="outline" className="text-14" onClick={() => onGrade(challenge)}>
               Grade submissions
             </Button>
             <ChallengeFileTools challenge={challenge} />

@@ -1,9 +1,8 @@
-import { useEffect, useLayoutEffect } from 'react'
+import { use, useEffect, useLayoutEffect } from 'react'
 import { Button } from '#ui/components/Button.tsx'
 import { useUiStore } from '#ui/state/ui-store.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
 import { createStepSource } from '#view-model/narration/steps/source.ts'
-import { useRunStep } from '#features/course/path/useRunStep.ts'
 import { awaitOpeningCrash, isAtOpeningCrash } from '../opening-crash.ts'
 import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { CaptionBox } from './CaptionBox.tsx'
@@ -13,6 +12,7 @@ import { LessonCaption } from '../LessonCaption.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { StepCaption } from '../why/StepCaption.tsx'
 import { getShownStep, useWhyStore } from '#ui/state/why.ts'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand({ afterResult }: CaptionProps) {
@@ -46,7 +46,7 @@ function useStepSource(): void {
 /** Returns true while the course's first step waits for the student's crash. */
 function useOpeningCrash(): boolean {
   const player = usePlayer()
-  const isByHand = useRunStep()?.action === 'break'
+  const isByHand = use(PageExtrasContext).courseStep?.isByHand === true
   useEffect(() => (isByHand ? awaitOpeningCrash(player) : undefined), [isByHand, player])
   return isByHand && isAtOpeningCrash(player)
 }

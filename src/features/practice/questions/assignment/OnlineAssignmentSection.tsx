@@ -6,11 +6,15 @@ import { encodePracticeLink } from '#grading/practice/link.ts'
 import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { ReachabilityWarning } from '#features/share/link/ReachabilityWarning.tsx'
-import { openGradebook } from '#features/teach/gradebook/entry-points.ts'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 
+interface Props {
+  readonly assignment: PracticeAssignment
+  readonly onGrade: (assignment: PracticeAssignment) => void
+}
+
 /** The lecturer's link and file for an assignment, or the reason why the entries do not make one yet. */
-export function OnlineAssignmentSection({ assignment }: { readonly assignment: PracticeAssignment }) {
+export function OnlineAssignmentSection({ assignment, onGrade }: Props) {
   const { title, types, questionsPerType } = assignment
   const count = countPracticeQuestions(assignment)
   const max = practiceLimits.questions
@@ -32,7 +36,7 @@ export function OnlineAssignmentSection({ assignment }: { readonly assignment: P
         <Button variant="outline" onClick={save}>
           Save assignment file
         </Button>
-        <Button variant="outline" onClick={() => void openGradebook(assignment)}>
+        <Button variant="outline" onClick={() => onGrade(assignment)}>
           Grade submissions
         </Button>
         <Link href={getAssignmentUrlPath(link)} className="site-link text-14">

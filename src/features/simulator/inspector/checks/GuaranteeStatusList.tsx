@@ -169,8 +169,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
 }
 
 const PartialLinearizationView = lazyComponent(async () => {
-  const { PartialLinearizationView: Part } =
-    await import('#features/algorithms/history-checker/LinearizabilityEvidence.tsx')
+  const { PartialLinearizationView: Part } = await import('#ui/timeline/history/Linearization.tsx')
   return { Part }
 }, 'Part')
 

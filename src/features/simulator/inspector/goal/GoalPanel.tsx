@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react'
+import { use, useState, type ReactNode } from 'react'
 import { getInterventionName } from '#core/checkers/learner-edits.ts'
 import { getMaxSettingChanges, getPermission } from '#core/checkers/learner-goal.ts'
 import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
@@ -7,16 +7,17 @@ import { getCurrentGoal } from '#features/course/lesson/goal/current-goal.ts'
 import { useIsGoalInCaption } from '#features/course/lesson/goal/GoalCaption.tsx'
 import { describeGoalStatus } from '#features/course/lesson/goal/GoalStatusBar.tsx'
 import { useGoalStatus } from '#features/course/lesson/goal/useGoalStatus.ts'
-import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { TitledSection } from '#ui/components/TitledSection.tsx'
 import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
 import { describeGoalLimits } from '#view-model/narration/goal-limits.ts'
 import { ScriptList } from '../setup/ScriptList.tsx'
 import { SettingRows } from '../setup/SettingsPanel.tsx'
 import { GoalActions } from './GoalActions.tsx'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 /** The goal, its limits, and the settings and actions that may change. */
 export function GoalPanel() {
+  const { courseStep } = use(PageExtrasContext)
   const workspace = useWorkspace()
   const task = getCurrentGoal(workspace)
   const status = useGoalStatus()
@@ -43,7 +44,7 @@ export function GoalPanel() {
             {status.state === 'reached' && task.because}
           </p>
         )}
-        {isOver && <RunContinueLink className="my-2" />}
+        {isOver && courseStep && <courseStep.ContinueLink className="my-2" />}
       </div>
     </GoalSection>
   )

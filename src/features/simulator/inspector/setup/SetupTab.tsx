@@ -1,3 +1,4 @@
+import { use } from 'react'
 import { lazyComponent } from '#ui/components/lazy-component.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { openJsonEditor, useScenarioDrafts } from '#features/simulator/setup/drafts.ts'
@@ -7,11 +8,8 @@ import { Collapsible } from '#ui/components/Collapsible.tsx'
 import { PanelUndoButton } from '#ui/stage/tools/UndoButtons.tsx'
 import { SettingsPanel } from './SettingsPanel.tsx'
 import { editScript, ScriptList } from './ScriptList.tsx'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
-const PausePointsPanel = lazyComponent(
-  () => import('#features/teach/presentation/PausePointsPanel.tsx'),
-  'PausePointsPanel',
-)
 const ClusterSection = lazyComponent(() => import('#features/simulator/setup/ClusterSection.tsx'), 'ClusterSection')
 const NetworkSection = lazyComponent(() => import('#features/simulator/setup/NetworkSection.tsx'), 'NetworkSection')
 const WorkloadSection = lazyComponent(() => import('#features/simulator/setup/WorkloadSection.tsx'), 'WorkloadSection')
@@ -32,7 +30,7 @@ const sections = [
   ['requests', 'Requests', <WorkloadSection key="requests" />],
   ['rules', 'Safety rules', <SettingsPanel key="rules" part="rules" />],
   ['simulation', 'Seed, speed and length', <SimulationSection key="simulation" />],
-  ['stops', 'Pause points and questions', <PausePointsPanel key="stops" />],
+  ['stops', 'Pause points and questions', <PausePoints key="stops" />],
   ['lesson', 'Explanation and sources', <LessonInfoSection key="lesson" />],
 ] as const
 
@@ -57,6 +55,11 @@ export function SetupTab() {
       ))}
     </>
   )
+}
+
+function PausePoints() {
+  const { PausePointsPanel } = use(PageExtrasContext)
+  return PausePointsPanel && <PausePointsPanel />
 }
 
 function ScriptPanel() {

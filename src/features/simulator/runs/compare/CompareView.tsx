@@ -1,7 +1,6 @@
+import { use } from 'react'
 import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '#ui/state/usePlayer.ts'
 import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
-import { useRunStep } from '#features/course/path/useRunStep.ts'
-import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
 import { RunPanes } from './RunPanes.tsx'
 import type { CSSProperties } from 'react'
 import type { RunListEntry } from '#runtime/player/run-list.ts'
@@ -18,6 +17,7 @@ import {
   type TraceDivergence,
 } from '#view-model/narration/compare/trace-divergence.ts'
 import { LessonCaption } from '#features/course/lesson/LessonCaption.tsx'
+import { PageExtrasContext } from '#ui/state/page-extras.ts'
 
 /** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
 export function CompareView() {
@@ -40,7 +40,8 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
   const cost = useFixCost(isFix ? [a, b] : undefined)
   const { status } = usePlayerState()
   const hasEnded = status === 'ended'
-  const canContinue = useRunStep() !== undefined && (hasEnded || isFix) && !isEmbedded
+  const { courseStep } = use(PageExtrasContext)
+  const canContinue = courseStep !== undefined && (hasEnded || isFix) && !isEmbedded
   return (
     <section aria-label={cost ? 'Cost of the fix' : 'Where the two runs diverge'} className="compare-outcome">
       <div className="min-w-0 flex-1">
@@ -54,7 +55,7 @@ function CompareFooter({ pair: [a, b] }: { pair: readonly [RunListEntry, RunList
       </div>
       {cost?.bars && <CostBars bars={cost.bars} />}
       <div className="compare-actions">
-        {canContinue && <RunContinueLink variant={hasEnded ? 'filled' : 'quiet'} className="py-1!" />}
+        {canContinue && <courseStep.ContinueLink variant={hasEnded ? 'filled' : 'quiet'} className="py-1!" />}
         <Button
           variant={canContinue ? 'link' : 'filled'}
           className={canContinue ? 'text-14' : ''}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { splitPartialLinearization } from './LinearizabilityEvidence.tsx'
+import { splitPartialLinearization } from './Linearization.tsx'
 
 test('splits the order at each tried position and keeps every call', () => {
   const order = ['a', 'b', 'c', 'd', 'e']

@@ -1,0 +1,66 @@
+import { clickerKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
+import { useEffect } from 'react'
+import type { Lecture } from '#runtime/lecture/schema.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { Icon } from '#ui/components/Icon.tsx'
+import { Modal } from '#ui/components/FullPageDialog.tsx'
+import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { getTextSlide, isLectureWorkspace, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { LectureQrCode } from '#features/share/qr/LectureQrCode.tsx'
+import { RunQrCode } from '#features/share/qr/RunQrCode.tsx'
+import { closeQrDialog, useQrDialogLecture } from '#features/share/link/qr-dialog-store.ts'
+import '#features/share/qr/qr.css'
+
+/** Keys that close the dialog: the shortcut that opens it, and the keys of a presentation clicker. */
+const closingKeys = ['e', ...Object.keys(clickerKeyDirections)]
+
+/** Full-page dialog with a QR code for the current moment or a lecture. Pauses the run. */
+export function QrDialog() {
+  const workspace = useWorkspace()
+  const currentLecture = useLecturePosition((state) => state.lecture)
+  // A title or text slide has no moment to link to.
+  const isTextSlide = getTextSlide(workspace) !== undefined
+  const lecture = useQrDialogLecture((state) => state.lecture) ?? (isTextSlide ? currentLecture : null)
+  useEffect(() => workspace.player.pause(), [workspace])
+  return (
+    <Modal
+      aria-label="QR code"
+      className="qr-page"
+      onKeyDown={({ key, currentTarget }) => closingKeys.includes(key) && currentTarget.close()}
+      onClick={({ target, currentTarget }) => {
+        const isInteractive = target instanceof Element && target.closest('button, .qr-url') !== null
+        if (!isInteractive) currentTarget.close()
+        // The clicked button may unmount, and key events would then miss the dialog.
+        else currentTarget.focus()
+      }}
+      // Return to the drawer that opened the dialog.
+      onClose={() => closeQrDialog(lecture && !isLectureWorkspace(workspace) ? 'lecture' : null)}
+    >
+      <Button
+        variant="outline"
+        className="qr-close"
+        aria-label="Close"
+        onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}
+      >
+        <Icon name="close" />
+      </Button>
+      {lecture ? (
+        <LectureQrCode lecture={lecture}>
+          {isLectureWorkspace(workspace) && !isTextSlide && <SwitchButton text="Show this moment" lecture={null} />}
+        </LectureQrCode>
+      ) : (
+        <RunQrCode workspace={workspace}>
+          {currentLecture && isLectureWorkspace(workspace) && (
+            <SwitchButton text="Show the whole lecture" lecture={currentLecture} />
+          )}
+        </RunQrCode>
+      )}
+    </Modal>
+  )
+}
+
+const SwitchButton = ({ text, lecture }: { text: string; lecture: Lecture | null }) => (
+  <Button variant="outline" className="self-start" onClick={() => useQrDialogLecture.setState({ lecture })}>
+    {text}
+  </Button>
+)

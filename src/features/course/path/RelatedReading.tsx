@@ -1,0 +1,16 @@
+import { getEssayPath } from '#content/course/course.ts'
+import type { Chapter } from '#content/course/definition.ts'
+import { toPageHref } from '#ui/browser/page-url.ts'
+import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
+
+export function RelatedReading({ chapter }: { chapter: Chapter }) {
+  return (
+    <TitledSection title="Related reading">
+      <a href={toPageHref(getEssayPath(chapter))} className="block min-h-11 text-14">
+        <span className="block underline underline-offset-4">{chapter.title}</span>{' '}
+        <span className="text-muted">{getEssaySummary(chapter).question}</span>
+      </a>
+    </TitledSection>
+  )
+}
