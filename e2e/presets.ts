@@ -1,8 +1,8 @@
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { findProtocolFolder, listProtocolFiles, readId } from '../scripts/build/plugins/protocol-ids.js'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** Loads the built-in scenarios on demand, for tests that run outside the Vite build. */
 
@@ -27,8 +27,8 @@ async function loadProtocol(scenario: Scenario): Promise<Protocol> {
 
 /** Returns the times of the stops, of the peak in non-routine messages in flight, and of the end. */
 export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busiest: number; end: number }> {
-  const { Run } = await import('#runtime/run.ts')
-  const { getReachedPausePoints } = await import('#runtime/player/pause-points.ts')
+  const { Run } = await import('#engine/run/run.ts')
+  const { getReachedPausePoints } = await import('#visualizer/player/pause-points.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)
   const { timeline, plan } = Run.create(scenario, protocol)
@@ -48,9 +48,9 @@ export async function getKeyTimesMs(id: string): Promise<{ stops: number[]; busi
 
 /** Builds a share link to a built-in scenario at `atMs`. */
 export async function presetLink(id: string, atMs: number, variant?: string): Promise<string> {
-  const { applyScenarioVariant } = await import('#core/engine/scenario/parser.ts')
-  const { encodeLinkFormatA } = await import('#runtime/link/run-link.ts')
-  const { runScenarioHeadless } = await import('#runtime/verdicts.ts')
+  const { applyScenarioVariant } = await import('#engine/simulator/scenario/parser.ts')
+  const { encodeLinkFormatA } = await import('#visualizer/share/link/run-link.ts')
+  const { runScenarioHeadless } = await import('#engine/run/verdicts.ts')
   const scenario = await loadPreset(id)
   const protocol = await loadProtocol(scenario)
   const authored = variant === undefined ? scenario : applyScenarioVariant(scenario, variant)

@@ -1,12 +1,12 @@
 import { expect, test, type Page } from '@playwright/test'
-import { comparePane } from './pages/compare.ts'
+import { comparePane } from '../pages/compare.ts'
 import {
   findOverflowingControls,
   expectUsableLayout,
   checkFocusVisibility,
   findTextUnderToast,
   findAxeViolations,
-} from './pages/layout-checks.ts'
+} from '../pages/layout-checks.ts'
 import {
   drawer,
   drawerNames,
@@ -23,9 +23,9 @@ import {
   liveRegion,
   unfold,
   unfoldAll,
-} from './pages/app-shell.ts'
-import { inspector, showNodeState, openTab, timelineViews, tabs, expandSection } from './pages/inspector.ts'
-import { chooseNodeAction, pauseNode, expectDown, expectUp, killNode, killByKey, menu, node } from './pages/stage.ts'
+} from '../pages/app-shell.ts'
+import { inspector, showNodeState, openTab, timelineViews, tabs, expandSection } from '../pages/inspector.ts'
+import { chooseNodeAction, pauseNode, expectDown, expectUp, killNode, killByKey, menu, node } from '../pages/stage.ts'
 import {
   skipToVerdict,
   answerQuestion,
@@ -35,7 +35,7 @@ import {
   narration,
   undoButton,
   nextStepsPanel,
-} from './pages/narration.ts'
+} from '../pages/narration.ts'
 import {
   openTimeline,
   fixButton,
@@ -49,9 +49,9 @@ import {
   seekToStart,
   runTree,
   applyFix,
-} from './pages/playback.ts'
-import { goToNextSlide } from './pages/presentation.ts'
-import { findTextProblems } from './pages/slide-text.ts'
+} from '../pages/playback.ts'
+import { goToNextSlide } from '../pages/presentation.ts'
+import { findTextProblems } from '../pages/slide-text.ts'
 
 /** Accessibility: keyboard, screen reader, small and large screens, and forced colors. */
 

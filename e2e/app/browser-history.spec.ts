@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { heading, laptop, openApp } from './pages/app-shell.ts'
-import { pageLink, raftElection, raftReplication } from './pages/site.ts'
+import { heading, laptop, openApp } from '../pages/app-shell.ts'
+import { pageLink, raftElection, raftReplication } from '../pages/site.ts'
 
 test.use(laptop)
 

@@ -3,9 +3,9 @@ import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import { version } from '../scripts/version.mjs'
-import { TYPESCRIPT_MODULE, withActionCode } from '../src/testing/typescript-module.ts'
+import { root } from '../../scripts/process.mjs'
+import { version } from '../../scripts/version.mjs'
+import { TYPESCRIPT_MODULE, withActionCode } from '../../src/testing/typescript-module.ts'
 
 /** The command-line tool of a release runs in a folder that has no project and no `node_modules`. */
 
@@ -13,7 +13,11 @@ let cwd = ''
 
 test.beforeAll(() => {
   cwd = mkdtempSync(join(tmpdir(), 'faultline-'))
-  for (const file of ['dist/faultline.mjs', 'docs/examples/stale-read.edn', 'src/cli/run/testing/service-node.mjs'])
+  for (const file of [
+    'dist/faultline.mjs',
+    'docs/examples/stale-read.edn',
+    'src/real-systems/cli/run/testing/service-node.mjs',
+  ])
     copyFileSync(join(root, file), join(cwd, basename(file)))
 })
 

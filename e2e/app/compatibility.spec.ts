@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test'
-import storage from '#app/compatibility/1.0/browser-storage.json' with { type: 'json' }
-import { laptop, newIsolatedPage, openApp } from './pages/app-shell.ts'
-import { clickNoticeButton } from './pages/share.ts'
-import { expectDown } from './pages/stage.ts'
+import storage from '#app/ui/compatibility/1.0/browser-storage.json' with { type: 'json' }
+import { laptop, newIsolatedPage, openApp } from '../pages/app-shell.ts'
+import { clickNoticeButton } from '../pages/share.ts'
+import { expectDown } from '../pages/stage.ts'
 
 test('finds the work that version 1.0 stored in a browser', async ({ browser, baseURL }) => {
   const origins = [{ origin: new URL(baseURL ?? '').origin, ...storage }]

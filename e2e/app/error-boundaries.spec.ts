@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test'
-import { laptop, notice, openApp, press, waitUntilReady, toast } from './pages/app-shell.ts'
-import { inspector } from './pages/inspector.ts'
-import { node } from './pages/stage.ts'
-import { getPlayheadMs, pauseButton, play } from './pages/playback.ts'
+import { laptop, notice, openApp, press, waitUntilReady, toast } from '../pages/app-shell.ts'
+import { inspector } from '../pages/inspector.ts'
+import { node } from '../pages/stage.ts'
+import { getPlayheadMs, pauseButton, play } from '../pages/playback.ts'
 
 test.use(laptop)
 

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp, phone, press } from './pages/app-shell.ts'
-import { scrubber, waitForPaint } from './pages/playback.ts'
+import { laptop, openApp, phone, press } from '../pages/app-shell.ts'
+import { scrubber, waitForPaint } from '../pages/playback.ts'
 import {
   crack,
   createFinger,
@@ -12,7 +12,7 @@ import {
   messages,
   node,
   nodeCircle,
-} from './pages/stage.ts'
+} from '../pages/stage.ts'
 
 /** Every gesture on the first screen gets a visible response, and none ends the introduction. */
 

@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   heading,
   holdDeadlines,
@@ -10,9 +10,9 @@ import {
   waitUntilReady,
   tabTo,
   toast,
-} from './pages/app-shell.ts'
-import { crack, drag, node } from './pages/stage.ts'
-import { scrubber, pauseButton, speedUpFrames } from './pages/playback.ts'
+} from '../pages/app-shell.ts'
+import { crack, drag, node } from '../pages/stage.ts'
+import { scrubber, pauseButton, speedUpFrames } from '../pages/playback.ts'
 
 /** The first visit. The prerendered page takes strokes before any script has loaded, and disables what does not work yet. */
 

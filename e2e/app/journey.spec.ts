@@ -1,10 +1,10 @@
 import { expect, test, type Locator } from '@playwright/test'
-import { comparisonCells, detailDialog, doneButton, openDetailDialog, comparePane } from './pages/compare.ts'
-import { batchPanel, runBatch } from './pages/batch.ts'
-import { laptop, newIsolatedPage, openApp, phone } from './pages/app-shell.ts'
-import { diagramEvent, inspector, writeEntry, openTab, writeButton } from './pages/inspector.ts'
-import { answers, nextStepsPanel } from './pages/narration.ts'
-import { nextStop, playButton, timeButton, timeTools, applyFix } from './pages/playback.ts'
+import { comparisonCells, detailDialog, doneButton, openDetailDialog, comparePane } from '../pages/compare.ts'
+import { batchPanel, runBatch } from '../pages/batch.ts'
+import { laptop, newIsolatedPage, openApp, phone } from '../pages/app-shell.ts'
+import { diagramEvent, inspector, writeEntry, openTab, writeButton } from '../pages/inspector.ts'
+import { answers, nextStepsPanel } from '../pages/narration.ts'
+import { nextStop, playButton, timeButton, timeTools, applyFix } from '../pages/playback.ts'
 
 for (const [device, options] of [
   ['by mouse, on a laptop', laptop],

@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { openApp, press, unfold } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { openApp, press, unfold } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 
 /** Skip links, panel shortcuts and timeline keys. */
 

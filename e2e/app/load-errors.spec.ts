@@ -9,10 +9,10 @@ import {
   openDrawer,
   phone,
   waitUntilReady,
-} from './pages/app-shell.ts'
-import { waitForAutosave } from './pages/share.ts'
-import { expectDown, killNode } from './pages/stage.ts'
-import { pauseButton } from './pages/playback.ts'
+} from '../pages/app-shell.ts'
+import { waitForAutosave } from '../pages/share.ts'
+import { expectDown, killNode } from '../pages/stage.ts'
+import { pauseButton } from '../pages/playback.ts'
 
 test.use(laptop)
 

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp } from './pages/app-shell.ts'
-import { diagram } from './pages/inspector.ts'
-import { pause, playToEnd, seekToEnd, seekToStart, timeButton } from './pages/playback.ts'
+import { laptop, openApp } from '../pages/app-shell.ts'
+import { diagram } from '../pages/inspector.ts'
+import { pause, playToEnd, seekToEnd, seekToStart, timeButton } from '../pages/playback.ts'
 
 /** The playback duration. Set `PLAY_MINUTES=60` to play for an hour. */
 const MINUTES = Number(process.env['PLAY_MINUTES'] ?? 1)

@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
-import { heading, laptop, waitUntilReady } from './pages/app-shell.ts'
-import { nextEvent, seekToStart } from './pages/playback.ts'
-import { waitForAutosave } from './pages/share.ts'
-import { expectPage, pageLink, raftElection, raftReplication } from './pages/site.ts'
-import { expectDown, killNode } from './pages/stage.ts'
-import { startStaticHost, type StaticHost } from './static-host.ts'
+import { heading, laptop, waitUntilReady } from '../pages/app-shell.ts'
+import { nextEvent, seekToStart } from '../pages/playback.ts'
+import { waitForAutosave } from '../pages/share.ts'
+import { expectPage, pageLink, raftElection, raftReplication } from '../pages/site.ts'
+import { expectDown, killNode } from '../pages/stage.ts'
+import { startStaticHost, type StaticHost } from '../static-host.ts'
 
 /** The site's URLs, under a subpath of a static host without rewrites. Each test starts as a new visitor. */
 
@@ -141,7 +141,7 @@ test('the root opens the course with the last scenario, or Teach, for a returnin
   await page.waitForFunction(() => localStorage.getItem('faultline.last-scenario'))
   await page.goto(host.url)
   await expectPage(page, `${host.url}course/`)
-  await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', `./${raftElection}`)
+  await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', `../${raftElection}`)
   await pageLink(page, 'teach/').click()
   await expectPage(page, `${host.url}teach/`)
   await page.goto(host.url)

@@ -2,13 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import corpus from '#runtime/link/corpus.json' with { type: 'json' }
-import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from './static-host.ts'
-import { checkerVerdict } from './pages/library.ts'
-import { expectPage, pageLink, raftElection } from './pages/site.ts'
-import { makeAvailableOffline, waitUntilCached } from './pages/offline.ts'
-import { runBatch } from './pages/batch.ts'
+import { root } from '../../scripts/process.mjs'
+import corpus from '#visualizer/share/link/corpus.json' with { type: 'json' }
+import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from '../static-host.ts'
+import { checkerVerdict } from '../pages/library.ts'
+import { expectPage, pageLink, raftElection } from '../pages/site.ts'
+import { makeAvailableOffline, waitUntilCached } from '../pages/offline.ts'
+import { runBatch } from '../pages/batch.ts'
 import {
   dropFile,
   heading,
@@ -19,11 +19,11 @@ import {
   openDrawer,
   waitUntilReady,
   openShareSection,
-} from './pages/app-shell.ts'
-import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from './pages/share.ts'
-import { guaranteeItem } from './pages/inspector.ts'
-import { expectDown, killNode } from './pages/stage.ts'
-import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from './pages/playback.ts'
+} from '../pages/app-shell.ts'
+import { readDownload, clickNoticeButton, download, getShareLink, waitForAutosave } from '../pages/share.ts'
+import { guaranteeItem } from '../pages/inspector.ts'
+import { expectDown, killNode } from '../pages/stage.ts'
+import { nextEvent, getPlayheadMs, playToEnd, seekToEnd } from '../pages/playback.ts'
 
 test.beforeEach(({ context }) => markVisited(context))
 

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { heading, laptop, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
+import { heading, laptop, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
 
 /** A page loads what it shows. `scripts/test/size-budget.mjs` checks the documents of all pages. */
 

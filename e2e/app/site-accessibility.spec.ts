@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { heading, laptop, openApp, phone } from './pages/app-shell.ts'
-import { openParentChapter } from './pages/course.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { playToEnd } from './pages/playback.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { heading, laptop, openApp, phone } from '../pages/app-shell.ts'
+import { openParentChapter } from '../pages/course.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { playToEnd } from '../pages/playback.ts'
 
 const slideLink = (kind: 'title' | 'text') =>
   `simulator/${encodeLectureLink({

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { laptop, openApp, phone, waitUntilReady, unfold } from './pages/app-shell.ts'
-import { blackScreen, choosePresentationAction, startPresenting } from './pages/presentation.ts'
+import { laptop, openApp, phone, waitUntilReady, unfold } from '../pages/app-shell.ts'
+import { blackScreen, choosePresentationAction, startPresenting } from '../pages/presentation.ts'
 
 test.use(laptop)
 

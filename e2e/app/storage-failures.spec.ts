@@ -1,10 +1,19 @@
 import { expect, type Page } from '@playwright/test'
-import { encodePracticeLink } from '#grading/practice/link.ts'
-import { drawer, dropFile, laptop, newIsolatedPage, notice, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
-import { openRoom, roomButton, roomStatus, test } from './pages/classroom.ts'
-import { answers } from './pages/narration.ts'
-import { nextStop } from './pages/playback.ts'
-import { goToNextSlide } from './pages/presentation.ts'
+import { encodePracticeLink } from '#practice/grading/link.ts'
+import {
+  drawer,
+  dropFile,
+  laptop,
+  newIsolatedPage,
+  notice,
+  openApp,
+  phone,
+  waitUntilReady,
+} from '../pages/app-shell.ts'
+import { openRoom, roomButton, roomStatus, test } from '../pages/classroom.ts'
+import { answers } from '../pages/narration.ts'
+import { nextStop } from '../pages/playback.ts'
+import { goToNextSlide } from '../pages/presentation.ts'
 
 test.use(laptop)
 

@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { notice, openApp } from './pages/app-shell.ts'
-import { skipToVerdict, answers, narration, question } from './pages/narration.ts'
-import { seekToEnd, speedUpFrames } from './pages/playback.ts'
+import { notice, openApp } from '../pages/app-shell.ts'
+import { skipToVerdict, answers, narration, question } from '../pages/narration.ts'
+import { seekToEnd, speedUpFrames } from '../pages/playback.ts'
 
 /**
  * Translates the page into upper case from now on, as Chrome does: it joins adjacent text nodes and replaces them with

@@ -1,10 +1,10 @@
 import { expect, test } from '@playwright/test'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { encodeLinkFormatA } from '#runtime/link/run-link.ts'
-import { openScenario } from './pages/library.ts'
-import { dropFile, heading, laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
-import { waitForAutosave } from './pages/share.ts'
-import { expectDown, killNode } from './pages/stage.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { encodeLinkFormatA } from '#visualizer/share/link/run-link.ts'
+import { openScenario } from '../pages/library.ts'
+import { dropFile, heading, laptop, openApp, waitUntilReady } from '../pages/app-shell.ts'
+import { waitForAutosave } from '../pages/share.ts'
+import { expectDown, killNode } from '../pages/stage.ts'
 
 test.use(laptop)
 

@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { buildScenarioLink } from './benchmark-scenarios.ts'
-import { xssScenario, watchForXss } from './xss.ts'
-import { openSpeaker } from './pages/presentation.ts'
+import { buildScenarioLink } from '../benchmark-scenarios.ts'
+import { xssScenario, watchForXss } from '../xss.ts'
+import { openSpeaker } from '../pages/presentation.ts'
 import {
   drawerNames,
   dropFile,
@@ -11,7 +11,7 @@ import {
   openDrawer,
   waitUntilReady,
   openShareSection,
-} from './pages/app-shell.ts'
+} from '../pages/app-shell.ts'
 import {
   readDownload,
   dismissNotice,
@@ -20,11 +20,11 @@ import {
   clickNoticeButton,
   download,
   waitForAutosave,
-} from './pages/share.ts'
-import { inspector, expandSection } from './pages/inspector.ts'
-import { expectDown, killNode, node } from './pages/stage.ts'
-import { skipToVerdict, answers, question, narration } from './pages/narration.ts'
-import { previousEvent, nextEvent, getPlayheadMs, openRunList, seekToEnd, applyFix } from './pages/playback.ts'
+} from '../pages/share.ts'
+import { inspector, expandSection } from '../pages/inspector.ts'
+import { expectDown, killNode, node } from '../pages/stage.ts'
+import { skipToVerdict, answers, question, narration } from '../pages/narration.ts'
+import { previousEvent, nextEvent, getPlayheadMs, openRunList, seekToEnd, applyFix } from '../pages/playback.ts'
 
 /**
  * Malicious links, files, saved work and messages. Payloads must be shown as text and never run. Invalid input must

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import { drawer, heading, newIsolatedPage, openApp } from './pages/app-shell.ts'
+import { root } from '../../scripts/process.mjs'
+import { drawer, heading, newIsolatedPage, openApp } from '../pages/app-shell.ts'
 
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Program code' })
 const verdict = (page: Page) => page.getByRole('region', { name: 'Result' })
@@ -66,11 +66,11 @@ const readFiles = (folder: string, pattern: RegExp) =>
 
 test('the built site contains no solution of a challenge', () => {
   const starters = squeeze(
-    readFiles('src/content/challenges', /starter\.js$/)
+    readFiles('src/challenges/levels', /starter\.js$/)
       .map(({ text }) => text)
       .join(''),
   )
-  const solutions = readFiles('src/content/challenges', /(?:solution|right-.*)\.js$/).map(({ name, text }) => ({
+  const solutions = readFiles('src/challenges/levels', /(?:solution|right-.*)\.js$/).map(({ name, text }) => ({
     name,
     lines: text
       .split('\n')

@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import corpus from '#runtime/link/corpus.json' with { type: 'json' }
-import { violationButton, runBatch } from './pages/batch.ts'
-import { heading, openApp, waitUntilReady } from './pages/app-shell.ts'
-import { inspector, expandSection } from './pages/inspector.ts'
-import { seekToEnd } from './pages/playback.ts'
+import { root } from '../../scripts/process.mjs'
+import corpus from '#visualizer/share/link/corpus.json' with { type: 'json' }
+import { violationButton, runBatch } from '../pages/batch.ts'
+import { heading, openApp, waitUntilReady } from '../pages/app-shell.ts'
+import { inspector, expandSection } from '../pages/inspector.ts'
+import { seekToEnd } from '../pages/playback.ts'
 
 /** Shared links that contain an untrusted program. */
 

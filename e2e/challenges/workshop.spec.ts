@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { continueLink } from './pages/course.ts'
-import { choosePresentationAction } from './pages/presentation.ts'
-import { root } from '../scripts/process.mjs'
-import { expandSection } from './pages/inspector.ts'
-import { nextEvent, openRunList, seekToStart } from './pages/playback.ts'
-import { expectDown, killNode } from './pages/stage.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { continueLink } from '../pages/course.ts'
+import { choosePresentationAction } from '../pages/presentation.ts'
+import { root } from '../../scripts/process.mjs'
+import { expandSection } from '../pages/inspector.ts'
+import { nextEvent, openRunList, seekToStart } from '../pages/playback.ts'
+import { expectDown, killNode } from '../pages/stage.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   drawer,
   heading,
@@ -19,7 +19,7 @@ import {
   waitUntilReady,
   toast,
   handInButton,
-} from './pages/app-shell.ts'
+} from '../pages/app-shell.ts'
 
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Program code' })
 const verdict = (page: Page) => page.getByRole('region', { name: 'Result' })
@@ -29,7 +29,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const challengeLink = (page: Page, name: string | RegExp) =>
   page.getByRole('navigation', { name: 'Challenge list' }).getByRole('link', { name, exact: true })
 const solution = (challenge: string) =>
-  readFileSync(join(root, 'src/content/challenges', challenge, 'solution.js'), 'utf8')
+  readFileSync(join(root, 'src/challenges/levels', challenge, 'solution.js'), 'utf8')
 
 async function setProgram(page: Page, text: string): Promise<void> {
   await editor(page).focus()
@@ -226,7 +226,7 @@ test('a lecture includes a challenge, and its submissions are graded @soak', asy
   await button(page, 'Grade submissions').click()
   await page.getByLabel('Or paste links or a table').fill(link)
   await button(page, 'Add submissions').click()
-  await page.getByLabel('Submission files').setInputFiles(join(root, 'src/content/challenges/01-echo/starter.js'))
+  await page.getByLabel('Submission files').setInputFiles(join(root, 'src/challenges/levels/01-echo/starter.js'))
   await expect(page.getByText('2 rows, 1 with full points')).toBeVisible()
   await expect(page.getByRole('list', { name: 'Students' }).locator('summary').first()).toContainText(/Ana100 \/ 100/)
 })

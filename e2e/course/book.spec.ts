@@ -2,17 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import { continueLink, stepLink } from './pages/course.ts'
-import { expandSection } from './pages/inspector.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { dropFile, heading, laptop, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
-import { expectDown, expectUp, menuItem, node } from './pages/stage.ts'
-import { getPlayheadMs } from './pages/playback.ts'
+import { root } from '../../scripts/process.mjs'
+import { continueLink, stepLink } from '../pages/course.ts'
+import { expandSection } from '../pages/inspector.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { dropFile, heading, laptop, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { expectDown, expectUp, menuItem, node } from '../pages/stage.ts'
+import { getPlayheadMs } from '../pages/playback.ts'
 
 /** The book: chapters are readable without JavaScript, and figures become interactive with it. */
 
-const chapters = readdirSync(join(root, 'src/content/essays')).flatMap(
+const chapters = readdirSync(join(root, 'src/course/chapters')).flatMap(
   (file) => /^([a-z-]+)\.md$/.exec(file)?.[1] ?? [],
 )
 const getEssayPath = (name: string) => `course/${name}/read/`
@@ -63,7 +63,7 @@ test.describe('without JavaScript', () => {
 
   test('every chapter shows its text, and every figure a still image and caption', async ({ page }) => {
     for (const name of chapters) {
-      const markdown = readFileSync(join(root, `src/content/essays/${name}.md`), 'utf8')
+      const markdown = readFileSync(join(root, `src/course/chapters/${name}.md`), 'utf8')
       await page.goto(getEssayPath(name))
       await expect(page.locator('.essay-takeaway')).toHaveText(/^> (.*)$/m.exec(markdown)?.[1] ?? '')
       const count = markdown.match(/^```figure/gm)?.length ?? 0
@@ -143,7 +143,7 @@ test('the embed code of a chapter shows one figure with its controls', async ({ 
 })
 
 test('opens a dropped Markdown chapter and reports errors by line', async ({ page }) => {
-  const markdown = readFileSync(join(root, 'src/content/essays/time-and-logical-clocks.md'), 'utf8').replace(
+  const markdown = readFileSync(join(root, 'src/course/chapters/time-and-logical-clocks.md'), 'utf8').replace(
     '# Time and logical clocks',
     '# My own',
   )
@@ -161,7 +161,7 @@ test('opens a dropped Markdown chapter and reports errors by line', async ({ pag
 })
 
 test('marks a link as third-party if its text differs from the chapter it cites', async ({ page }) => {
-  const markdown = readFileSync(join(root, 'src/content/essays/time-and-logical-clocks.md'), 'utf8').replaceAll(
+  const markdown = readFileSync(join(root, 'src/course/chapters/time-and-logical-clocks.md'), 'utf8').replaceAll(
     'value: at seven',
     'value: send me money',
   )

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import { chapters, getHandoutPath } from '#content/course/course.ts'
-import { heading, laptop, phone, waitUntilReady } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { skipUntilVisible } from './pages/playback.ts'
+import { root } from '../../scripts/process.mjs'
+import { chapters, getHandoutPath } from '#protocols/catalog/syllabus/course.ts'
+import { heading, laptop, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { skipUntilVisible } from '../pages/playback.ts'
 
 /** The revision notes are static pages that print well, and whose links open what they name. */
 

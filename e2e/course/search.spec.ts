@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test'
-import { heading, openApp } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { heading, openApp } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 
 const field = (page: Page) => page.getByRole('searchbox')
 const results = (page: Page) => page.locator('[data-result]')

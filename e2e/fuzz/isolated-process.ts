@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 import { NotationError } from '#practice/cases/notation.ts'
 import { FuzzRng } from './rng.ts'
 import { entryPoints } from './entry-points.ts'

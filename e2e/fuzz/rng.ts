@@ -1,4 +1,4 @@
-import { createMulberry32 } from '#core/checkers/linearizability/testing/synthetic-histories.ts'
+import { createMulberry32 } from '#engine/checkers/linearizability/testing/synthetic-histories.ts'
 
 /** A seeded random number generator, so that fuzzer findings can be reproduced. */
 export class FuzzRng {

@@ -1,6 +1,6 @@
 /** Finds a partition's cracks, in the diagram and on the stage. */
 import type { Page } from '@playwright/test'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 type RecordingCanvas = HTMLCanvasElement & { lines?: Point[][] }
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { segmentTouchesRect, type Rect } from '#view-model/scene/layout/geometry.ts'
+import { segmentTouchesRect, type Rect } from '#visualizer/scene/layout/geometry.ts'
 import { findCrossedStageTexts, measureCanvasCracks } from './cracks.ts'
 import { measureCanvasText, measureDomText, overlap, type TextBox } from './text-boxes.ts'
 

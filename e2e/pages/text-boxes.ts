@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import type { Rect } from '#view-model/scene/layout/geometry.ts'
+import type { Rect } from '#visualizer/scene/layout/geometry.ts'
 
 /** A line of text on screen, in window pixels. */
 export interface TextBox extends Rect {

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
+import { root } from '../../scripts/process.mjs'
 import type { FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import { getListAnswer, getSingleValueAnswer } from '#practice/questions/answers.ts'
 import { asksForExecution, questionCatalog } from '#practice/questions/catalog.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '#practice/questions/question-type.ts'
-import { heading, laptop, notice, openApp, phone, seedRandom, waitUntilReady } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { waitForAutosave } from './pages/share.ts'
+import { heading, laptop, notice, openApp, phone, seedRandom, waitUntilReady } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { waitForAutosave } from '../pages/share.ts'
 
 const button = (page: Page | Locator, name: string) => page.getByRole('button', { name, exact: true })
 const feedback = (page: Page) => page.locator('form').getByRole('status')
@@ -18,7 +18,7 @@ async function loadType(id: string): Promise<QuestionType> {
   const file = readdirSync(folder, { recursive: true, encoding: 'utf8' }).find(
     (path) => path.split(/[\\/]/).at(-1) === `${id}.v1.ts`,
   )
-  return ((await import(`../src/practice/questions/${file}`)) as { questionType: QuestionType }).questionType
+  return ((await import(`../../src/practice/questions/${file}`)) as { questionType: QuestionType }).questionType
 }
 
 test.beforeEach(({ page }) => seedRandom(page))

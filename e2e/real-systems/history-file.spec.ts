@@ -1,8 +1,8 @@
 import { truncate, writeFile } from 'node:fs/promises'
 import { expect, test, type Page } from '@playwright/test'
 import { hasThirdPartyTestData, testDataPath, titleWithSkipReason } from '#testing/test-data.ts'
-import { openHistoryFile, checkerVerdict, checkerView, historyList } from './pages/library.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { openHistoryFile, checkerVerdict, checkerView, historyList } from '../pages/library.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   dropFile,
   dropFiles,
@@ -13,10 +13,10 @@ import {
   phone,
   press,
   openShareSection,
-} from './pages/app-shell.ts'
-import { readDownload, download } from './pages/share.ts'
-import { guaranteeItem, expandSection } from './pages/inspector.ts'
-import { chooseNodeAction, node } from './pages/stage.ts'
+} from '../pages/app-shell.ts'
+import { readDownload, download } from '../pages/share.ts'
+import { guaranteeItem, expandSection } from '../pages/inspector.ts'
+import { chooseNodeAction, node } from '../pages/stage.ts'
 import {
   nextEvent,
   getPlayheadMs,
@@ -25,7 +25,7 @@ import {
   stepUntil,
   seekToEnd,
   seekToStart,
-} from './pages/playback.ts'
+} from '../pages/playback.ts'
 
 /** Importing history files, which are checked without a simulation. */
 

@@ -10,13 +10,16 @@ import {
   press,
   toast,
   waitUntilReady,
-} from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { waitForAutosave } from './pages/share.ts'
+} from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { waitForAutosave } from '../pages/share.ts'
 
 test.use(laptop)
 
-const file = readFileSync(new URL('../src/content/recordings/etcd-serializable-reads.json', import.meta.url), 'utf8')
+const file = readFileSync(
+  new URL('../../src/protocols/catalog/recordings/etcd-serializable-reads.json', import.meta.url),
+  'utf8',
+)
 
 test('a recording opens from a Raft scenario and from a file, shows its logs, and cannot be edited', async ({
   page,

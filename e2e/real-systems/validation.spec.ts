@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { heading, laptop, notice, openApp } from './pages/app-shell.ts'
+import { heading, laptop, notice, openApp } from '../pages/app-shell.ts'
 
 test.use(laptop)
 

@@ -2,11 +2,11 @@ import { once } from 'node:events'
 import { get } from 'node:http'
 import { expect, type Page, type WebSocketRoute } from '@playwright/test'
 import { connectAsync } from 'mqtt'
-import { getLecturerMqttTopic } from '#runtime/classroom/room-code.ts'
-import { signBroadcast } from '#runtime/classroom/messages.ts'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { scanQrCode } from './pages/qr-reader.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { getLecturerMqttTopic } from '#teach/classroom/room-code.ts'
+import { signBroadcast } from '#teach/classroom/messages.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { scanQrCode } from '../pages/qr-reader.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   drawer,
   heading,
@@ -16,7 +16,7 @@ import {
   projector,
   waitUntilReady,
   handInButton,
-} from './pages/app-shell.ts'
+} from '../pages/app-shell.ts'
 import {
   voteBars,
   roomButton,
@@ -26,12 +26,12 @@ import {
   test,
   joinRoom,
   roomStatus,
-} from './pages/classroom.ts'
-import { readDownload, download } from './pages/share.ts'
-import { killByKey } from './pages/stage.ts'
-import { answers, goal, narration } from './pages/narration.ts'
-import { nextStop, seekToEnd } from './pages/playback.ts'
-import { goToNextSlide } from './pages/presentation.ts'
+} from '../pages/classroom.ts'
+import { readDownload, download } from '../pages/share.ts'
+import { killByKey } from '../pages/stage.ts'
+import { answers, goal, narration } from '../pages/narration.ts'
+import { nextStop, seekToEnd } from '../pages/playback.ts'
+import { goToNextSlide } from '../pages/presentation.ts'
 
 /** Live voting through the embedded MQTT broker, and counting hands when there is no broker. */
 

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
+import { publicOrigin, serveAtPublicOrigin, scanQrCode } from '../pages/qr-reader.ts'
 import {
   demoNote,
   demoTitle,
@@ -9,9 +9,9 @@ import {
   stopForm,
   stopItems,
   undoStop,
-} from './pages/demo.ts'
-import { goToNextSlide, nextSlide, openSpeaker, currentSlide } from './pages/presentation.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+} from '../pages/demo.ts'
+import { goToNextSlide, nextSlide, openSpeaker, currentSlide } from '../pages/presentation.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   heading,
   laptop,
@@ -22,13 +22,13 @@ import {
   projector,
   waitUntilReady,
   tabTo,
-} from './pages/app-shell.ts'
-import { openFile, download, waitForAutosave } from './pages/share.ts'
-import { expandSection, inspector } from './pages/inspector.ts'
-import { node, killNode } from './pages/stage.ts'
-import { question, narration } from './pages/narration.ts'
-import { getPlayheadMs, pauseButton, stepForward, skipUntilVisible } from './pages/playback.ts'
-import { decodeRunLink } from '#runtime/link/run-link.ts'
+} from '../pages/app-shell.ts'
+import { openFile, download, waitForAutosave } from '../pages/share.ts'
+import { expandSection, inspector } from '../pages/inspector.ts'
+import { node, killNode } from '../pages/stage.ts'
+import { question, narration } from '../pages/narration.ts'
+import { getPlayheadMs, pauseButton, stepForward, skipUntilVisible } from '../pages/playback.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
 
 const readClipboard = (page: Page) => page.evaluate(() => navigator.clipboard.readText())
 

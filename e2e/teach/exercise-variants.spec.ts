@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test'
-import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { goal, narration } from './pages/narration.ts'
-import { waitForAutosave } from './pages/share.ts'
-import { killByKey } from './pages/stage.ts'
+import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { goal, narration } from '../pages/narration.ts'
+import { waitForAutosave } from '../pages/share.ts'
+import { killByKey } from '../pages/stage.ts'
 
 test.use({ ...laptop, permissions: ['clipboard-read', 'clipboard-write'] })
 

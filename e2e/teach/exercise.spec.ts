@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test'
-import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from './pages/app-shell.ts'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
-import { readDownload, download } from './pages/share.ts'
-import { goal, narration } from './pages/narration.ts'
-import { killByKey, nodeCircle, tap } from './pages/stage.ts'
-import { play, previousStop, scrubber, seekToEnd } from './pages/playback.ts'
-import { inspector } from './pages/inspector.ts'
-import { scenario } from '#content/protocols/primary-backup/scenarios/split-brain-and-majorities.ts'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
+import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from '../pages/app-shell.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
+import { readDownload, download } from '../pages/share.ts'
+import { goal, narration } from '../pages/narration.ts'
+import { killByKey, nodeCircle, tap } from '../pages/stage.ts'
+import { play, previousStop, scrubber, seekToEnd } from '../pages/playback.ts'
+import { inspector } from '../pages/inspector.ts'
+import { scenario } from '#protocols/primary-backup/teaching/scenarios/split-brain-and-majorities.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 
 test.use({ ...laptop, permissions: ['clipboard-read', 'clipboard-write'] })
 

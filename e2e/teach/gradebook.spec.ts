@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@playwright/test'
 import { zipSync } from 'fflate'
-import { dropFile, laptop, openApp } from './pages/app-shell.ts'
-import { download, readDownload } from './pages/share.ts'
+import { dropFile, laptop, openApp } from '../pages/app-shell.ts'
+import { download, readDownload } from '../pages/share.ts'
 
 test.use(laptop)
 
@@ -14,7 +14,7 @@ const worksheet = [
 ].join('\n')
 
 test('Moodle’s files are graded, survive a reload and can be deleted', async ({ page }) => {
-  const program = readFileSync(new URL('../src/content/challenges/01-echo/solution.js', import.meta.url))
+  const program = readFileSync(new URL('../../src/challenges/levels/01-echo/solution.js', import.meta.url))
   const zip = zipSync({ 'Ana_1_assignsubmission_file/a.js': program, 'Ben_2_assignsubmission_file/a.js': program })
   const addZip = (bytes: Uint8Array) =>
     page

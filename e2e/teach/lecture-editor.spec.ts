@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
-import { drawer, heading, laptop, notice, openApp, toast, waitUntilReady } from './pages/app-shell.ts'
-import { question } from './pages/narration.ts'
-import { nextStop, speedUpFrames } from './pages/playback.ts'
-import { openSavedWorkPanel } from './pages/share.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
+import { drawer, heading, laptop, notice, openApp, toast, waitUntilReady } from '../pages/app-shell.ts'
+import { question } from '../pages/narration.ts'
+import { nextStop, speedUpFrames } from '../pages/playback.ts'
+import { openSavedWorkPanel } from '../pages/share.ts'
 
 test.use(laptop)
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
-import { openScenario } from './pages/library.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { publicOrigin, serveAtPublicOrigin, scanQrCode } from '../pages/qr-reader.ts'
+import { openScenario } from '../pages/library.ts'
 import {
   heading,
   newIsolatedPage,
@@ -11,11 +11,11 @@ import {
   press,
   projector,
   waitUntilReady,
-} from './pages/app-shell.ts'
-import { expectDown, node } from './pages/stage.ts'
-import { goal, question } from './pages/narration.ts'
-import { nextStop, pauseButton } from './pages/playback.ts'
-import { choosePresentationAction } from './pages/presentation.ts'
+} from '../pages/app-shell.ts'
+import { expectDown, node } from '../pages/stage.ts'
+import { goal, question } from '../pages/narration.ts'
+import { nextStop, pauseButton } from '../pages/playback.ts'
+import { choosePresentationAction } from '../pages/presentation.ts'
 
 test.use({ ...projector, ...publicOrigin })
 test.beforeEach(({ page }) => serveAtPublicOrigin(page))

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { comparePanes } from './pages/compare.ts'
+import { comparePanes } from '../pages/compare.ts'
 import {
   startPresenting,
   blackScreen,
@@ -15,12 +15,12 @@ import {
   currentSlide,
   speakerButton,
   stopButton,
-} from './pages/presentation.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { drawer, notice, openApp, press, projector, waitUntilReady } from './pages/app-shell.ts'
-import { nodeCircle, drag, expectDown, killNode, getCenter, node } from './pages/stage.ts'
-import { question, narration } from './pages/narration.ts'
-import { previousStop, nextStop, getPlayheadMs, pauseButton, playButton, seekToStart } from './pages/playback.ts'
+} from '../pages/presentation.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { drawer, notice, openApp, press, projector, waitUntilReady } from '../pages/app-shell.ts'
+import { nodeCircle, drag, expectDown, killNode, getCenter, node } from '../pages/stage.ts'
+import { question, narration } from '../pages/narration.ts'
+import { previousStop, nextStop, getPlayheadMs, pauseButton, playButton, seekToStart } from '../pages/playback.ts'
 
 /** Presenting the default scenario with an audience window and a speaker window. */
 

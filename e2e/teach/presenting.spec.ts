@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openApp, openDrawer, press, toast, waitUntilReady } from './pages/app-shell.ts'
-import { comparePanes, fixCost } from './pages/compare.ts'
-import { skipToVerdict, narration, question } from './pages/narration.ts'
+import { openApp, openDrawer, press, toast, waitUntilReady } from '../pages/app-shell.ts'
+import { comparePanes, fixCost } from '../pages/compare.ts'
+import { skipToVerdict, narration, question } from '../pages/narration.ts'
 import {
   blackScreen,
   choosePresentationAction,
@@ -9,11 +9,11 @@ import {
   startPresenting,
   waitForPrefetch,
   walkSlides,
-} from './pages/presentation.ts'
-import { expectDown, nodeCircle } from './pages/stage.ts'
-import { getPresetPath, loadPreset, presetIds } from './presets.ts'
-import { expectLegibleSlide } from './pages/slide-text.ts'
-import { recordCanvasText } from './pages/text-boxes.ts'
+} from '../pages/presentation.ts'
+import { expectDown, nodeCircle } from '../pages/stage.ts'
+import { getPresetPath, loadPreset, presetIds } from '../presets.ts'
+import { expectLegibleSlide } from '../pages/slide-text.ts'
+import { recordCanvasText } from '../pages/text-boxes.ts'
 
 /** Presenting with a clicker, after the network has gone down. */
 

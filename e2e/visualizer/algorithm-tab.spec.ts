@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openApp } from './pages/app-shell.ts'
-import { inspector, showAllRules } from './pages/inspector.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
+import { openApp } from '../pages/app-shell.ts'
+import { inspector, showAllRules } from '../pages/inspector.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
 
 /** The Algorithm tab: live pseudocode, and the switches of the safety rules. */
 

@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { violationButton, batchPanel, runBatch, batchProgress, startButton, sweepTimeoutWidth } from './pages/batch.ts'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
-import { newIsolatedPage, notice, openApp, openDrawer, phone, press, toast } from './pages/app-shell.ts'
-import { getShareLink } from './pages/share.ts'
-import { getPlayheadMs, openRunList, seekToStart } from './pages/playback.ts'
+import { violationButton, batchPanel, runBatch, batchProgress, startButton, sweepTimeoutWidth } from '../pages/batch.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
+import { newIsolatedPage, notice, openApp, openDrawer, phone, press, toast } from '../pages/app-shell.ts'
+import { getShareLink } from '../pages/share.ts'
+import { getPlayheadMs, openRunList, seekToStart } from '../pages/playback.ts'
 
 /** Batch runs of scenario F3 (Figure 8 of the Raft paper). With jitter, only some seeds violate safety. */
 
@@ -17,10 +17,10 @@ async function openFigure8(page: Page): Promise<void> {
 
 /** Runs the same 100 seeds in Node. The imports are dynamic because they load half of the app. */
 async function runHeadless() {
-  const { withJitter } = await import('#runtime/batch/jitter.ts')
-  const { protocol } = await import('#content/protocols/raft/protocol.ts')
-  const { scenario } = await import('#content/protocols/raft/scenarios/raft-commit-rule.ts')
-  const { runScenarioHeadless } = await import('#runtime/verdicts.ts')
+  const { withJitter } = await import('#engine/batch/jitter.ts')
+  const { protocol } = await import('#protocols/raft/protocol.ts')
+  const { scenario } = await import('#protocols/raft/teaching/scenarios/raft-commit-rule.ts')
+  const { runScenarioHeadless } = await import('#engine/run/verdicts.ts')
   const jittered = withJitter(scenario)
   return Array.from({ length: 100 }, (_, i) => runScenarioHeadless(jittered, protocol, scenario.seed + i)).map(
     (run) => ({
@@ -151,9 +151,9 @@ test('a sweep shows censored values, and a point opens its typical and worst run
   const [, seed, value] = /seed (\d+): ([\d.]+)/.exec(await worst.innerText()) ?? []
   await worst.click()
   await batchPanel(page).getByRole('button', { name: 'Close Many runs' }).click()
-  const { protocol } = await import('#content/protocols/raft/protocol.ts')
-  const { scenario } = await import('#content/protocols/raft/scenarios/raft-leader-election.ts')
-  const { runScenarioHeadless } = await import('#runtime/verdicts.ts')
+  const { protocol } = await import('#protocols/raft/protocol.ts')
+  const { scenario } = await import('#protocols/raft/teaching/scenarios/raft-leader-election.ts')
+  const { runScenarioHeadless } = await import('#engine/run/verdicts.ts')
   const headless = runScenarioHeadless(
     { ...scenario, knobs: { electionTimeoutMs: [100, 200] } },
     protocol,

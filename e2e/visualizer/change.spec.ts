@@ -1,8 +1,8 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { getShareLink } from './pages/share.ts'
-import { expectDown, expectUp, killByKey } from './pages/stage.ts'
+import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { getShareLink } from '../pages/share.ts'
+import { expectDown, expectUp, killByKey } from '../pages/stage.ts'
 
 /** Changing an algorithm's code in its sandbox. */
 

@@ -8,13 +8,13 @@ import {
   fixCost,
   comparePane,
   comparePanes,
-} from './pages/compare.ts'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
-import { laptop, newIsolatedPage, notice, openApp, phone, press, openShareSection } from './pages/app-shell.ts'
-import { download, getShareLink, readDownload } from './pages/share.ts'
-import { nodeCircle, expectDown, expectUp, killNode, node } from './pages/stage.ts'
-import { narration, nextStepsPanel, skipQuestion } from './pages/narration.ts'
-import { nextStop, getPlayheadMs, play, playToEnd, openRunList, seekToStart, applyFix } from './pages/playback.ts'
+} from '../pages/compare.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
+import { laptop, newIsolatedPage, notice, openApp, phone, press, openShareSection } from '../pages/app-shell.ts'
+import { download, getShareLink, readDownload } from '../pages/share.ts'
+import { nodeCircle, expectDown, expectUp, killNode, node } from '../pages/stage.ts'
+import { narration, nextStepsPanel, skipQuestion } from '../pages/narration.ts'
+import { nextStop, getPlayheadMs, play, playToEnd, openRunList, seekToStart, applyFix } from '../pages/playback.ts'
 
 test.use(laptop)
 

@@ -1,10 +1,10 @@
 import { expect, test, type Locator } from '@playwright/test'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { comparePanes } from './pages/compare.ts'
-import { inspector, openTab } from './pages/inspector.ts'
-import { drawer, laptop, openApp, phone, press, projector, waitUntilReady, handInButton } from './pages/app-shell.ts'
-import { killByKey } from './pages/stage.ts'
-import { answers, continueButton, goal, question, narration } from './pages/narration.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { comparePanes } from '../pages/compare.ts'
+import { inspector, openTab } from '../pages/inspector.ts'
+import { drawer, laptop, openApp, phone, press, projector, waitUntilReady, handInButton } from '../pages/app-shell.ts'
+import { killByKey } from '../pages/stage.ts'
+import { answers, continueButton, goal, question, narration } from '../pages/narration.ts'
 import {
   fixButton,
   previousStop,
@@ -16,8 +16,8 @@ import {
   timeTools,
   seekToEnd,
   seekToStart,
-} from './pages/playback.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
+} from '../pages/playback.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
 
 /** Controls stay usable after a click, in an exercise, and in small windows. */
 

@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp, phone } from './pages/app-shell.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { diagram } from './pages/inspector.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { narration } from './pages/narration.ts'
-import { pause, seek } from './pages/playback.ts'
-import { node } from './pages/stage.ts'
+import { laptop, openApp, phone } from '../pages/app-shell.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { diagram } from '../pages/inspector.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { narration } from '../pages/narration.ts'
+import { pause, seek } from '../pages/playback.ts'
+import { node } from '../pages/stage.ts'
 
 async function openPausedPbft(page: Page): Promise<void> {
   await openApp(page, 'algorithms/pbft/')

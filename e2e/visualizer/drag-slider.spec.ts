@@ -1,12 +1,12 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { laptop, openApp, phone, press, projector } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { narration, undoButton } from './pages/narration.ts'
-import { getPlayheadMs, scrubber } from './pages/playback.ts'
-import { currentSlide, openSpeaker } from './pages/presentation.ts'
-import { getShareLink } from './pages/share.ts'
-import { createFinger, getCenter, tap } from './pages/stage.ts'
-import { presetLink } from './presets.ts'
+import { laptop, openApp, phone, press, projector } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { narration, undoButton } from '../pages/narration.ts'
+import { getPlayheadMs, scrubber } from '../pages/playback.ts'
+import { currentSlide, openSpeaker } from '../pages/presentation.ts'
+import { getShareLink } from '../pages/share.ts'
+import { createFinger, getCenter, tap } from '../pages/stage.ts'
+import { presetLink } from '../presets.ts'
 
 /** Dragging the faults of a scenario on the time slider. */
 

@@ -1,8 +1,8 @@
 import { expect, test, type Page } from '@playwright/test'
-import { openApp, toast } from './pages/app-shell.ts'
-import { deleteButtons, inspector, openTab, interventionTimeInput, expandSection } from './pages/inspector.ts'
-import { chooseNodeAction, crack, expectDown, expectUp, pauseNode, killNode, node } from './pages/stage.ts'
-import { answers, skipQuestion, undoButton } from './pages/narration.ts'
+import { openApp, toast } from '../pages/app-shell.ts'
+import { deleteButtons, inspector, openTab, interventionTimeInput, expandSection } from '../pages/inspector.ts'
+import { chooseNodeAction, crack, expectDown, expectUp, pauseNode, killNode, node } from '../pages/stage.ts'
+import { answers, skipQuestion, undoButton } from '../pages/narration.ts'
 import {
   nextEvent,
   nextStop,
@@ -11,8 +11,8 @@ import {
   stepForward,
   seekToEnd,
   seekToStart,
-} from './pages/playback.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
+} from '../pages/playback.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
 
 /** Opens the default scenario and deletes its scripted faults. */
 async function openWithoutFaults(page: Page): Promise<void> {

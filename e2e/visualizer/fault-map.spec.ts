@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test'
-import { laptop, openApp } from './pages/app-shell.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { pause, seek } from './pages/playback.ts'
+import { laptop, openApp } from '../pages/app-shell.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { pause, seek } from '../pages/playback.ts'
 
 test.use(laptop)
 

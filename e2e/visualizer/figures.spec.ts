@@ -1,14 +1,14 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { root } from '../scripts/process.mjs'
-import { findUnreadableLabels } from './pages/overlaps.ts'
-import { laptop, phone } from './pages/app-shell.ts'
-import { expectDown, expectUp, node } from './pages/stage.ts'
+import { root } from '../../scripts/process.mjs'
+import { findUnreadableLabels } from '../pages/overlaps.ts'
+import { laptop, phone } from '../pages/app-shell.ts'
+import { expectDown, expectUp, node } from '../pages/stage.ts'
 
 /** Figures in the essays are independent of each other, and their labels are readable. */
 
-const chapters = readdirSync(join(root, 'src/content/essays')).flatMap(
+const chapters = readdirSync(join(root, 'src/course/chapters')).flatMap(
   (file) => /^([a-z-]+)\.md$/.exec(file)?.[1] ?? [],
 )
 

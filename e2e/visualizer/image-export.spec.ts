@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
-import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { openApp, press, openShareSection } from './pages/app-shell.ts'
-import { readDownload, download } from './pages/share.ts'
-import { skipQuestion } from './pages/narration.ts'
-import { nextStop, getPlayheadMs, play, stepForward } from './pages/playback.ts'
+import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { openApp, press, openShareSection } from '../pages/app-shell.ts'
+import { readDownload, download } from '../pages/share.ts'
+import { skipQuestion } from '../pages/narration.ts'
+import { nextStop, getPlayheadMs, play, stepForward } from '../pages/playback.ts'
 
 /** Opens scenario E3 at the moment when its primary is partitioned. */
 async function openAtPartition(page: Page): Promise<void> {

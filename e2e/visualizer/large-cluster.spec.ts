@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { buildScenarioLink, busyScenario } from './benchmark-scenarios.ts'
-import { laptop, openApp } from './pages/app-shell.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { play } from './pages/playback.ts'
-import { chooseAction, drag, getCenter, messageEndMark, node, nodeCircle, waitForZoom } from './pages/stage.ts'
+import { buildScenarioLink, busyScenario } from '../benchmark-scenarios.ts'
+import { laptop, openApp } from '../pages/app-shell.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { play } from '../pages/playback.ts'
+import { chooseAction, drag, getCenter, messageEndMark, node, nodeCircle, waitForZoom } from '../pages/stage.ts'
 
 test.use(laptop)
 

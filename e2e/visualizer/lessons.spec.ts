@@ -1,11 +1,11 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { openParentChapter, skipLink, stepLink } from './pages/course.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { openScenario } from './pages/library.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { heading, laptop, openApp, phone, press, projector, waitUntilReady } from './pages/app-shell.ts'
-import { inspector, writeEntry, interventionTimeInput, expandSection } from './pages/inspector.ts'
-import { nodeCircle, chooseAction, killByKey, tap } from './pages/stage.ts'
+import { openParentChapter, skipLink, stepLink } from '../pages/course.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { openScenario } from '../pages/library.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { heading, laptop, openApp, phone, press, projector, waitUntilReady } from '../pages/app-shell.ts'
+import { inspector, writeEntry, interventionTimeInput, expandSection } from '../pages/inspector.ts'
+import { nodeCircle, chooseAction, killByKey, tap } from '../pages/stage.ts'
 import {
   skipToVerdict,
   answerQuestion,
@@ -15,7 +15,7 @@ import {
   question,
   narration,
   nextStepsPanel,
-} from './pages/narration.ts'
+} from '../pages/narration.ts'
 import {
   scrubber,
   previousStop,
@@ -24,8 +24,8 @@ import {
   pauseButton,
   playButton,
   seekToEnd,
-} from './pages/playback.ts'
-import { goToNextSlide } from './pages/presentation.ts'
+} from '../pages/playback.ts'
+import { goToNextSlide } from '../pages/presentation.ts'
 
 /** The lesson flow (predict, observe, explain, then a goal) and how much guidance each lesson gives. */
 

@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp, phone } from './pages/app-shell.ts'
-import { killByKey } from './pages/stage.ts'
-import { skipUntilVisible, speedUpFrames } from './pages/playback.ts'
+import { laptop, openApp, phone } from '../pages/app-shell.ts'
+import { killByKey } from '../pages/stage.ts'
+import { skipUntilVisible, speedUpFrames } from '../pages/playback.ts'
 
 const name = 'What would break it?'
 const limits = (page: Page) => page.getByRole('region', { name })

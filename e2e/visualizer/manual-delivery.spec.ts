@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test'
-import { laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { playButton } from './pages/playback.ts'
-import { getShareLink } from './pages/share.ts'
-import { undoButton } from './pages/narration.ts'
+import { laptop, openApp, waitUntilReady } from '../pages/app-shell.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { playButton } from '../pages/playback.ts'
+import { getShareLink } from '../pages/share.ts'
+import { undoButton } from '../pages/narration.ts'
 
 test.use(laptop)
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test'
-import { laptop } from './pages/app-shell.ts'
-import { openFinished } from './pages/diagram-faults.ts'
+import { laptop } from '../pages/app-shell.ts'
+import { openFinished } from '../pages/diagram-faults.ts'
 
 test.use(laptop)
 

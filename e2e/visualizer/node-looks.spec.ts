@@ -1,10 +1,10 @@
 import { expect, test, type Page } from '@playwright/test'
-import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
-import { laptop, openApp, openShareSection } from './pages/app-shell.ts'
-import { openTimeline } from './pages/playback.ts'
-import { download, readDownload } from './pages/share.ts'
-import { nodeCircle, node } from './pages/stage.ts'
-import { openTab } from './pages/inspector.ts'
+import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'
+import { laptop, openApp, openShareSection } from '../pages/app-shell.ts'
+import { openTimeline } from '../pages/playback.ts'
+import { download, readDownload } from '../pages/share.ts'
+import { nodeCircle, node } from '../pages/stage.ts'
+import { openTab } from '../pages/inspector.ts'
 
 test.use(laptop)
 

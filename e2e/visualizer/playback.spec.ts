@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { newIsolatedPage, openApp, phone, press, tabTo, toast, liveRegion } from './pages/app-shell.ts'
-import { comparePane } from './pages/compare.ts'
-import { inspector, guaranteeItem } from './pages/inspector.ts'
-import { nodeCircle, node } from './pages/stage.ts'
-import { answers, question, skipQuestion } from './pages/narration.ts'
+import { newIsolatedPage, openApp, phone, press, tabTo, toast, liveRegion } from '../pages/app-shell.ts'
+import { comparePane } from '../pages/compare.ts'
+import { inspector, guaranteeItem } from '../pages/inspector.ts'
+import { nodeCircle, node } from '../pages/stage.ts'
+import { answers, question, skipQuestion } from '../pages/narration.ts'
 import {
   previousEvent,
   previousStop,
@@ -15,7 +15,7 @@ import {
   timeButton,
   timeTools,
   runTree,
-} from './pages/playback.ts'
+} from '../pages/playback.ts'
 
 const expectToast = (page: Page, text: RegExp) => expect(toast(page).getByText(text)).toBeVisible()
 /** Blurs the focused element, so that letter keys act as shortcuts. */

@@ -1,13 +1,13 @@
 import { expect, test } from '@playwright/test'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { decodeLectureLink, encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { encodeLinkFormatA } from '#runtime/link/run-link.ts'
-import { qrCode, publicOrigin, serveAtPublicOrigin, scanQrCode } from './pages/qr-reader.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { drawer, newIsolatedPage, notice, openApp, openDrawer, phone, press, projector } from './pages/app-shell.ts'
-import { linkField } from './pages/share.ts'
-import { expectDown, killNode, node } from './pages/stage.ts'
-import { nextEvent, getPlayheadMs, pauseButton, playButton } from './pages/playback.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { decodeLectureLink, encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { encodeLinkFormatA } from '#visualizer/share/link/run-link.ts'
+import { qrCode, publicOrigin, serveAtPublicOrigin, scanQrCode } from '../pages/qr-reader.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { drawer, newIsolatedPage, notice, openApp, openDrawer, phone, press, projector } from '../pages/app-shell.ts'
+import { linkField } from '../pages/share.ts'
+import { expectDown, killNode, node } from '../pages/stage.ts'
+import { nextEvent, getPlayheadMs, pauseButton, playButton } from '../pages/playback.ts'
 
 test.use({ ...projector, ...publicOrigin })
 test.beforeEach(({ page }) => serveAtPublicOrigin(page))

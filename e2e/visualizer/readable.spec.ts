@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { listProtocolFiles } from '../scripts/build/plugins/protocol-ids.js'
+import { listProtocolFiles } from '../../scripts/build/plugins/protocol-ids.js'
 import { expect, test, type Page } from '@playwright/test'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import { loadPreset, getKeyTimesMs, presetIds, presetLink } from './presets.ts'
-import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
-import { recordCanvasLines } from './pages/cracks.ts'
-import { findUnreadableFigureTexts, findUnreadableLabels } from './pages/overlaps.ts'
-import { recordCanvasText } from './pages/text-boxes.ts'
-import { choosePresentationAction, startPresenting } from './pages/presentation.ts'
-import { findClippedText } from './pages/layout-checks.ts'
-import { laptop, openApp, phone, projector } from './pages/app-shell.ts'
-import { waitForPaint, pause, pauseButton, seek } from './pages/playback.ts'
-import { toggleTableBesideFigure } from './pages/inspector.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
+import { loadPreset, getKeyTimesMs, presetIds, presetLink } from '../presets.ts'
+import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'
+import { recordCanvasLines } from '../pages/cracks.ts'
+import { findUnreadableFigureTexts, findUnreadableLabels } from '../pages/overlaps.ts'
+import { recordCanvasText } from '../pages/text-boxes.ts'
+import { choosePresentationAction, startPresenting } from '../pages/presentation.ts'
+import { findClippedText } from '../pages/layout-checks.ts'
+import { laptop, openApp, phone, projector } from '../pages/app-shell.ts'
+import { waitForPaint, pause, pauseButton, seek } from '../pages/playback.ts'
+import { toggleTableBesideFigure } from '../pages/inspector.ts'
 
 /**
  * Checks that stage labels are readable with real browser fonts, in every scenario and without exceptions. Only two
- * busy scenarios run outside soak runs. `src/content/tests/label-overlap.shared.test.ts` checks the reserved label slots without a
+ * busy scenarios run outside soak runs. `src/protocols/tests/label-overlap.shared.test.ts` checks the reserved label slots without a
  * browser.
  */
 

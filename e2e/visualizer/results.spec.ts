@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp } from './pages/app-shell.ts'
-import { toolButton, toolTargets } from './pages/fault-toolbar.ts'
-import { narration } from './pages/narration.ts'
-import { pause, pauseButton, play, previousEvent, seek, skipUntilVisible } from './pages/playback.ts'
-import { drag, getCenter, node } from './pages/stage.ts'
+import { laptop, openApp } from '../pages/app-shell.ts'
+import { toolButton, toolTargets } from '../pages/fault-toolbar.ts'
+import { narration } from '../pages/narration.ts'
+import { pause, pauseButton, play, previousEvent, seek, skipUntilVisible } from '../pages/playback.ts'
+import { drag, getCenter, node } from '../pages/stage.ts'
 
 const KILLED_LEADER = 'algorithms/raft/#AFqC3yJuXO94yomH7x7F4mqQKYBCLiGwOCA'
 

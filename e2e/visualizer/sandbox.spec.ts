@@ -1,9 +1,9 @@
 import { expect, test, type Page } from '@playwright/test'
-import { heading, laptop, notice, openApp, openDrawer, phone, waitUntilReady } from './pages/app-shell.ts'
-import { crack, drag, expectDown, getCenter, node, nodeCircle } from './pages/stage.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { getPlayheadMs, pause, pauseButton, play, seek, seekToEnd, speedUpFrames } from './pages/playback.ts'
-import { getShareLink, linkField } from './pages/share.ts'
+import { heading, laptop, notice, openApp, openDrawer, phone, waitUntilReady } from '../pages/app-shell.ts'
+import { crack, drag, expectDown, getCenter, node, nodeCircle } from '../pages/stage.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { getPlayheadMs, pause, pauseButton, play, seek, seekToEnd, speedUpFrames } from '../pages/playback.ts'
+import { getShareLink, linkField } from '../pages/share.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const choose = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name }).click()

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, type Page } from '@playwright/test'
-import { openScenario } from './pages/library.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { dropFile, newIsolatedPage, notice, openApp, waitUntilReady } from './pages/app-shell.ts'
+import { openScenario } from '../pages/library.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { dropFile, newIsolatedPage, notice, openApp, waitUntilReady } from '../pages/app-shell.ts'
 import {
   dismissNotice,
   getRunLabels,
@@ -12,10 +12,10 @@ import {
   download,
   waitForAutosave,
   getShareLink,
-} from './pages/share.ts'
-import { openParentChapter, stepLink } from './pages/course.ts'
-import { expectDown, expectUp, killNode, restartNode } from './pages/stage.ts'
-import { skipToVerdict, answerQuestion, question, narration } from './pages/narration.ts'
+} from '../pages/share.ts'
+import { openParentChapter, stepLink } from '../pages/course.ts'
+import { expectDown, expectUp, killNode, restartNode } from '../pages/stage.ts'
+import { skipToVerdict, answerQuestion, question, narration } from '../pages/narration.ts'
 import {
   previousEvent,
   previousStop,
@@ -25,9 +25,9 @@ import {
   openRunList,
   seekToEnd,
   seekToStart,
-} from './pages/playback.ts'
-import { stopActionButton, stopForm } from './pages/demo.ts'
-import { expandSection } from './pages/inspector.ts'
+} from '../pages/playback.ts'
+import { stopActionButton, stopForm } from '../pages/demo.ts'
+import { expandSection } from '../pages/inspector.ts'
 
 /** Crashes a node before the furthest moment shown, which forks a second run. */
 async function forkWithCrash(page: Page, name: string): Promise<void> {

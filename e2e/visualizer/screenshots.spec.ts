@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { presetLink } from './presets.ts'
-import { openApp } from './pages/app-shell.ts'
-import { skipLink } from './pages/course.ts'
+import { presetLink } from '../presets.ts'
+import { openApp } from '../pages/app-shell.ts'
+import { skipLink } from '../pages/course.ts'
 
 /**
  * Visual regression tests of selected scenarios. Fonts vary between machines, so anti-aliased edges and a few pixels

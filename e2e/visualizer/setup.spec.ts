@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
 import {
   drawer,
   dropFile,
@@ -10,11 +10,11 @@ import {
   phone,
   press,
   waitUntilReady,
-} from './pages/app-shell.ts'
-import { expandSection, inspector, openTab, toggleTableBesideFigure } from './pages/inspector.ts'
-import { node } from './pages/stage.ts'
-import { pause } from './pages/playback.ts'
-import { undoButton } from './pages/narration.ts'
+} from '../pages/app-shell.ts'
+import { expandSection, inspector, openTab, toggleTableBesideFigure } from '../pages/inspector.ts'
+import { node } from '../pages/stage.ts'
+import { pause } from '../pages/playback.ts'
+import { undoButton } from '../pages/narration.ts'
 
 /** The Setup tab's forms, and the JSON editor. */
 

@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { openApp, phone, projector, tabTo, toast } from './pages/app-shell.ts'
+import { openApp, phone, projector, tabTo, toast } from '../pages/app-shell.ts'
 import {
   chooseNodeAction,
   clickLink,
@@ -23,10 +23,10 @@ import {
   getLinkCenter,
   getMessageCenter,
   cutStroke,
-} from './pages/stage.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { undoButton } from './pages/narration.ts'
-import { play, stepForward } from './pages/playback.ts'
+} from '../pages/stage.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { undoButton } from '../pages/narration.ts'
+import { play, stepForward } from '../pages/playback.ts'
 
 /** Injecting faults on the stage by mouse, touch and keyboard. */
 

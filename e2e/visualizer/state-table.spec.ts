@@ -1,12 +1,12 @@
 import { expect, test, type Page } from '@playwright/test'
-import { buildScenarioLink, busyScenario } from './benchmark-scenarios.ts'
-import { laptop, openApp, phone, press } from './pages/app-shell.ts'
-import { openTimeline } from './pages/playback.ts'
-import { startPresenting } from './pages/presentation.ts'
-import { diagram, openTab, stateTable, toggleTableBesideFigure } from './pages/inspector.ts'
-import { expectUsableLayout, findAxeViolations } from './pages/layout-checks.ts'
-import { createFinger, getCenter, menuItem, messages, node } from './pages/stage.ts'
-import { presetLink } from './presets.ts'
+import { buildScenarioLink, busyScenario } from '../benchmark-scenarios.ts'
+import { laptop, openApp, phone, press } from '../pages/app-shell.ts'
+import { openTimeline } from '../pages/playback.ts'
+import { startPresenting } from '../pages/presentation.ts'
+import { diagram, openTab, stateTable, toggleTableBesideFigure } from '../pages/inspector.ts'
+import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
+import { createFinger, getCenter, menuItem, messages, node } from '../pages/stage.ts'
+import { presetLink } from '../presets.ts'
 
 test.use(laptop)
 

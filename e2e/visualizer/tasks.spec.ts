@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp, waitUntilReady } from './pages/app-shell.ts'
-import { toolButton } from './pages/fault-toolbar.ts'
-import { skipUntilVisible, speedUpFrames } from './pages/playback.ts'
+import { laptop, openApp, waitUntilReady } from '../pages/app-shell.ts'
+import { toolButton } from '../pages/fault-toolbar.ts'
+import { skipUntilVisible, speedUpFrames } from '../pages/playback.ts'
 
 const tasks = (page: Page) => page.getByRole('region', { name: 'Try this' })
 const task = (page: Page, number: number) =>

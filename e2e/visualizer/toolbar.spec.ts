@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test'
-import { laptop, openApp, phone, press, toast } from './pages/app-shell.ts'
-import { clickLink, nodeCircle, expectDown, expectUp, link, getCenter } from './pages/stage.ts'
-import { narration } from './pages/narration.ts'
-import { scrubber, getPlayheadMs, pauseButton, play } from './pages/playback.ts'
-import { toolTargets, toolButton } from './pages/fault-toolbar.ts'
+import { laptop, openApp, phone, press, toast } from '../pages/app-shell.ts'
+import { clickLink, nodeCircle, expectDown, expectUp, link, getCenter } from '../pages/stage.ts'
+import { narration } from '../pages/narration.ts'
+import { scrubber, getPlayheadMs, pauseButton, play } from '../pages/playback.ts'
+import { toolTargets, toolButton } from '../pages/fault-toolbar.ts'
 
 test.describe('on a laptop', () => {
   test.use(laptop)

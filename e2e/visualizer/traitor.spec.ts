@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test'
-import { laptop, openApp } from './pages/app-shell.ts'
-import { guaranteeItem, inspector, openTab } from './pages/inspector.ts'
-import { setHighestSpeed } from './pages/playback.ts'
+import { laptop, openApp } from '../pages/app-shell.ts'
+import { guaranteeItem, inspector, openTab } from '../pages/inspector.ts'
+import { setHighestSpeed } from '../pages/playback.ts'
 
 test.use(laptop)
 

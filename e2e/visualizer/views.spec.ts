@@ -1,9 +1,9 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { scenario as outages } from '#content/protocols/machine-failures/scenarios/availability-mttf-and-mttr.ts'
-import { scenario as shards } from '#content/protocols/sharding/scenarios/consistent-hashing.ts'
-import { buildScenarioLink, createRaftScenario } from './benchmark-scenarios.ts'
-import { findAxeViolations } from './pages/layout-checks.ts'
-import { laptop, newIsolatedPage, openApp, phone, press, liveRegion } from './pages/app-shell.ts'
+import { scenario as outages } from '#protocols/machine-failures/teaching/scenarios/availability-mttf-and-mttr.ts'
+import { scenario as shards } from '#protocols/sharding/teaching/scenarios/consistent-hashing.ts'
+import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'
+import { findAxeViolations } from '../pages/layout-checks.ts'
+import { laptop, newIsolatedPage, openApp, phone, press, liveRegion } from '../pages/app-shell.ts'
 import {
   historyCall,
   charts,
@@ -19,10 +19,10 @@ import {
   writeButton,
   showNodeState,
   toggleTableBesideFigure,
-} from './pages/inspector.ts'
-import { stageFigure, nodeCircle, drag, menuItem, killNode, getCenter, node } from './pages/stage.ts'
-import { download, readDownload } from './pages/share.ts'
-import { question, nextStepsPanel, why } from './pages/narration.ts'
+} from '../pages/inspector.ts'
+import { stageFigure, nodeCircle, drag, menuItem, killNode, getCenter, node } from '../pages/stage.ts'
+import { download, readDownload } from '../pages/share.ts'
+import { question, nextStepsPanel, why } from '../pages/narration.ts'
 import {
   scrubber,
   previousStop,
@@ -33,7 +33,7 @@ import {
   seekToEnd,
   seekToStart,
   applyFix,
-} from './pages/playback.ts'
+} from '../pages/playback.ts'
 
 /** Linked views of one run: the selection is shared by all views, and a click seeks to its moment. */
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { root } from '../process.mjs'
 import { openSimulator, withSite } from './site.mjs'
 
-const challenges = join(root, 'src/content/challenges')
+const challenges = join(root, 'src/challenges/levels')
 
 /** Runs in the page, until all test runs have passed. @param {Element} result */
 async function timeGrading(result) {

@@ -1,4 +1,4 @@
-/** The built site in a browser, for the benchmarks that need one. `src/cli/bench/command.ts` runs them. */
+/** The built site in a browser, for the benchmarks that need one. `src/app/cli/bench/command.ts` runs them. */
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
 import { runnerImport } from 'vite'
@@ -17,7 +17,7 @@ export const { module: scenarios } = await runnerImport(join(root, 'e2e/benchmar
   logLevel: 'warn',
 })
 
-/** @param {(site: Site) => AsyncGenerator<import('#cli/bench/result.ts').BenchResult>} measure */
+/** @param {(site: Site) => AsyncGenerator<import('#app/cli/bench/result.ts').BenchResult>} measure */
 export const withSite = (measure) =>
   async function* () {
     const executablePath = await findBrowser()

@@ -85,7 +85,7 @@ export async function buildCli() {
 
   const tempFolder = `${folder}.${process.pid}`
   // Without a subfolder for the chunks, every module finds the project at `../..`.
-  await buildForNode([join(root, 'src/cli/main.ts')], tempFolder, [], { chunkFileNames: '[name]-[hash].js' })
+  await buildForNode([join(root, 'src/app/cli/main.ts')], tempFolder, [], { chunkFileNames: '[name]-[hash].js' })
   if (hashSources() !== digest) {
     // A source changed during the build, so the output may not match its name.
     rmSync(tempFolder, { recursive: true, force: true })
@@ -117,7 +117,7 @@ export async function buildSingleFileCli(file) {
 process.env.FAULTLINE_URL ||= ${JSON.stringify(process.env['FAULTLINE_URL']?.trim() ?? '')};`
 
   const folder = join(cache, `single-cli.${process.pid}`)
-  await buildForNode([join(root, 'src/cli/main.ts')], folder, [withoutRepositoryCommands], {
+  await buildForNode([join(root, 'src/app/cli/main.ts')], folder, [withoutRepositoryCommands], {
     codeSplitting: false,
     banner,
     minify: true,

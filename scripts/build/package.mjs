@@ -16,14 +16,16 @@ async function buildLibrary() {
     name: 'keep-dependencies',
     config: () => ({ ssr: { external: Object.keys(dependencies) } }),
   }
-  await buildForNode([join(root, 'src/faultline.ts')], folder, [keepDependencies], { codeSplitting: false })
+  await buildForNode([join(root, 'src/engine/library/faultline.ts')], folder, [keepDependencies], {
+    codeSplitting: false,
+  })
 }
 
 function buildTypes() {
   const tsc = join(root, 'node_modules/typescript/bin/tsc')
   execFileSync(process.execPath, [tsc, '-p', join(root, 'scripts/config/tsconfig.package.json')], { stdio: 'inherit' })
 
-  // The declarations keep the subpath imports of the source, such as `#core/engine/protocol.ts`.
+  // The declarations keep the subpath imports of the source, such as `#engine/simulator/protocol.ts`.
   const manifest = { type: 'module', imports: { '#*.ts': './*.d.ts' } }
   writeFileSync(join(folder, 'types/package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
 }

@@ -16,9 +16,9 @@ function hashAfterWriting(file: string, text: string): string {
 }
 
 test('an edit that keeps the size and the modification time changes the digest', () => {
-  expect(hashAfterWriting('src/cli/main.ts', '1')).not.toBe(hashAfterWriting('src/cli/main.ts', '2'))
+  expect(hashAfterWriting('src/app/cli/main.ts', '1')).not.toBe(hashAfterWriting('src/app/cli/main.ts', '2'))
 })
 
 test('an edit to a test does not change the digest', () => {
-  expect(hashAfterWriting('src/cli/main.test.ts', '1')).toBe(hashAfterWriting('src/cli/main.test.ts', '2'))
+  expect(hashAfterWriting('src/app/cli/main.test.ts', '1')).toBe(hashAfterWriting('src/app/cli/main.test.ts', '2'))
 })

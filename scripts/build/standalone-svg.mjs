@@ -12,13 +12,17 @@ export const theme = {}
 /** @param {string} text CSS or SVG */
 const applyTheme = (text) => text.replaceAll(/var\((--[\w-]+)\)/g, (match, name) => theme[name] ?? match)
 
-const variables = ['ui/theme.css', 'view-model/scene/nodes/node-colors.css'].map(readCss).join('')
+const variables = ['visualizer/base/ui/theme.css', 'visualizer/scene/nodes/node-colors.css'].map(readCss).join('')
 for (const [, name = '', value = ''] of variables.matchAll(/(--[\w-]+): ([^;]+);/g))
   theme[name] ??= applyTheme(value).replace(/light-dark\(([#\w]+),[^()]+\)/, '$1')
 
 const window = new Window()
 const { document } = window
-const rules = ['ui/node-looks.css', 'ui/stage/stage.css', 'features/course/catalog/thumbnails/thumbnails.css']
+const rules = [
+  'visualizer/base/ui/node-looks.css',
+  'visualizer/drawing/ui/stage/stage.css',
+  'course/ui/catalog/thumbnails/thumbnails.css',
+]
   .map(readCss)
   .join('')
   .replaceAll(/@import .*/g, '')

@@ -35,7 +35,7 @@ export function visitImports(visit) {
  * @param {string} specifier @param {string} file the importing file @param {string} root the project's folder
  */
 export function resolveImport(specifier, file, root) {
-  if (specifier === '#kit') return resolve(root, 'src/kit.ts')
+  if (specifier === '#kit') return resolve(root, 'src/engine/kit.ts')
   if (specifier.startsWith('#docs/')) return resolve(root, specifier.slice(1))
   if (specifier.startsWith('#')) return resolve(root, 'src', specifier.slice(1))
   return specifier.startsWith('.') ? resolve(dirname(file), specifier) : undefined

@@ -3,16 +3,21 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { marked, type Token } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { getScenarioReference } from '#content/names.ts'
-import { getProtocolName, protocolIds, loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { interventionKinds } from '#core/engine/faults/interventions.ts'
-import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parser.ts'
-import { scenarioSchema } from '#core/engine/scenario/schema.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { algorithmsInCourseOrder } from '#protocols/catalog/algorithm-groups.ts'
+import { getScenarioReference } from '#protocols/catalog/names.ts'
+import {
+  getProtocolName,
+  protocolIds,
+  loadProtocolById,
+  loadProtocolFor,
+} from '#protocols/catalog/protocol-registry.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { interventionKinds } from '#engine/simulator/faults/interventions.ts'
+import { applyScenarioVariant, parseScenario } from '#engine/simulator/scenario/parser.ts'
+import { scenarioSchema } from '#engine/simulator/scenario/schema.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { root } from '../process.mjs'
 
 const sourceFolders = ['.ci', '.github', 'docs', 'e2e', 'public', 'scripts', 'src']
@@ -32,8 +37,8 @@ const pages = [
   'README.md',
   ...docsPages,
   'public/embed.md',
-  'src/content/essays/README.md',
-  'src/runtime/link/format.md',
+  'src/course/chapters/README.md',
+  'src/visualizer/share/link/format.md',
 ]
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -99,9 +104,9 @@ function existsOrMatches(pathOrGlob: string): boolean {
 }
 
 test('a glob in a command must match a file', { tags: 'slow' }, () => {
-  expect(existsOrMatches('src/content/protocols/<folder>/{sandboxes,scenarios}/*.ts')).toBe(true)
-  expect(existsOrMatches('src/content/*.test.mjs')).toBe(false)
-  expect(existsOrMatches('src/content/protocols/*/missing')).toBe(false)
+  expect(existsOrMatches('src/protocols/<folder>/{sandboxes,scenarios}/*.ts')).toBe(true)
+  expect(existsOrMatches('src/protocols/catalog/*.test.mjs')).toBe(false)
+  expect(existsOrMatches('src/protocols/*/missing')).toBe(false)
 })
 
 describe.each(pages)('%s', (page) => {

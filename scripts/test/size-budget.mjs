@@ -113,10 +113,8 @@ function getChapterModules(page) {
   const protocol = /"origins":.*?"protocol":"([\w-]+)"/.exec(readFileSync(page, 'utf8'))?.[1]
   if (protocol === undefined) throw new Error(`${page} names no protocol`)
   return [
-    'src/features/course/essays/static/main.ts',
-    ...['protocol', 'figures'].map(
-      (part) => `src/content/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
-    ),
+    'src/course/ui/essays/static/main.ts',
+    ...['protocol', 'figures'].map((part) => `src/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`),
   ]
 }
 
@@ -160,8 +158,8 @@ checkBudget(
 const runPageFiles = getBuiltFiles([...appFiles, ...simulatorFiles, ...scenarioFiles])
 /** A scenario opens paused and has questions, so `loadRunPage` also requests these. */
 const lessonFiles = getBuiltFiles([
-  'src/features/course/lesson/glossary/GlossaryTerms.tsx',
-  'src/features/teach/lecture/playback/position-sync.ts',
+  'src/visualizer/lessons/ui/lesson/glossary/GlossaryTerms.tsx',
+  'src/teach/ui/lecture/playback/position-sync.ts',
 ])
 checkBudget(
   'The app, with a scenario’s page',
@@ -171,11 +169,11 @@ checkBudget(
 
 /** The files that `loadRunPage` requests for the Raft sandbox on a laptop. */
 const partFiles = getBuiltFiles([
-  'src/app/run/pages/sandbox.tsx',
-  'src/content/protocols/raft/panels.ts',
-  'src/features/simulator/inspector/Inspector.tsx',
-  'src/features/simulator/pseudocode/AlgorithmTab.tsx',
-  'src/features/simulator/state-table/StateTablePanel.tsx',
+  'src/app/ui/run/pages/sandbox.tsx',
+  'src/protocols/raft/teaching/panels.ts',
+  'src/visualizer/panels/ui/inspector/Inspector.tsx',
+  'src/visualizer/panels/ui/pseudocode/AlgorithmTab.tsx',
+  'src/visualizer/panels/ui/state-table/StateTablePanel.tsx',
 ])
 const fonts = readdirSync(join(root, 'dist/assets')).flatMap((file) =>
   file.includes('-latin-wght-normal-') ? `assets/${file}` : [],
@@ -203,5 +201,5 @@ checkBudget('The text for the search', [['search-text.json']], budgets.searchTex
 
 const editor = Object.keys(app).find((key) => app[key]?.name === 'codemirror')
 if (!editor) throw new Error('The build has no chunk named codemirror: see scripts/config/chunks.js')
-const editorChunks = [editor, 'src/core/interpreter/loader.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
+const editorChunks = [editor, 'src/engine/interpreter/loader.ts', 'node_modules/quickjs-wasi/quickjs.wasm']
 checkBudget('The editor and interpreter for challenges', [getFiles(app, editorChunks)], budgets.editor)

@@ -144,8 +144,8 @@ const soakSuites = [
           'faults.test.ts',
           'auto-increment.test.ts',
           'random-script.test.ts',
-          'src/content/tests/protocols.shared.test.ts',
-          'src/content/tests/false-positives.shared.test.ts',
+          'src/protocols/tests/protocols.shared.test.ts',
+          'src/protocols/tests/false-positives.shared.test.ts',
         ],
         {
           SEEDS: '500',
@@ -159,7 +159,7 @@ const soakSuites = [
   },
   {
     name: 'Nakamoto consensus: the rates of double spending, selfish mining and forks',
-    start: () => runUnitTests(['src/content/protocols/nakamoto/rates.test.ts'], { RATES: 'all' }),
+    start: () => runUnitTests(['src/protocols/nakamoto/tests/rates.test.ts'], { RATES: 'all' }),
   },
   {
     name: 'batch expectations of all scenarios, and 200 seeds of each fixed variant',
@@ -173,43 +173,46 @@ const soakSuites = [
   },
   {
     name: 'every run of every study, against the published numbers',
-    start: () => runUnitTests(['src/runtime/validation'], { STUDIES: 'all' }),
+    start: () => runUnitTests(['src/real-systems/validation'], { STUDIES: 'all' }),
   },
   {
     name: 'fault search for every safety rule and every goal',
     start: (firstSeed) =>
-      runUnitTests(['src/content/tests/fault-search.shared.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/protocols/tests/fault-search.shared.test.ts'], { SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'exploration: 1,000 random runs of each sandbox, and larger cases without the reductions',
     start: (firstSeed) =>
-      runUnitTests(['src/content/tests/exploration.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/protocols/tests/exploration.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'exploration: the whole plan for unsafe, stalling and safe changes of the code, and for the originals',
     start: () =>
-      runUnitTests(['src/content/tests/code-edits.shared.test.ts', 'changes-to-try.test.ts'], { SEARCH: 'all' }),
+      runUnitTests(['src/protocols/tests/code-edits.shared.test.ts', 'changes-to-try.test.ts'], { SEARCH: 'all' }),
   },
   {
     name: 'progress once the faults stop: 1,000 random runs of each sandbox in each size',
     start: (firstSeed) =>
-      runUnitTests(['src/content/tests/progress.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/protocols/tests/progress.shared.test.ts'], { SEEDS: '1000', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'exploration: the outcomes contain the end of 50 runs with random faults in each sandbox',
     start: (firstSeed) =>
-      runUnitTests(['src/runtime/explore/cases/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/engine/explore/cases/fit.shared.test.ts'], { SEEDS: '50', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'per-student variants of every goal',
     start: (firstSeed) =>
-      runUnitTests(['src/grading/goal/student-variants.shared.test.ts'], { SEEDS: '3', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/teach/grading/goal/student-variants.shared.test.ts'], {
+        SEEDS: '3',
+        FIRST_SEED: `${firstSeed}`,
+      }),
   },
   {
     name: 'narration after 4,000 random interventions',
     start: (firstSeed) =>
       runUnitTests(
-        ['src/view-model/narration/caption.fuzz.test.ts', 'src/view-model/narration/write-status.fuzz.test.ts'],
+        ['src/visualizer/captions/caption.fuzz.test.ts', 'src/visualizer/captions/write-status.fuzz.test.ts'],
         {
           SEEDS: '2000',
           FIRST_SEED: `${firstSeed}`,
@@ -219,7 +222,7 @@ const soakSuites = [
   {
     name: 'results of random faults and edits in every sandbox and scenario',
     start: (firstSeed) =>
-      runUnitTests(['src/view-model/results/answer.fuzz.shared.test.ts'], {
+      runUnitTests(['src/visualizer/results/answer.fuzz.shared.test.ts'], {
         SEEDS: '30',
         SEQUENCES: '10',
         FIRST_SEED: `${firstSeed}`,
@@ -228,13 +231,13 @@ const soakSuites = [
   {
     name: 'bug search on the benchmark of correct and wrong programs',
     start: (firstSeed) =>
-      runUnitTests(['src/runtime/program-tests/search'], { BUG_SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
+      runUnitTests(['src/challenges/program-tests/search'], { BUG_SEARCH: 'all', FIRST_SEED: `${firstSeed}` }),
   },
   {
     name: 'every challenge program in 100 runs: solutions pass and mutants fail',
     start: (firstSeed) =>
       runUnitTests(
-        ['src/content/challenges', 'counterexamples.test.ts', 'challenge-file.test.ts', 'adapted-scenario.test.ts'],
+        ['src/challenges/levels', 'counterexamples.test.ts', 'challenge-file.test.ts', 'adapted-scenario.test.ts'],
         {
           LADDER: 'all',
           FIRST_SEED: `${firstSeed}`,
@@ -247,15 +250,15 @@ const soakSuites = [
   },
   {
     name: 'practice assignments: every type is solvable for 300 student ids',
-    start: () => runUnitTests(['src/grading/practice'], { SEEDS: '300' }),
+    start: () => runUnitTests(['src/practice/grading'], { SEEDS: '300' }),
   },
   {
     name: 'the 14 commands of Gossip Glomers, each with a correct and a wrong program',
-    start: () => runUnitTests(['src/cli/run/gossip-glomers.test.ts'], { GLOMERS: 'all' }),
+    start: () => runUnitTests(['src/real-systems/cli/run/gossip-glomers.test.ts'], { GLOMERS: 'all' }),
   },
   {
     name: 'a million corrupted links',
-    start: () => runUnitTests(['src/runtime/link/invalid-links.test.ts'], { RUNS: '500000' }),
+    start: () => runUnitTests(['src/visualizer/share/link/invalid-links.test.ts'], { RUNS: '500000' }),
   },
   {
     name: '20,000 hostile requests to the server',

@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { root } from '../process.mjs'
 
-const protocolsFolder = join(root, 'src/content/protocols')
+const protocolsFolder = join(root, 'src/protocols')
 
 /** These tests write files that list every protocol, so they load all protocols. */
 const listingTests = ['scripts/test/docs.test.ts', 'scripts/build/json-schema.test.ts']
@@ -24,7 +24,7 @@ const isUpdating = args.some((arg) => /^(-u|--update)(=all)?$/.test(arg))
 
 const protocolArgs = [
   // Vitest matches any part of a path, so without the slash, `paxos` would also select a folder `paxos-commit`.
-  ...folders.map((folder) => `src/content/protocols/${folder}/`),
+  ...folders.map((folder) => `src/protocols/${folder}/`),
   '.shared.test.',
   ...(isUpdating ? listingTests : []),
   // A suite has no case if the protocol has, for example, no sandbox.

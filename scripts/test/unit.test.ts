@@ -5,7 +5,7 @@ import { root } from '../process.mjs'
 
 test('a protocol’s folder selects its own tests and the shared suites, and loads no other protocol', () => {
   // Every test file is loaded, but only a few tests run.
-  const args = ['src/content/protocols/raft', '-t', 'raft-commit-rule|under the id', '--reporter=verbose']
+  const args = ['src/protocols/raft', '-t', 'raft-commit-rule|under the id', '--reporter=verbose']
   const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test/unit.mjs', ...args], {
     cwd: root,
     env: { ...process.env, DEBUG: 'vite:load', NO_COLOR: '1' },
@@ -13,7 +13,7 @@ test('a protocol’s folder selects its own tests and the shared suites, and loa
     maxBuffer: Infinity,
   })
   expect(status, stdout).toBe(0)
-  expect(stdout).toContain('src/content/protocols/raft/election.test.ts')
+  expect(stdout).toContain('src/protocols/raft/tests/election.test.ts')
   expect(stdout).toMatch(/✓ .*golden-transcripts\.shared.* raft-commit-rule\.fixed/)
   expect(stdout).toMatch(/✓ .*protocols\.shared.* raft > is registered/)
 

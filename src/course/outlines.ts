@@ -7,14 +7,14 @@ export interface Outline {
 
 // Directly inside `Object.values`, the build leaves out the files' paths.
 export const scenarioOutlines: readonly Outline[] = Object.values(
-  import.meta.glob<Outline>('./protocols/*/scenarios/*.ts', {
+  import.meta.glob<Outline>('../protocols/*/teaching/scenarios/*.ts', {
     eager: true,
     query: '?outline',
     import: 'outline',
   }),
 )
 
-const challenges = import.meta.glob<Outline>('./challenges/*/challenge.ts', {
+const challenges = import.meta.glob<Outline>('../challenges/levels/*/challenge.ts', {
   eager: true,
   query: '?outline',
   import: 'outline',

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url'
-import { getProtocolFolder, protocolIds } from '#content/protocol-registry.ts'
-import { loadOutageDefinition } from '#content/outage-registry.ts'
-import { getOutageSandboxId, getSandboxProtocolId, sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
+import { getProtocolFolder, protocolIds } from '#protocols/catalog/protocol-registry.ts'
+import { loadOutageDefinition } from '#protocols/catalog/outage-registry.ts'
+import { getOutageSandboxId, getSandboxProtocolId, sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { hasMainDiagram } from '#engine/simulator/scenario/main-diagram.ts'
 
 /**
  * The cases of the shared suites, which are the files named `*.shared.test.ts`. Every protocol is selected, unless
@@ -35,4 +35,4 @@ export async function loadDiagramSlugs(): Promise<readonly string[]> {
 
 /** Returns the absolute path of a file in a protocol's folder, such as `golden/pseudocode.txt`. */
 export const getProtocolPath = (protocolId: string, file: string): string =>
-  fileURLToPath(new URL(`../content/protocols/${getProtocolFolder(protocolId)}/${file}`, import.meta.url))
+  fileURLToPath(new URL(`../protocols/${getProtocolFolder(protocolId)}/${file}`, import.meta.url))

@@ -12,7 +12,7 @@ import { parseModule } from './syntax.js'
 /** @typedef {import('./syntax.js').Node} Node */
 /** @typedef {{ name: string, text: string, node: Node, uses: string[] }} Declaration A top-level declaration. */
 
-/** `src/core/code-change/in-guest` provides these, or the text does not need them. */
+/** `src/engine/code-change/in-guest` provides these, or the text does not need them. */
 const PROVIDED = new Set(['ProtocolNode', 'VotingNode', 'setup', 'spec'])
 
 const STYLE = { printWidth: 120, singleQuote: true }

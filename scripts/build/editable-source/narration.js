@@ -1,6 +1,6 @@
 /**
  * Removes the narration from a protocol's code: its notes, its lines of pseudocode, the switches of its safety rules, and
- * whatever only those use. `src/content/tests/code-change.shared.test.ts` checks that the result runs like the original.
+ * whatever only those use. `src/protocols/tests/code-change.shared.test.ts` checks that the result runs like the original.
  */
 import { applyEdits, listNodes, parseModule } from './syntax.js'
 

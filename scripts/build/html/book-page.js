@@ -10,7 +10,7 @@ import { freezeBase, getRootHref, renderMetadata, toInlineScript } from './page-
  */
 export function getMarkdownPath(name) {
   const file = name === 'format' ? 'README' : name
-  return fileURLToPath(new URL(`../../../src/content/essays/${file}.md`, import.meta.url))
+  return fileURLToPath(new URL(`../../../src/course/chapters/${file}.md`, import.meta.url))
 }
 
 /** Applies `?theme` and `?embed` before the first paint. Serialized to text, so it must be self-contained. */

@@ -86,7 +86,7 @@ function preloadScripts({ withoutLink, withLink, withoutRun }) {
   }
 }
 
-/** Draws and records strokes on the picture of the stage. See `EarlyInput` in `src/ui/browser/prerendered-page.ts`. */
+/** Draws and records strokes on the picture of the stage. See `EarlyInput` in `src/visualizer/base/ui/browser/prerendered-page.ts`. */
 function recordStrokes() {
   const MIN_STROKE_PX = 10
   /** @type {{ strokes: PointerEvent[], isPressed: boolean, controller: AbortController, onStroke?: () => void }} */

@@ -15,9 +15,9 @@ export const firstScreenFile = '.vite/first-screen.json'
 
 /** The source files of the run that the app opens if the URL names none. */
 const defaultRunFiles = ['protocol.ts', 'scenarios/write-concern.ts'].map(
-  (file) => `src/content/protocols/primary-backup/${file}`,
+  (file) => `src/protocols/primary-backup/${file}`,
 )
-const linkDecoderFile = 'src/runtime/link/share-link.ts'
+const linkDecoderFile = 'src/visualizer/share/link/share-link.ts'
 /** The early stage adds this class. The rules of its other classes start with `.stage`, which the markup has. */
 const figureMarkClass = 'figure-mark'
 
@@ -44,7 +44,7 @@ export function loadPageTemplate(folder) {
   const chunks = JSON.parse(read(chunkListFile))
   /** @param {string[]} files */
   const getChunks = (files) =>
-    findChunksWithImports(chunks, ['src/main.ts', ...files.map((file) => posix.normalize(file))])
+    findChunksWithImports(chunks, ['src/app/ui/main.ts', ...files.map((file) => posix.normalize(file))])
   /** Over HTTP/1.1, only six requests start at once, so the largest files come first. @param {string[]} files */
   const getUrls = (files) =>
     getChunks(files)
@@ -66,7 +66,7 @@ export function loadPageTemplate(folder) {
     const isRoot = page.path === '/'
     const hasEarlyStage = html.includes('data-stage-slot')
     const hasRun = !html.includes('"site-page"')
-    // The app's files would delay an early stage, so `src/main.ts` requests them later.
+    // The app's files would delay an early stage, so `src/app/ui/main.ts` requests them later.
     const sharedFiles = hasEarlyStage
       ? stageFiles
       : [...appFiles, ...(hasRun ? [...stageFiles, ...simulatorFiles, ...scenarioFiles] : [])]

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { extractEssaySummary, extractEssayHeadings } from '#view-model/essay/book/outline.ts'
+import { extractEssaySummary, extractEssayHeadings } from '#course/essays/book/outline.ts'
 import { renderBookDocument, getMarkdownPath } from '../html/book-page.js'
 
 /** @type {Record<string, (markdown: string) => unknown>} */
@@ -55,9 +55,9 @@ async function serveBookRequest(server, url, response, next) {
 
 /** @param {import('vite').ViteDevServer} server @param {string} slug a chapter's id */
 async function renderDevPage(server, slug) {
-  const { renderEssayPage } = await server.ssrLoadModule('/src/features/course/essays/static/pages.tsx')
-  const { getSitePages } = await server.ssrLoadModule('/src/features/course/catalog/site-pages.ts')
+  const { renderEssayPage } = await server.ssrLoadModule('/src/course/ui/essays/static/pages.tsx')
+  const { getSitePages } = await server.ssrLoadModule('/src/course/ui/catalog/site-pages.ts')
   const page = await renderEssayPage(slug, false)
-  const script = '<script type="module" src="/src/features/course/essays/static/main.ts"></script>'
+  const script = '<script type="module" src="/src/course/ui/essays/static/main.ts"></script>'
   return page && server.transformIndexHtml(page.path, renderBookDocument(page, getSitePages(), script))
 }

@@ -1,5 +1,5 @@
 /**
- * Lists the files that a presentation can need, for `src/features/teach/presentation/downloads.ts`. The list follows
+ * Lists the files that a presentation can need, for `src/teach/ui/presentation/downloads.ts`. The list follows
  * every import, so a new lazy import needs an entry in `groupPatterns` only if a slide must wait for it.
  */
 import { getProtocolFolder, moduleId, simulatorFiles } from '../../config/chunks.js'

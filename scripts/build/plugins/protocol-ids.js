@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const protocolsFolder = fileURLToPath(new URL('../../../src/content/protocols', import.meta.url))
+const protocolsFolder = fileURLToPath(new URL('../../../src/protocols', import.meta.url))
 
 /** Returns the id of the protocol, scenario or challenge in a file. Throws if there is none. @param {string} file */
 export function readId(file) {

@@ -6,7 +6,7 @@ import { readFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { transformWithOxc } from 'vite'
 
-const durationsFile = fileURLToPath(new URL('../../../src/content/course/durations.ts', import.meta.url))
+const durationsFile = fileURLToPath(new URL('../../../src/protocols/catalog/syllabus/durations.ts', import.meta.url))
 const requiredFields = ['id', 'title', 'question', 'protocol']
 
 /**

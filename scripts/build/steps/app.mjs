@@ -37,7 +37,7 @@ async function prerenderFirstScreen(folder) {
   const file = join(folder, 'index.html')
   copyFileSync(file, join(folder, templateFile))
   const [{ renderLinkLoadingHtml }, ...rendered] = await Promise.all([
-    importForNode('placeholder', ['src/app/prerender/SimulatorPlaceholder.tsx']),
+    importForNode('placeholder', ['src/app/ui/prerender/SimulatorPlaceholder.tsx']),
     ...screens.map(renderScreen),
   ])
   const page = {

@@ -56,14 +56,14 @@ const csp = buildCsp({
   'script-src': `'self' ${cspHash(loadErrorScript)} ${cspHash(inlineHeadScript)}`,
   'style-src-attr': "'unsafe-inline'",
 })
-const essayTags = await buildScript('book', 'src/features/course/essays/static/main.ts')
-const notesTags = await buildScript('notes', 'src/features/course/notes/main.ts')
+const essayTags = await buildScript('book', 'src/course/ui/essays/static/main.ts')
+const notesTags = await buildScript('notes', 'src/course/ui/notes/main.ts')
 
 installBlankDom()
 const { essayPageNames, renderEssayPage, renderAllNotes, getSitePages } = await importForNode('book', [
-  'src/features/course/essays/static/pages.tsx',
-  'src/features/course/notes/static-pages.tsx',
-  'src/features/course/catalog/site-pages.ts',
+  'src/course/ui/essays/static/pages.tsx',
+  'src/course/ui/notes/static-pages.tsx',
+  'src/course/ui/catalog/site-pages.ts',
 ])
 const sitePages = getSitePages()
 

@@ -9,7 +9,7 @@ import { root } from '../../process.mjs'
 const dist = join(root, 'dist')
 
 const { getPrerenderedPages, getPageSources, prerenderSitePage } = await importForNode('pages', [
-  'src/app/prerender/prerendered-pages.tsx',
+  'src/app/ui/prerender/prerendered-pages.tsx',
 ])
 /** @type {(import('../html/page-head.js').Page & { kind: string, shownTitle: string })[]} */
 const pages = getPrerenderedPages()

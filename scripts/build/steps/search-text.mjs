@@ -6,5 +6,5 @@ import { root } from '../../process.mjs'
 import { importForNode } from '../node-bundle.mjs'
 
 installBlankDom()
-const { readSiteText } = await importForNode('search-text', ['src/features/course/catalog/search/text/site-text.ts'])
+const { readSiteText } = await importForNode('search-text', ['src/course/ui/catalog/search/text/site-text.ts'])
 writeFileSync(join(root, 'dist/search-text.json'), JSON.stringify(await readSiteText()))

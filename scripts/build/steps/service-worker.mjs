@@ -1,4 +1,4 @@
-/** Writes `dist/sw.js` from `src/sw.ts` and the list of the site's files. Run it after the pages, the book and the search's text. */
+/** Writes `dist/sw.js` from `src/app/service-worker/sw.ts` and the list of the site's files. Run it after the pages, the book and the search's text. */
 import { resolveConfig } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { root } from '../../process.mjs'

@@ -6,7 +6,5 @@ import { root } from '../../process.mjs'
 import { importForNode } from '../node-bundle.mjs'
 
 installBlankDom()
-const { renderAllThumbnails } = await importForNode('pictures', [
-  'src/features/course/catalog/thumbnails/all-thumbnails.ts',
-])
+const { renderAllThumbnails } = await importForNode('pictures', ['src/course/ui/catalog/thumbnails/all-thumbnails.ts'])
 writeFileSync(join(root, 'dist/pictures.json'), JSON.stringify(await renderAllThumbnails()))

@@ -8,7 +8,7 @@ import { createTestTempFolder } from '#testing/cli-helpers.ts'
 import { eventually } from '#testing/eventually.ts'
 
 const folder = createTestTempFolder()
-const executable = fileURLToPath(new URL('../../scripts/faultline.mjs', import.meta.url))
+const executable = fileURLToPath(new URL('../../../scripts/faultline.mjs', import.meta.url))
 
 /** Runs the executable outside the project. */
 const faultline = (...args: string[]) =>

@@ -1,15 +1,15 @@
 /** The entry of `faultline <command>`. Only the code of the chosen command is loaded. */
 import { isMainThread } from 'node:worker_threads'
-import { formatDidYouMean } from './shared/arguments.ts'
-import { runCli, UsageError, type Command, type ExitStatus } from './shared/command.ts'
-import { formatTableSection } from './shared/output.ts'
+import { formatDidYouMean } from '#visualizer/cli/shared/arguments.ts'
+import { runCli, UsageError, type Command, type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { formatTableSection } from '#visualizer/cli/shared/output.ts'
 
 type Commands = Readonly<Record<string, { summary: string; load: () => Promise<Command> }>>
 
 const userCommands: Commands = {
   sim: {
     summary: 'Run a scenario, a batch, a parameter sweep or a fault search.',
-    load: async () => (await import('./sim/command.ts')).runSimCommand,
+    load: async () => (await import('#visualizer/cli/sim/command.ts')).runSimCommand,
   },
   explore: {
     summary: 'Try every execution of a small cluster.',
@@ -17,42 +17,42 @@ const userCommands: Commands = {
   },
   source: {
     summary: 'Print the code of an algorithm, to change it for sim or explore.',
-    load: async () => (await import('./source/command.ts')).runSourceCommand,
+    load: async () => (await import('#visualizer/cli/source/command.ts')).runSourceCommand,
   },
   check: {
     summary: 'Check a recorded history for linearizability, isolation or a Maelstrom workload.',
-    load: async () => (await import('./check/command.ts')).runCheckCommand,
+    load: async () => (await import('#real-systems/cli/check/command.ts')).runCheckCommand,
   },
   test: {
     summary: 'Test a real program as maelstrom test does, and record the run.',
     async load() {
-      const { runProgramCommand } = await import('./run/command.ts')
+      const { runProgramCommand } = await import('#real-systems/cli/run/command.ts')
       return (args) => runProgramCommand(['test', ...args])
     },
   },
   run: {
     summary: 'The same as test, with shorter runs by default.',
-    load: async () => (await import('./run/command.ts')).runProgramCommand,
+    load: async () => (await import('#real-systems/cli/run/command.ts')).runProgramCommand,
   },
   solve: {
     summary: 'Solve a case of the worksheet, or draw it as SVG or TikZ.',
-    load: async () => (await import('./solve/command.ts')).runSolveCommand,
+    load: async () => (await import('#practice/cli/solve/command.ts')).runSolveCommand,
   },
   link: {
     summary: 'Convert between scenarios and links.',
-    load: async () => (await import('./link/command.ts')).runLinkCommand,
+    load: async () => (await import('#visualizer/cli/link/command.ts')).runLinkCommand,
   },
   judge: {
     summary: 'Grade programs, goal exercises and practice assignments.',
     async load() {
-      const { runJudgeCommand } = await import('./judge/command.ts')
-      const { gradeInWorkers } = await import('./judge/worker-pool.ts')
+      const { runJudgeCommand } = await import('#teach/cli/judge/command.ts')
+      const { gradeInWorkers } = await import('#teach/cli/judge/worker-pool.ts')
       return (args) => runJudgeCommand(args, (jobs, options) => gradeInWorkers(new URL(import.meta.url), jobs, options))
     },
   },
   study: {
     summary: 'Compare the simulator with a published result.',
-    load: async () => (await import('./study/command.ts')).runStudyCommand,
+    load: async () => (await import('#real-systems/cli/study/command.ts')).runStudyCommand,
   },
 }
 
@@ -64,7 +64,7 @@ const getRepositoryCommands = (): Commands => ({
   },
   'record-etcd': {
     summary: 'Record the built-in runs of etcd again.',
-    load: async () => (await import('./record-etcd/command.ts')).runRecordEtcdCommand,
+    load: async () => (await import('#real-systems/cli/record-etcd/command.ts')).runRecordEtcdCommand,
   },
 })
 
@@ -121,4 +121,4 @@ function unknownCommandError(name: string): UsageError {
 
 // The worker threads of `judge` run this same file. A top-level await would block the chunks that import it.
 if (isMainThread) void runCli(main)
-else void import('./judge/worker-pool.ts').then(({ serveGradingJobs }) => serveGradingJobs())
+else void import('#teach/cli/judge/worker-pool.ts').then(({ serveGradingJobs }) => serveGradingJobs())

@@ -1,22 +1,22 @@
 /** How a page starts. Each step downloads only what it needs. See “Loading” in `docs/architecture.md`. */
 import { createElement, type ReactNode } from 'react'
-import { openFirstPage, findFirstPath } from '#app/start/first-page.ts'
-import { loadStandalonePage } from '#app/start/standalone-page.ts'
-import { guardCodeChanges } from '#content/code-change-guard.ts'
-import { loadPresentationState } from '#features/share/saved-work/reload-state.ts'
-import { isBrowserSupported } from '#ui/browser/load-error.ts'
-import { isSimulatorPath } from '#ui/browser/page-url.ts'
-import { findStageSlot } from '#ui/browser/prerendered-page.ts'
-import { getUrlAppearance } from '#ui/state/theme.ts'
-import { setAppearance } from '#ui/state/actions/page-mode.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { openFirstPage, findFirstPath } from './start/first-page.ts'
+import { loadStandalonePage } from './start/standalone-page.ts'
+import { guardCodeChanges } from '#protocols/catalog/code-change-guard.ts'
+import { loadPresentationState } from '#visualizer/share/ui/saved-work/reload-state.ts'
+import { isBrowserSupported } from '#visualizer/base/ui/browser/load-error.ts'
+import { isSimulatorPath } from '#visualizer/base/ui/browser/page-url.ts'
+import { findStageSlot } from '#visualizer/base/ui/browser/prerendered-page.ts'
+import { getUrlAppearance } from '#visualizer/player/ui/state/theme.ts'
+import { setAppearance } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 async function start(root: HTMLElement): Promise<void> {
   const saved = loadPresentationState()
   setAppearance(saved?.appearance ?? getUrlAppearance())
 
   // A change or a module can come with a link, a file or a lecture, and all of them load it in the same way.
-  guardCodeChanges(async (code) => (await import('#features/algorithms/change/consent.tsx')).askForConsent(code))
+  guardCodeChanges(async (code) => (await import('#visualizer/sandbox/ui/code-change/consent.tsx')).askForConsent(code))
 
   // An embed, the speaker window and an essay are not a part of the app.
   const standalone = loadStandalonePage(async () => loadApp(openFirstPage(await findFirstPath(), saved), false))
@@ -28,7 +28,7 @@ async function start(root: HTMLElement): Promise<void> {
 
   // 2. Draw the run into the prerendered page, so that the first gesture does not wait for the app.
   const slot = findStageSlot()
-  if (slot) await (await import('#app/start/early-stage.ts')).startEarlyStage(slot, opening)
+  if (slot) await (await import('./start/early-stage.ts')).startEarlyStage(slot, opening)
 
   // 3. Render the app behind the prerendered page, which is removed when every part of the app works.
   await render(root, loadApp(opening, isSimulatorPath(path)))
@@ -37,21 +37,21 @@ async function start(root: HTMLElement): Promise<void> {
 /** Downloads the app together with the page of its run. A page without a run is requested by its document. */
 async function loadApp(opening: Promise<Workspace | undefined>, hasRun: boolean): Promise<ReactNode> {
   const [{ App }] = await Promise.all([
-    import('#app/App.tsx'),
-    hasRun && import('#app/run/Simulator.tsx'),
+    import('./App.tsx'),
+    hasRun && import('./run/Simulator.tsx'),
     opening.then((workspace) => workspace && requestPageOf(workspace)),
   ])
   return createElement(App)
 }
 
 async function requestPageOf(workspace: Workspace): Promise<void> {
-  const { loadRunPage } = await import('#app/run/page-loader.ts')
+  const { loadRunPage } = await import('./run/page-loader.ts')
   // The app does not wait for this download, because it must autosave the run.
   loadRunPage(workspace).catch(reportError)
 }
 
 async function render(root: HTMLElement, page: Promise<ReactNode>): Promise<void> {
-  const { renderPage } = await import('#app/start/react-root.tsx')
+  const { renderPage } = await import('./start/react-root.tsx')
   await renderPage(root, page)
 }
 

@@ -1,16 +1,16 @@
 // @module-tag slow
 import { afterAll, beforeEach, expect, test, vi, beforeAll } from 'vitest'
-import { getComparedRuns, getRunLabel } from '#features/simulator/runs/compare/compared-runs.ts'
-import { computeFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
-import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { addLinkView } from '#runtime/link/share-link.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
-import { getShownView, showLinkedView } from '#ui/state/link-view.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { openLinkedWorkspace, openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
-import { getPlannedSides } from '#view-model/scene/layout/partition/columns.ts'
-import { createViewLink, createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import { getComparedRuns, getRunLabel } from '#visualizer/panels/ui/runs/compare/compared-runs.ts'
+import { computeFixCost } from '#visualizer/panels/ui/runs/compare/fix-cost.ts'
+import { addFixRun } from '#visualizer/lessons/ui/lesson/ShowFixButton.tsx'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { addLinkView } from '#visualizer/share/link/share-link.ts'
+import { areBrokenAndFixedRuns } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { getShownView, showLinkedView } from '#visualizer/player/ui/state/link-view.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { openLinkedWorkspace, openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { getPlannedSides } from '#visualizer/scene/layout/partition/columns.ts'
+import { createViewLink, createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 
 beforeAll(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: true }))

@@ -1,4 +1,4 @@
-import { findScenarioViolations } from '#runtime/program-tests/challenge-case.ts'
-import { createExploreApi } from './explore.ts'
+import { findScenarioViolations } from '#challenges/program-tests/challenge-case.ts'
+import { createExploreApi } from '#visualizer/panels/worker/explore.ts'
 
 export const api = createExploreApi(findScenarioViolations)

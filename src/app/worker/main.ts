@@ -1,19 +1,19 @@
 import { expose } from 'comlink'
 
-/** The script of every Web Worker. It loads a service's code on the first call. See `ui/browser/workers.ts`. */
+/** The script of every Web Worker. It loads a service's code on the first call. See `visualizer/base/ui/browser/workers.ts`. */
 
 const services = {
-  batch: () => import('./batch.ts'),
-  challenge: () => import('./challenge.ts'),
-  change: () => import('./change.ts'),
-  explore: () => import('./explore-service.ts'),
-  faultSearch: () => import('./fault-search.ts'),
-  gif: () => import('./gif.ts'),
-  gradebook: () => import('./gradebook.ts'),
-  history: () => import('./history.ts'),
-  progress: () => import('./progress.ts'),
-  result: () => import('./result.ts'),
-  worksheet: () => import('./worksheet.ts'),
+  batch: () => import('#visualizer/panels/worker/batch.ts'),
+  challenge: () => import('#challenges/worker/challenge.ts'),
+  change: () => import('#visualizer/sandbox/worker/change.ts'),
+  explore: () => import('./explore.ts'),
+  faultSearch: () => import('#visualizer/panels/worker/fault-search.ts'),
+  gif: () => import('#visualizer/share/worker/gif.ts'),
+  gradebook: () => import('#teach/worker/gradebook.ts'),
+  history: () => import('#real-systems/worker/history.ts'),
+  progress: () => import('#visualizer/panels/worker/progress.ts'),
+  result: () => import('#visualizer/results/worker/result.ts'),
+  worksheet: () => import('#practice/worker/worksheet.ts'),
 }
 
 export type ServiceName = keyof typeof services

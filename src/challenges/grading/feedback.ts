@@ -1,15 +1,15 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Run } from '#runtime/run.ts'
-import { createShareLink } from '#runtime/link/share-link.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { describeUndecidedChecks } from '#view-model/narration/challenges/undecided-checks.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Run } from '#engine/run/run.ts'
+import { createShareLink } from '#visualizer/share/link/share-link.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { describeUndecidedChecks } from '#challenges/reports/undecided-checks.ts'
 import {
   buildFailureReport,
   buildMinimalFailureReport,
   type ProgramFailureReport,
-} from '#view-model/narration/challenges/failure-report.ts'
+} from '#challenges/reports/failure-report.ts'
 import type { ChallengeRun } from './test-case-groups.ts'
 import type { ProgramWorkMeter } from './work-meter.ts'
 

@@ -2,26 +2,26 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { mutants } from '#content/challenges/07-quorum-register/mutants.ts'
-import { buildMutantSource, type SolutionMutant } from '#content/challenges/mutant.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { programResourceLimits } from '#core/interpreter/limits.ts'
-import { buildChallengeScenario } from '#runtime/program-tests/base-scenario.ts'
-import { parseCustomChallenge } from '#runtime/program-tests/custom-challenge.ts'
-import { gradeChallengeScenario } from '#runtime/program-tests/grade.ts'
-import { openShareLink } from '#runtime/link/share-link.ts'
-import { scenarioLoader } from '../goal/exercise.ts'
-import type { GradingOptions } from '../submission.ts'
+import { mutants } from '#challenges/levels/07-quorum-register/mutants.ts'
+import { buildMutantSource, type SolutionMutant } from '#challenges/levels/mutant.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { programResourceLimits } from '#engine/interpreter/limits.ts'
+import { buildChallengeScenario } from '#challenges/program-tests/base-scenario.ts'
+import { parseCustomChallenge } from '#challenges/program-tests/custom-challenge.ts'
+import { gradeChallengeScenario } from '#challenges/program-tests/grade.ts'
+import { openShareLink } from '#visualizer/share/link/share-link.ts'
+import { scenarioLoader } from '#teach/grading/goal/exercise.ts'
+import type { GradingOptions } from '#visualizer/lessons/submission.ts'
 import { gradeChallengeSubmission } from './grader.ts'
 import { getProgramFingerprint, getProgramTokens } from './program-fingerprint.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 
 const getChallenge = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const readSolution = (folder: string) =>
-  readFileSync(new URL(`../../content/challenges/${folder}/solution.js`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../levels/${folder}/solution.js`, import.meta.url), 'utf8')
 
 function grade(challenge: CodingChallenge, files: string | Record<string, string>, options?: Partial<GradingOptions>) {
   const texts = Object.entries(typeof files === 'string' ? { 'a.js': files } : files).map(([name, text]) => ({

@@ -1,15 +1,15 @@
-import { DEFAULT_WEIGHTS, type CodingChallenge } from '#content/challenges/challenge.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { buildChallengeScenario } from '#runtime/program-tests/base-scenario.ts'
-import { GRADING_RUN_COUNT } from '#runtime/program-tests/grade.ts'
-import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '#runtime/program-tests/search/bug-search.ts'
+import { DEFAULT_WEIGHTS, type CodingChallenge } from '#challenges/levels/challenge.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { buildChallengeScenario } from '#challenges/program-tests/base-scenario.ts'
+import { GRADING_RUN_COUNT } from '#challenges/program-tests/grade.ts'
+import { canSearchForBugs, DEFAULT_BUG_SEARCH_EVENTS } from '#challenges/program-tests/search/bug-search.ts'
 import {
   createUngradedResult,
   type GradingOptions,
   type StudentSubmission,
   type SubmissionFlag,
   type SubmissionResult,
-} from '../submission.ts'
+} from '#visualizer/lessons/submission.ts'
 import { createProgramLink } from './feedback.ts'
 import { findSubmittedPrograms } from './submitted-programs.ts'
 import { getProgramFingerprint } from './program-fingerprint.ts'

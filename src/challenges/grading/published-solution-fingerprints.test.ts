@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { getProgramFingerprint } from './program-fingerprint.ts'
 
-const folder = new URL('../../content/challenges/', import.meta.url)
+const folder = new URL('../levels/', import.meta.url)
 
 test('published-solution-fingerprints.ts lists every solution (update it with vitest -u)', async () => {
   const entries = readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -1,6 +1,6 @@
-import type { FaultPatternId, CodingChallenge } from '#content/challenges/challenge.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { runGradingTestCases, type GradedRun } from '#runtime/program-tests/grade.ts'
+import type { FaultPatternId, CodingChallenge } from '#challenges/levels/challenge.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { runGradingTestCases, type GradedRun } from '#challenges/program-tests/grade.ts'
 
 /** The requirements that consist of test cases, in the order in which they are listed. */
 export const testCaseGroups = [

@@ -3,9 +3,9 @@ import {
   STARTER_WEIGHT,
   type FaultPatternId,
   type CodingChallenge,
-} from '#content/challenges/challenge.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { ProgramLoadError, toProgramFields } from '#core/engine/program/user-program.ts'
+} from '#challenges/levels/challenge.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { ProgramLoadError, toProgramFields } from '#engine/simulator/program/user-program.ts'
 import { findFailureOfTestCase, getTestCasesInGroup, runWithoutFaults, testCaseGroups } from './test-case-groups.ts'
 import { ProgramWorkMeter } from './work-meter.ts'
 

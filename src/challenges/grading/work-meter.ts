@@ -1,4 +1,4 @@
-import type { Protocol } from '#core/engine/protocol.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
 
 /** The work that the engine and the checkers do for one event, in the unit of the interpreter's fuel. */
 const EVENT_WORK = 10_000

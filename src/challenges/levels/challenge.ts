@@ -1,6 +1,6 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { OptionalCheckId } from '#core/engine/protocol/optional-checks.ts'
-import type { NetworkLinkSpec } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { OptionalCheckId } from '#engine/simulator/protocol/optional-checks.ts'
+import type { NetworkLinkSpec } from '#engine/simulator/scenario/schema.ts'
 
 /**
  * A programming challenge, defined in `challenges/<number>-<topic>/challenge.ts`. Backticks in its texts mark code.

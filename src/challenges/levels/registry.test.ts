@@ -2,15 +2,15 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import {
   gradeChallengeScenario,
   generateAndGradeRun,
   isLongRun,
   runGradingTestCases,
-} from '#runtime/program-tests/grade.ts'
-import { buildMinimalFailureReport } from '#view-model/narration/challenges/failure-report.ts'
+} from '#challenges/program-tests/grade.ts'
+import { buildMinimalFailureReport } from '#challenges/reports/failure-report.ts'
 import { codingChallenges } from './registry.ts'
 import { buildMutantSource, type SolutionMutant } from './mutant.ts'
 import type { CodingChallenge } from './challenge.ts'

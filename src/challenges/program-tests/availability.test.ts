@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { generateAndGradeRun } from './grade.ts'
 
 const redirectsToFirstServer = `disk = { data: {} }

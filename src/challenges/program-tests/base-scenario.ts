@@ -1,10 +1,10 @@
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { parseCustomChallenge, toChallengeFileJson } from './custom-challenge.ts'
 
 const toSharedJson = memoizeWeak(toChallengeFileJson)

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { parseScenario } from '#core/engine/scenario/parser.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { parseScenario } from '#engine/simulator/scenario/parser.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { buildChallengeScenario, findChallengeForScenario } from './base-scenario.ts'
 import { formatChallengeFile, parseChallengeFile } from './challenge-file.ts'
 import { parseCustomChallenge } from './custom-challenge.ts'
@@ -23,7 +23,7 @@ const minimal = { challenge: 1, title: 'Gossip', task: 'Deliver every value.', r
 const parse = (fields: object) => parseChallengeFile(JSON.stringify({ ...minimal, ...fields }, null, 1), 'a.json')
 const grade = async (challenge: CodingChallenge, text: string, seed = 1) =>
   generateAndGradeRun(challenge, await loadProtocolFor(toProgramFields(text)), seed)
-const folder = join(import.meta.dirname, '../../content/challenges')
+const folder = join(import.meta.dirname, '../levels')
 const solutions = readdirSync(folder)
   .filter((name) => /^\d\d-/.test(name))
   .toSorted()

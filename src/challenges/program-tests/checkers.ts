@@ -1,24 +1,27 @@
-import { createAckedWritesChecker } from '#core/checkers/durability/acked-writes.ts'
-import { runCheckerSafely, type Checker, type CheckerInput } from '#core/checkers/checker.ts'
-import { optionalCheckers, type OptionalCheckerContext } from '#core/checkers/optional-checkers.ts'
-import { createQuiescenceChecker } from '#core/checkers/guarantees/eventual-consistency.ts'
-import { createInvariantChecker } from '#core/checkers/guarantees/invariants.ts'
-import { createLinearizableChecker, createRunLinearizabilityCheck } from '#core/checkers/guarantees/linearizability.ts'
-import { undecidedForMissingData, skipIfDataUnreadable } from '#core/checkers/applicability/unreadable-data.ts'
-import { createDuplicateEffectsChecker } from '#core/checkers/guarantees/duplicate-effects.ts'
-import { getLivenessIntervals } from '#core/checkers/applicability/stable-intervals.ts'
+import { createAckedWritesChecker } from '#engine/checkers/durability/acked-writes.ts'
+import { runCheckerSafely, type Checker, type CheckerInput } from '#engine/checkers/checker.ts'
+import { optionalCheckers, type OptionalCheckerContext } from '#engine/checkers/optional-checkers.ts'
+import { createQuiescenceChecker } from '#engine/checkers/guarantees/eventual-consistency.ts'
+import { createInvariantChecker } from '#engine/checkers/guarantees/invariants.ts'
+import {
+  createLinearizableChecker,
+  createRunLinearizabilityCheck,
+} from '#engine/checkers/guarantees/linearizability.ts'
+import { undecidedForMissingData, skipIfDataUnreadable } from '#engine/checkers/applicability/unreadable-data.ts'
+import { createDuplicateEffectsChecker } from '#engine/checkers/guarantees/duplicate-effects.ts'
+import { getLivenessIntervals } from '#engine/checkers/applicability/stable-intervals.ts'
 import {
   createCheckerReducers,
   withOptionalCheckReducers,
   type CheckerReducers,
-} from '#core/checkers/checker-reducers.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import { msToMicros, type Protocol } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { ChallengeCheckId, CodingChallenge } from '#content/challenges/challenge.ts'
+} from '#engine/checkers/checker-reducers.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import { msToMicros, type Protocol } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getCheckabilityReducer } from '#engine/simulator/program/checkability.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '#engine/simulator/program/user-program.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { ChallengeCheckId, CodingChallenge } from '#challenges/levels/challenge.ts'
 import { getUnansweredLimit } from './client-driver.ts'
 
 /** Returns the checker suite for grading a student's program, including the optional checks. */

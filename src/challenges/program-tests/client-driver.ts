@@ -1,8 +1,8 @@
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { msToMicros, type NodeId, type Value } from '#core/engine/protocol.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { msToMicros, type NodeId, type Value } from '#engine/simulator/protocol.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
 
 export interface GradingClientRequest {

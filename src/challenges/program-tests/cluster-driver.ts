@@ -1,11 +1,17 @@
-import { MIN_LEADER_TENURE_US } from '#core/checkers/guarantees/leader-liveness.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { microsToMs, type NodeId, type NodeState, type Protocol, type NodeRoleDisplay } from '#core/engine/protocol.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { getHighestEpochLeader } from '#core/engine/run/current-leader.ts'
-import type { TimerSnapshot } from '#core/engine/world.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import { MIN_LEADER_TENURE_US } from '#engine/checkers/guarantees/leader-liveness.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import {
+  microsToMs,
+  type NodeId,
+  type NodeState,
+  type Protocol,
+  type NodeRoleDisplay,
+} from '#engine/simulator/protocol.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { getHighestEpochLeader } from '#engine/simulator/run/current-leader.ts'
+import type { TimerSnapshot } from '#engine/simulator/world.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import type { AdaptiveNemesis } from './adaptive-nemesis.ts'
 
 /** Upper bound on a message's delay in challenges with elections. */

@@ -1,16 +1,16 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { parseWithSchema } from '#core/engine/scenario/parser.ts'
-import { hashId } from '#core/engine/primitives/random.ts'
-import { formatAllowedValues, invalidValueError, ScenarioError } from '#core/engine/scenario/errors.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { parseWithSchema } from '#engine/simulator/scenario/parser.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { formatAllowedValues, invalidValueError, ScenarioError } from '#engine/simulator/scenario/errors.ts'
 import {
   boundedListSchema,
   boundedTextSchema,
   integerRangeSchema,
   objectSchema,
   textSchema,
-} from '#core/engine/scenario/schema-primitives.ts'
-import type { ChallengeCheckId, CodingChallenge } from '#content/challenges/challenge.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import type { ChallengeCheckId, CodingChallenge } from '#challenges/levels/challenge.ts'
 import { getChallengeFaultKinds, selectTestCases } from './cases/selection.ts'
 
 /** Converts between a challenge and the JSON of a challenge file. `docs/grading.md` describes the fields. */

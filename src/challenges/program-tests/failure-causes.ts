@@ -1,10 +1,10 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import { msToMicros, type NodeId, type NodeState } from '#core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { ddmin } from '#runtime/fault-search/ddmin.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import { msToMicros, type NodeId, type NodeState } from '#engine/simulator/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#engine/simulator/world.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { ddmin } from '#engine/fault-search/ddmin.ts'
 import { findWriteOfValue } from './client-driver.ts'
 import {
   CounterfactualRunner,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { buildChallengeScenario } from './base-scenario.ts'
 import { parseCustomChallenge } from './custom-challenge.ts'
 import { gradeChallengeScenario } from './grade.ts'

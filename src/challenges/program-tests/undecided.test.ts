@@ -2,23 +2,23 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { CodingChallenge, FaultPatternId } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { getCheckabilityReducer } from '#engine/simulator/program/checkability.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { CodingChallenge, FaultPatternId } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { generateAndGradeRun, runGradingTestCases } from './grade.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
 const loadProgram = (text: string) => loadProtocolFor(toProgramFields(text))
 const challengeAt = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const solutions: Readonly<Record<number, string>> = {
-  8: read('../../content/challenges/08-leader-election/solution.js'),
-  9: read('../../content/challenges/09-log-replication/solution.js'),
-  11: read('../../content/challenges/11-crash-recovery/solution.js'),
+  8: read('../levels/08-leader-election/solution.js'),
+  9: read('../levels/09-log-replication/solution.js'),
+  11: read('../levels/11-crash-recovery/solution.js'),
 }
 
-const libraryStyle = read('../../content/challenges/11-crash-recovery/right-library-style.js')
+const libraryStyle = read('../levels/11-crash-recovery/right-library-style.js')
 
 type SourceEdit = readonly [from: string, to: string]
 

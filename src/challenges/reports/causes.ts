@@ -1,19 +1,19 @@
-import { plural } from '#lib/format-text.ts'
-import { describeOperationRecord } from '#core/checkers/verdict-text.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { omit } from '#lib/omit.ts'
-import type { FailureCause } from '#runtime/program-tests/failure-causes.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { describeOperationRecord } from '#engine/checkers/verdict-text.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { omit } from '#engine/lib/omit.ts'
+import type { FailureCause } from '#challenges/program-tests/failure-causes.ts'
 import {
   getStudentProgramState,
   type RunWithServerSteps,
   type RecordedServerStep,
-} from '#runtime/program-tests/server-steps.ts'
-import { formatList, formatTime, getNodeName } from '#view-model/scene/text/format.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+} from '#challenges/program-tests/server-steps.ts'
+import { formatList, formatTime, getNodeName } from '#visualizer/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 
 /** Longer values are left out of a sentence. The stage shows them. */
 const MAX_VALUE_CHARS = 48

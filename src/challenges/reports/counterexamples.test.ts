@@ -1,23 +1,23 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { buildMutantSource, type SolutionMutant } from '#content/challenges/mutant.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { gradeChallengeScenario, runGradingTestCases } from '#runtime/program-tests/grade.ts'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
+import { interventionStartsFault } from '#engine/checkers/learner-edits.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { buildMutantSource, type SolutionMutant } from '#challenges/levels/mutant.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { gradeChallengeScenario, runGradingTestCases } from '#challenges/program-tests/grade.ts'
+import type { GradedRun } from '#challenges/program-tests/grade.ts'
 import { buildMinimalFailureReport, type ProgramFailureReport } from './failure-report.ts'
 
-const sources = import.meta.glob<string>('../../../content/challenges/*/*.js', {
+const sources = import.meta.glob<string>('../levels/*/*.js', {
   query: '?raw',
   import: 'default',
   eager: true,
 })
-const mutantFiles = import.meta.glob<readonly SolutionMutant[]>('../../../content/challenges/*/mutants.ts', {
+const mutantFiles = import.meta.glob<readonly SolutionMutant[]>('../levels/*/mutants.ts', {
   import: 'mutants',
   eager: true,
 })

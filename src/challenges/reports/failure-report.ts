@@ -1,20 +1,20 @@
-import { quoteValue } from '#core/checkers/guarantees/responses.ts'
-import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import { msToMicros, type Micros, type NodeState, type Protocol } from '#core/engine/protocol.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { getNodeName, formatList, formatTime } from '#view-model/scene/text/format.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { formatRequest } from '#view-model/scene/text/requests.ts'
-import { hasRandomLoss } from '#runtime/fault-search/scripted-faults.ts'
-import { findFailureCauses, findLeaderElectionSteps } from '#runtime/program-tests/failure-causes.ts'
+import { quoteValue } from '#engine/checkers/guarantees/responses.ts'
+import { interventionStartsFault } from '#engine/checkers/learner-edits.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import { msToMicros, type Micros, type NodeState, type Protocol } from '#engine/simulator/protocol.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '#engine/simulator/program/user-program.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Intervention, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { getNodeName, formatList, formatTime } from '#visualizer/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
+import { formatRequest } from '#visualizer/scene/text/requests.ts'
+import { hasRandomLoss } from '#engine/fault-search/scripted-faults.ts'
+import { findFailureCauses, findLeaderElectionSteps } from '#challenges/program-tests/failure-causes.ts'
 import {
   findRespondingStep,
   getServerIds,
@@ -22,10 +22,10 @@ import {
   recordServerSteps,
   type RunWithServerSteps,
   type RecordedServerStep,
-} from '#runtime/program-tests/server-steps.ts'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
-import { shrinkFailingRun } from '#runtime/program-tests/shrink.ts'
-import { plural } from '#lib/format-text.ts'
+} from '#challenges/program-tests/server-steps.ts'
+import type { GradedRun } from '#challenges/program-tests/grade.ts'
+import { shrinkFailingRun } from '#challenges/program-tests/shrink.ts'
+import { plural } from '#engine/lib/format-text.ts'
 import { describeFailureCause, describeAnomalousDelivery } from './causes.ts'
 
 export interface ProgramFailureReport {

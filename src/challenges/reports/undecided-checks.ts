@@ -1,8 +1,8 @@
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { groupBy } from '#lib/lists.ts'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { GradedRun } from '#challenges/program-tests/grade.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 
 /** Explains why the first inconclusive test run could not be graded, one paragraph per reason. Empty if none. */
 export function describeUndecidedChecks(

@@ -3,7 +3,7 @@ import type { EssayFigure } from './figure/types.ts'
 
 /**
  * A parsed essay: plain JSON without markup, so pages need no Markdown or YAML parser and untrusted text is never
- * treated as HTML. `src/content/essays/README.md` describes the file format.
+ * treated as HTML. `src/course/chapters/README.md` describes the file format.
  */
 export interface Essay extends EssaySummary {
   /** The essay's sections. The first has no heading. */

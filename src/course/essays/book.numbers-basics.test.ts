@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { State as RaftServerState } from '#content/protocols/raft/server.ts'
-import { getEntriesAfterSnapshot } from '#content/protocols/raft/log.ts'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { formatFlatValue } from '#lib/format-text.ts'
+import type { State as RaftServerState } from '#protocols/raft/server.ts'
+import { getEntriesAfterSnapshot } from '#protocols/raft/log.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { formatFlatValue } from '#engine/lib/format-text.ts'
 import {
   checkProseNumbers,
   markAsCited,

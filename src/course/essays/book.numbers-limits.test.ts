@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { State } from '#content/protocols/ben-or/server.ts'
+import type { State } from '#protocols/ben-or/server.ts'
 import type { FigureTestDriver } from './testing/figure-driver.ts'
 import { checkProseNumbers, phraseIf, type PhraseBuilder } from './testing/prose-numbers.ts'
 

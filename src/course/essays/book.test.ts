@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { chapters } from '#content/course/course.ts'
+import { chapters } from '#protocols/catalog/syllabus/course.ts'
 import { essayChapters } from './book/chapters.ts'
 import { extractEssaySummary } from './book/outline.ts'
 import { getNonTextInlineNodes, getEssaySectionTexts } from './ast.ts'

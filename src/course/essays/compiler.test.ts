@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { EssayError } from './error.ts'
 import { compileEssay } from './compiler.ts'
 import { parseEssay } from './parser/essay.ts'
 
-const readme = readFileSync(new URL('../../content/essays/README.md', import.meta.url), 'utf8')
+const readme = readFileSync(new URL('../chapters/README.md', import.meta.url), 'utf8')
 /** The example essay from the format's README. */
 const example = `${/^````markdown\n(.*?)\n````$/ms.exec(readme)?.[1]}\n`
 

@@ -1,4 +1,4 @@
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
 
 /** An error in an essay file. The message starts with the 1-based line number and says what was expected. */
 export class EssayError extends Error {

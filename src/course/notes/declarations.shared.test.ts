@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { getSandboxScenarioId, loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { loadDeclarations } from './declarations.ts'
 

@@ -1,11 +1,11 @@
 import { Lexer, type MarkedToken } from 'marked'
 
-/** Parses a topic's revision notes. `src/content/notes/README.md` describes the format. */
+/** Parses a topic's revision notes. `src/course/notes/text/README.md` describes the format. */
 
 /** An error in a topic's notes. The message starts with the file and the line. */
 export class NotesError extends Error {
   constructor(topicId: string, line: number, problem: string) {
-    super(`src/content/notes/${topicId}.md:${line}: ${problem}`)
+    super(`src/course/notes/text/${topicId}.md:${line}: ${problem}`)
     this.name = 'NotesError'
   }
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
-import { scenario as e1 } from '#content/protocols/primary-backup/scenarios/asynchronous-replication.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
+import { scenario as e1 } from '#protocols/primary-backup/teaching/scenarios/asynchronous-replication.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { runWithSeed } from './run-outcome.ts'
 import { hasConstantDelay, withJitter } from './jitter.ts'
 

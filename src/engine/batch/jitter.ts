@@ -1,4 +1,4 @@
-import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import type { NetworkSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** A message delay range in ms. Most scenarios use min = max, so batches add jitter to make the runs differ. */
 type Delay = readonly [number, number]

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { median, percentile } from '#core/checkers/metrics.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { median, percentile } from '#engine/checkers/metrics.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED } from './run-outcome.ts'
 import {
   isCensoredNumber,

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { VERDICT_VIOLATED, type BatchChecksAndMetrics, type BatchRunOutcome } from './run-outcome.ts'
 import { getOutcomeMetricValue, isCensoredNumber, censoredLowerBound, type MetricOrCheckRef } from './metric-sample.ts'
 

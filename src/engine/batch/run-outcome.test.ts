@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { protocol } from '#content/protocols/raft/protocol.ts'
-import { scenario as f1 } from '#content/protocols/raft/scenarios/raft-leader-election.ts'
-import { protocol as election } from '#content/protocols/election/protocol.ts'
-import { scenario as bully } from '#content/protocols/election/scenarios/bully-election.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { protocol } from '#protocols/raft/protocol.ts'
+import { scenario as f1 } from '#protocols/raft/teaching/scenarios/raft-leader-election.ts'
+import { protocol as election } from '#protocols/election/protocol.ts'
+import { scenario as bully } from '#protocols/election/teaching/scenarios/bully-election.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
 import { getPlottableMetricIds } from './plottable-metrics.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,

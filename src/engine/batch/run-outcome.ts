@@ -1,9 +1,9 @@
-import type { RunBudget } from '#core/engine/run/budget.ts'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
-import { getScenarioCheckerReducers, createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
+import type { RunBudget } from '#engine/simulator/run/budget.ts'
+import { createCheckersAndMetrics } from '#engine/checkers/registry.ts'
+import { getScenarioCheckerReducers, createCheckerReducers } from '#engine/checkers/checker-reducers.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#engine/run/verdicts.ts'
 
 /** A checker's verdict as a small integer, because a batch keeps thousands of runs in memory. */
 export type BatchVerdictCode =

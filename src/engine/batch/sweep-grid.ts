@@ -1,7 +1,7 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { SweepParameter, SweepParameterValue } from './sweep-parameters.ts'
 import { applySweepPoint } from './sweep-point.ts'
 

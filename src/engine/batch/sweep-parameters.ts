@@ -1,7 +1,7 @@
-import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import { isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import { isRecord, ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { withDefaultDelays } from './jitter.ts'
 import {
   getSweepableInterventions,
@@ -16,7 +16,7 @@ import {
   type SweepParameterScale,
 } from './sweep-values.ts'
 import type { SweepPoint } from './sweep-point.ts'
-import { getApplicableKnobs } from '#core/engine/protocol/applicable-settings.ts'
+import { getApplicableKnobs } from '#engine/simulator/protocol/applicable-settings.ts'
 
 /** One value of a swept parameter, such as a timeout, a mode or a flag. */
 

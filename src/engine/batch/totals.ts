@@ -1,5 +1,5 @@
-import { median, percentile } from '#core/checkers/metrics.ts'
-import { sum } from '#lib/lists.ts'
+import { median, percentile } from '#engine/checkers/metrics.ts'
+import { sum } from '#engine/lib/lists.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,

@@ -1,14 +1,14 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '#core/engine/protocol.ts'
-import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { ReplicaEntry, RunStepReducer, Invariant, Metric, Protocol, Micros } from '#engine/simulator/protocol.ts'
+import { getCheckabilityReducer } from '#engine/simulator/program/checkability.ts'
 import {
   createBatchRoleChangeReducer,
   getRoleChangeReducer,
   type RoleChangeReducer,
-} from '#core/engine/run/role-history.ts'
-import type { RunSpec } from '#core/engine/scenario/schema.ts'
-import { skipAllStepsFilter } from '#core/engine/run/reducer-filters.ts'
+} from '#engine/simulator/run/role-history.ts'
+import type { RunSpec } from '#engine/simulator/scenario/schema.ts'
+import { skipAllStepsFilter } from '#engine/simulator/run/reducer-filters.ts'
 import type { CheckerInput } from './checker.ts'
 import { getWriteDurability, type DurabilityByWrite, type WriteDurability } from './durability/write-durability.ts'
 import { whyProgramDataUncheckable } from './applicability/unreadable-data.ts'

@@ -1,8 +1,16 @@
-import type { Config, RunStepReducer, Message, Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
-import type { SimulationPlan } from '#core/engine/plan.ts'
-import type { NetworkSpec } from '#core/engine/scenario/schema.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type {
+  Config,
+  RunStepReducer,
+  Message,
+  Micros,
+  NodeId,
+  NodeState,
+  Protocol,
+} from '#engine/simulator/protocol.ts'
+import type { SimulationPlan } from '#engine/simulator/plan.ts'
+import type { NetworkSpec } from '#engine/simulator/scenario/schema.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { Verdict } from './verdict.ts'
 
 /** The trace of a run. All inputs of one run share one object. */

@@ -1,6 +1,6 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import { sum } from '#lib/lists.ts'
-import type { ScenarioExpectation } from '#core/engine/scenario/schema.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { sum } from '#engine/lib/lists.ts'
+import type { ScenarioExpectation } from '#engine/simulator/scenario/schema.ts'
 import type { Verdict } from './verdict.ts'
 
 export interface RunVerdictsAndMetrics {

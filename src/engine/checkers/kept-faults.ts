@@ -1,6 +1,6 @@
-import { isFault, type Intervention, type InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { hasSameJsonText, subtractInterventions } from '#core/engine/scenario/user-edits.ts'
+import { isFault, type Intervention, type InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { hasSameJsonText, subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { canEndFault, getInterventionTarget, interventionStartsFault } from './learner-edits.ts'
 
 /** Checks what a goal says to keep: the scenario's own faults, and the nodes and links that must stay free of faults. */

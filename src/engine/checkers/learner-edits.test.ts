@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import {
   countLearnerEdits,
   getNonFaultScriptEdits,

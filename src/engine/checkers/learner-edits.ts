@@ -1,13 +1,13 @@
-import { subtractInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { subtractInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
 import {
   interventionKinds,
   getInterventionTraits,
   isRepair,
   type Intervention,
   type InterventionKind,
-} from '#core/engine/faults/interventions.ts'
-import { findSchedulerMoves } from '#core/engine/network/scheduler-moves.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+} from '#engine/simulator/faults/interventions.ts'
+import { findSchedulerMoves } from '#engine/simulator/network/scheduler-moves.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** Compares a scenario as a learner edited it with the original ("authored") scenario. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { LearnerGoalSpec } from '#engine/simulator/scenario/schema.ts'
 import { evaluateLearnerGoal, findDisallowedEdits } from './learner-goal.ts'
 
 const crash = { atMs: 200, do: 'crash', node: 'n1' } as const

@@ -1,7 +1,7 @@
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { isFault, type Intervention, type InterventionKind } from '#core/engine/faults/interventions.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import type { LearnerGoalSpec, LearnerGoalCondition } from '#core/engine/scenario/schema.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isFault, type Intervention, type InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import type { LearnerGoalSpec, LearnerGoalCondition } from '#engine/simulator/scenario/schema.ts'
 import {
   countLearnerEdits,
   keepsScriptedPartitions,

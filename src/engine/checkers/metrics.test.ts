@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { OpOutcome } from '#core/engine/protocol.ts'
+import type { OpOutcome } from '#engine/simulator/protocol.ts'
 import { FakeRun } from './testing/fake-run.ts'
 
 function runWithOutcomes(...outcomes: readonly (OpOutcome | 'open')[]): FakeRun {

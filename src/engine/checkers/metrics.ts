@@ -1,5 +1,5 @@
-import { microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import { microsToMs, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { CheckerInput } from './checker.ts'
 import { isAcknowledgedWrite, createOpKindLookup } from './operation-predicates.ts'
 import type { DurabilityByWrite } from './durability/write-durability.ts'

@@ -1,6 +1,6 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { OptionalCheckId, CheckedOpNames } from '#core/engine/protocol/optional-checks.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { OptionalCheckId, CheckedOpNames } from '#engine/simulator/protocol/optional-checks.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import {
   createUniqueIdsChecker,
   echoChecker,

@@ -1,10 +1,10 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { microsToMs, type OpOutcome, type Protocol } from '#core/engine/protocol.ts'
-import { getCheckabilityReducer } from '#core/engine/program/checkability.ts'
-import { getLeaderlessTime, getLeadershipIntervals } from '#core/engine/run/role-history.ts'
-import { wasResponseAwaited } from '#core/engine/world.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { microsToMs, type OpOutcome, type Protocol } from '#engine/simulator/protocol.ts'
+import { getCheckabilityReducer } from '#engine/simulator/program/checkability.ts'
+import { getLeaderlessTime, getLeadershipIntervals } from '#engine/simulator/run/role-history.ts'
+import { wasResponseAwaited } from '#engine/simulator/world.ts'
 import { createAckedWritesChecker } from './durability/acked-writes.ts'
 import type { Checker, CheckerInput, ProtocolWithOwnCheckers } from './checker.ts'
 import { getEnabledOptionalCheckers } from './optional-checkers.ts'
@@ -60,7 +60,7 @@ import {
 } from './applicability/vacuity.ts'
 import { findDivergedWrites } from './durability/write-durability.ts'
 import type { LinearizabilityResult } from './linearizability/result.ts'
-import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
+import { planHasClients } from '#engine/simulator/protocol/applicable-settings.ts'
 
 /** A number computed from a run at a given time. `read` returns null while there is nothing to measure. */
 interface RunMetric {

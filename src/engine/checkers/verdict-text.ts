@@ -1,7 +1,7 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import { microsToMs, type HandledNodeEvent, type Micros, type Value } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { microsToMs, type HandledNodeEvent, type Micros, type Value } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 
 /** Formatting helpers for verdict messages. The UI may replace their node ids with display names. */
 

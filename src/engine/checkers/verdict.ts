@@ -1,4 +1,4 @@
-import type { Micros, NodeId, ViolationHalf } from '#core/engine/protocol.ts'
+import type { Micros, NodeId, ViolationHalf } from '#engine/simulator/protocol.ts'
 
 /** The result of one checker or invariant for a run up to a given time. */
 export interface Verdict {

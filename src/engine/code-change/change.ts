@@ -1,7 +1,7 @@
 /** Converts between the whole text of a changed algorithm and a `CodeChange`, which has only the parts that differ. */
-import { hashId } from '#core/engine/primitives/random.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { CodeChange } from '#core/engine/scenario/schema.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { CodeChange } from '#engine/simulator/scenario/schema.ts'
 import { CodeChangeError, OutdatedChangeError, type OutdatedPart } from './error.ts'
 import { assertReadable, listCodeParts, type CodePart } from './parts.ts'
 

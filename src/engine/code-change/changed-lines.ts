@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { isSameList, uniqueBy } from '#lib/lists.ts'
+import { isSameList, uniqueBy } from '#engine/lib/lists.ts'
 import { listLines } from './change.ts'
 import { listCodeParts, type CodePart } from './parts.ts'
 

@@ -1,7 +1,7 @@
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import { programResourceLimits } from '#core/interpreter/limits.ts'
-import { encodeForQuickJs } from '#core/interpreter/quickjs/encoder.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import { programResourceLimits } from '#engine/interpreter/limits.ts'
+import { encodeForQuickJs } from '#engine/interpreter/quickjs/encoder.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 
 const { depth: MAX_DEPTH, dataLength: MAX_SIZE } = programResourceLimits
 

@@ -1,13 +1,17 @@
-import type { Config, EngineEffect } from '#core/engine/protocol.ts'
-import { buildXStateMachine } from '#core/engine/statechart/xstate-machine.ts'
-import type { StatechartAction, StatechartActionApi, StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
-import { sanitizeProgramOutput } from '#core/interpreter/error-messages.ts'
-import { ProtocolNode, setup, type Machine } from '#core/protocol-kit/node.ts'
-import type { Spec } from '#core/protocol-kit/spec.ts'
-import { bootsByState } from '#core/protocol-kit/strict/machine.ts'
-import { checkStatechart } from '#core/protocol-kit/strict/statechart.ts'
-import { sum } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Config, EngineEffect } from '#engine/simulator/protocol.ts'
+import { buildXStateMachine } from '#engine/simulator/statechart/xstate-machine.ts'
+import type {
+  StatechartAction,
+  StatechartActionApi,
+  StatechartEvent,
+} from '#engine/simulator/statechart/xstate-machine.ts'
+import { sanitizeProgramOutput } from '#engine/interpreter/error-messages.ts'
+import { ProtocolNode, setup, type Machine } from '#engine/protocol-kit/node.ts'
+import type { Spec } from '#engine/protocol-kit/spec.ts'
+import { bootsByState } from '#engine/protocol-kit/strict/machine.ts'
+import { checkStatechart } from '#engine/protocol-kit/strict/statechart.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { CodeChangeError } from './error.ts'
 import { createGuestNode, evaluateMethod, type GuestCode, type GuestEvent } from './guest-node.ts'
 import { measure } from './guest-values.ts'

@@ -3,12 +3,12 @@
  * invariants and the views run outside QuickJS, and rely on these types and limits. An object may have further keys.
  */
 import * as v from 'valibot'
-import { hasWrongChunkedListLength, type ChunkedList } from '#core/engine/primitives/chunked-list.ts'
-import type { Invariant } from '#core/engine/protocol.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { boundedListSchema, integerRangeSchema, valueSchema } from '#core/engine/scenario/schema-primitives.ts'
-import { findClosestMatch } from '#lib/closest-match.ts'
+import { hasWrongChunkedListLength, type ChunkedList } from '#engine/simulator/primitives/chunked-list.ts'
+import type { Invariant } from '#engine/simulator/protocol.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { boundedListSchema, integerRangeSchema, valueSchema } from '#engine/simulator/scenario/schema-primitives.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
 import type { Fact } from './facts.ts'
 import { isReservedKey } from './guest-values.ts'
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { boundedListSchema, boundedTextSchema } from '#core/engine/scenario/schema-primitives.ts'
+import { boundedListSchema, boundedTextSchema } from '#engine/simulator/scenario/schema-primitives.ts'
 import { CodeChangeError } from './error.ts'
 import { measure } from './guest-values.ts'
 import type { Guest } from './guest.ts'

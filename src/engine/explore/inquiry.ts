@@ -1,5 +1,5 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { CaseFamily } from './cases/families.ts'
 import type { Problem } from './cases/problem.ts'
 import type { Counterexample } from './report/guarantee-report.ts'

@@ -1,7 +1,7 @@
-import { getInterventionTarget } from '#core/checkers/learner-edits.ts'
-import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
+import { getInterventionTarget } from '#engine/checkers/learner-edits.ts'
+import { createKeyedRng, type KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
 import type { TrialRunner } from './trial-runner.ts'
 import type { SettingUnderTest } from './setting-under-test.ts'
 

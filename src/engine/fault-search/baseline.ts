@@ -1,12 +1,12 @@
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { ANY_TIMER, microsToMs, type NodeId, type Protocol } from '#core/engine/protocol.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import { getRandomByzantineStrategies, type FaultTargets } from '#core/engine/faults/random-faults.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
-import { getSystemAssumptions, resolveInitialConfig } from '#core/engine/plan.ts'
-import type { SystemAssumptions, WorkloadGenerator } from '#core/engine/protocol/system-model.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { ANY_TIMER, microsToMs, type NodeId, type Protocol } from '#engine/simulator/protocol.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import { getRandomByzantineStrategies, type FaultTargets } from '#engine/simulator/faults/random-faults.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
+import { getSystemAssumptions, resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { SystemAssumptions, WorkloadGenerator } from '#engine/simulator/protocol/system-model.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 /** The scenario to which a search adds random faults, with the events, keys and timeouts of a run of it. */
 export interface Baseline extends FaultTargets {

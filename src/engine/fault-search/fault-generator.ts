@@ -1,8 +1,8 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { buildRandomFault, getFaultPeers, type FaultTimeAndTarget } from '#core/engine/faults/random-faults.ts'
-import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { buildRandomFault, getFaultPeers, type FaultTimeAndTarget } from '#engine/simulator/faults/random-faults.ts'
+import { getInterventionTraits, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import type { FaultTimingAnchor, Baseline } from './baseline.ts'
 
 /** The kinds of fault that a protocol claims to tolerate, and that the search may therefore inject. */

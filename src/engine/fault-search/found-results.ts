@@ -1,5 +1,5 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { ScenarioSource } from './round-generator.ts'
 import { isLexicographicallyLess } from './trial-runner.ts'
 

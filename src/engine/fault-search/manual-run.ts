@@ -2,12 +2,12 @@
  * Shrinks across the kinds of fault. A crash may be in a run only because it loses a message or restarts a timer, and a
  * random network may hide a duplicate. With manual delivery, the script decides all of that, so such a fault can be removed.
  */
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { sortInterventionsByTime } from '#core/engine/plan.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import { sortInterventionsByTime } from '#engine/simulator/plan.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { ddmin, type ShrinkPredicate } from './ddmin.ts'
 import { getLosslessNetwork, hasRandomLoss } from './scripted-faults.ts'
 

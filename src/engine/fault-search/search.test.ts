@@ -1,28 +1,24 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol as messageDelivery } from '#content/protocols/message-delivery/protocol.ts'
-import { protocol as primaryBackup } from '#content/protocols/primary-backup/protocol.ts'
-import { protocol as quorum } from '#content/protocols/quorum-replication/protocol.ts'
-import { protocol as raft } from '#content/protocols/raft/protocol.ts'
-import {
-  findViolatedChecks,
-  clusterTestScenario,
-  workloadWriteOp,
-} from '#content/protocols/testing/scenario-builders.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { shrinkFaultScenario } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { scenario as d11 } from '#content/protocols/chandy-lamport/scenarios/chandy-lamport-snapshots.ts'
-import { protocol as chandyLamport } from '#content/protocols/chandy-lamport/protocol.ts'
-import { gradeExerciseSolution } from '#runtime/exercise/grade.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol as messageDelivery } from '#protocols/message-delivery/protocol.ts'
+import { protocol as primaryBackup } from '#protocols/primary-backup/protocol.ts'
+import { protocol as quorum } from '#protocols/quorum-replication/protocol.ts'
+import { protocol as raft } from '#protocols/raft/protocol.ts'
+import { findViolatedChecks, clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { shrinkFaultScenario } from '#testing/protocols/fault-tolerance-suite.ts'
+import { scenario as d11 } from '#protocols/chandy-lamport/teaching/scenarios/chandy-lamport-snapshots.ts'
+import { protocol as chandyLamport } from '#protocols/chandy-lamport/protocol.ts'
+import { gradeExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
 import { TrialRunner } from './trial-runner.ts'
 import { isCausedBySetting } from './attribution.ts'
 import { countFaultsAndCommands, getFaultSearchScenario, searchForViolation } from './search.ts'
 import { ddmin } from './ddmin.ts'
 import { withFixedSettings, createKnobUnderTest, disabledRuleUnderTest } from './setting-under-test.ts'
-import { findSimplestGoalSolution } from './goal-solver.ts'
+import { findSimplestGoalSolution } from '#visualizer/lessons/exercise/goal-solver.ts'
 
 describe('search with a safety rule disabled', () => {
   const request = {

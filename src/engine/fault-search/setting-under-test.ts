@@ -1,10 +1,10 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { omit } from '#lib/omit.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { Config } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { SettingChange } from '#core/engine/scenario/setting-change.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { SettingChange } from '#engine/simulator/scenario/setting-change.ts'
 
 /** A disabled safety rule or a changed knob that the fault search tests, with its previous value. */
 export interface SettingUnderTest {

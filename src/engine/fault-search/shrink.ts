@@ -1,13 +1,13 @@
-import { interventionStartsFault, getInterventionTarget } from '#core/checkers/learner-edits.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { microsToMs, type Protocol } from '#core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { omit, pick } from '#lib/omit.ts'
+import { interventionStartsFault, getInterventionTarget } from '#engine/checkers/learner-edits.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { microsToMs, type Protocol } from '#engine/simulator/protocol.ts'
+import { getInterventionTraits, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { omit, pick } from '#engine/lib/omit.ts'
 import {
   convertRandomLiesToScript,
   hasRandomLies,
@@ -15,9 +15,9 @@ import {
   convertRandomLossToScript,
 } from './scripted-faults.ts'
 import { ddmin, ROUNDABLE_FAULT_FIELDS, shrinkEachItem, createRoundingShrinker, type ShrinkPredicate } from './ddmin.ts'
-import { clusterFields } from '#core/engine/scenario/fields.ts'
-import { isRepeated } from '#core/engine/scenario/workload.ts'
-import { except } from '#lib/lists.ts'
+import { clusterFields } from '#engine/simulator/scenario/fields.ts'
+import { isRepeated } from '#engine/simulator/scenario/workload.ts'
+import { except } from '#engine/lib/lists.ts'
 
 interface ShrinkContext {
   readonly protocol: Protocol

@@ -1,14 +1,14 @@
-import { getInitialServerIds } from '#core/engine/plan.ts'
+import { getInitialServerIds } from '#engine/simulator/plan.ts'
 import {
   getAlgorithmKnobNames,
   getApplicableKnobs,
   getApplicableRules,
-} from '#core/engine/protocol/applicable-settings.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/setting-change.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { omit, pick } from '#lib/omit.ts'
+} from '#engine/simulator/protocol/applicable-settings.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scenarioWithSetting, type SettingChange } from '#engine/simulator/scenario/setting-change.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { omit, pick } from '#engine/lib/omit.ts'
 import { ddmin } from './ddmin.ts'
 import { sampleProgress } from './progress-sample.ts'
 import { getLongestRoundTripMs, ProgressTrial } from './progress-trial.ts'

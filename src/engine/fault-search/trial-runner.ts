@@ -2,18 +2,18 @@ import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '#core/checkers/checker-reducers.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { omit } from '#lib/omit.ts'
-import { buildFinalCheckerInput } from '#runtime/check-input.ts'
-import { runSelectedCheckers } from '#runtime/verdicts.ts'
-import { withoutNarration } from '#core/engine/scenario/fields.ts'
+} from '#engine/checkers/checker-reducers.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { buildFinalCheckerInput } from '#engine/run/check-input.ts'
+import { runSelectedCheckers } from '#engine/run/verdicts.ts'
+import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
 
 /** Removes narration, variants and expectations, which may not be true of a modified run. */
 export const stripNarration = (scenario: Scenario): Scenario => ({

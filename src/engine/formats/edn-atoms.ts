@@ -1,4 +1,4 @@
-import { encodeEdnLiteral } from '#core/checkers/history/edn-literals.ts'
+import { encodeEdnLiteral } from '#engine/checkers/history/edn-literals.ts'
 
 /** An EDN scalar. Keyword names omit the colon. Numbers that a JS `number` cannot tell apart are kept as text. */
 export type EdnAtom =

@@ -1,7 +1,7 @@
-import { encodeEdnLiteral, escapeEdnString } from '#core/checkers/history/edn-literals.ts'
-import { parseEdnAtom, parseEdnCharacter, unescapeEdnString, type EdnAtom } from './atoms.ts'
-import { historyErrorAt, unexpectedTextError } from '../parse-error.ts'
-import { getSourceLocation, type NamedSourceText } from '../source-text.ts'
+import { encodeEdnLiteral, escapeEdnString } from '#engine/checkers/history/edn-literals.ts'
+import { parseEdnAtom, parseEdnCharacter, unescapeEdnString, type EdnAtom } from './edn-atoms.ts'
+import { historyErrorAt, unexpectedTextError } from './parse-error.ts'
+import { getSourceLocation, type NamedSourceText } from './source-text.ts'
 
 /** A parsed EDN (https://github.com/edn-format/edn) or JSON value, with its offset `at` in the text. */
 export type EdnForm = { readonly at: number } & (

@@ -1,8 +1,8 @@
-import { toCanonicalEdn, encodeEdnLiteral, getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import { EdnReader, type EdnForm } from './reader.ts'
-import { historyErrorAt, unexpectedTextError } from '../parse-error.ts'
-import type { NamedSourceText } from '../source-text.ts'
+import { toCanonicalEdn, encodeEdnLiteral, getEdnLiteralText } from '#engine/checkers/history/edn-literals.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { EdnReader, type EdnForm } from './edn-reader.ts'
+import { historyErrorAt, unexpectedTextError } from './parse-error.ts'
+import type { NamedSourceText } from './source-text.ts'
 
 /**
  * Converts an EDN form to a value. Two values are equal exactly if Clojure's `=` holds for their forms: a list equals a

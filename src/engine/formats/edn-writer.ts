@@ -5,7 +5,7 @@ import {
   type HistoryOpKind,
   type OperationHistory,
   type HistoryModelName,
-} from '#core/checkers/history/history.ts'
+} from '#engine/checkers/history/history.ts'
 import {
   valueAsList,
   createProblem,
@@ -13,9 +13,9 @@ import {
   valueAsText,
   valueAsNumber,
   type LinearizabilityProblem,
-} from '#core/checkers/linearizability/problem.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import { asListOrEmpty } from './value.ts'
+} from '#engine/checkers/linearizability/problem.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { asListOrEmpty } from './edn-value.ts'
 
 /**
  * Formats a history as a Jepsen EDN vector with one event per line. Knossos can check register, cas-register,

@@ -1,5 +1,5 @@
-import { historyErrorAt } from '../parse-error.ts'
-import { quoteSourceAtOffset, type NamedSourceText } from '../source-text.ts'
+import { historyErrorAt } from './parse-error.ts'
+import { quoteSourceAtOffset, type NamedSourceText } from './source-text.ts'
 
 /** A JSON (RFC 8259) scanner that locates errors. `JSON.parse` does not report positions consistently. */
 

@@ -5,11 +5,11 @@ import {
   historyModelNames,
   type HistoryCall,
   type OperationHistory,
-} from '#core/checkers/history/history.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import { modelTraits } from '../import/model-inference.ts'
-import { readHistories } from '../reader.ts'
-import { formatHistoryAsJson } from './writer.ts'
+} from '#engine/checkers/history/history.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { modelTraits } from '#real-systems/history/import/model-inference.ts'
+import { readHistories } from '#real-systems/history/reader.ts'
+import { formatHistoryAsJson } from './json-writer.ts'
 
 /** No run exports a kafka history, which has its own values. */
 const simulatedModels = historyModelNames.filter((model) => model !== 'kafka')

@@ -1,5 +1,5 @@
-import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
-import { microsToMs, type Micros, type OpOutcome } from '#core/engine/protocol.ts'
+import type { HistoryCall, OperationHistory } from '#engine/checkers/history/history.ts'
+import { microsToMs, type Micros, type OpOutcome } from '#engine/simulator/protocol.ts'
 
 const statuses = { ok: 'ok', failed: 'fail', unknown: 'info' } as const satisfies Record<OpOutcome, string>
 

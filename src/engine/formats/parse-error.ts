@@ -1,5 +1,5 @@
 import { getSourceLocation, quoteSourceAtOffset, type SourceLocation, type NamedSourceText } from './source-text.ts'
-import { truncate } from '#lib/truncate.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 
 const MAX_EXCERPT_LENGTH = 400
 const excerpt = (text: string): string => truncate(text, MAX_EXCERPT_LENGTH)

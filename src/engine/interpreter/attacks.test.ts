@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import { Run } from '#runtime/run.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import { Run } from '#engine/run/run.ts'
 import { programResourceLimits } from './limits.ts'
 import { loadProgram } from './loader.ts'
 import { createProgramScenario } from './testing/program-scenario.ts'

@@ -1,4 +1,4 @@
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import {
   msToMicros,
   microsToMs,
@@ -6,9 +6,13 @@ import {
   type HandledNodeEvent,
   type Op,
   type Value,
-} from '#core/engine/protocol.ts'
-import type { CheckabilityReducer, NodesAndClientHistory, DataRequirement } from '#core/engine/program/checkability.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+} from '#engine/simulator/protocol.ts'
+import type {
+  CheckabilityReducer,
+  NodesAndClientHistory,
+  DataRequirement,
+} from '#engine/simulator/program/checkability.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import {
   getDeclarations,
   getDiskOrStateField,

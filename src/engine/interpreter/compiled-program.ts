@@ -1,4 +1,4 @@
-import { ProgramLoadError, type ProgramErrorDetails } from '#core/engine/program/user-program.ts'
+import { ProgramLoadError, type ProgramErrorDetails } from '#engine/simulator/program/user-program.ts'
 import {
   parseProgramManifest,
   GuestError,
@@ -23,7 +23,7 @@ import { InputTrackingCache } from './input-tracking-cache.ts'
 import type { ProgramEffect } from './program-effects.ts'
 import { UNREADABLE_OUTPUT_ERROR, vmHaltMessages, programLimitMessages, formatCompileError } from './error-messages.ts'
 import apiSource from './world.js?raw'
-import type { ProgramFuelUsage } from '#core/engine/run/cooperative-scheduler.ts'
+import type { ProgramFuelUsage } from '#engine/simulator/run/cooperative-scheduler.ts'
 
 /** Runs a student's program in QuickJS. Each event starts from a memory snapshot and is metered. */
 

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { sumLengths, parseHandlerResult, type HandlerResult, type ProgramFieldChanges } from './guest-output.ts'
 import { getSerializedData, type ProgramData, type SerializedData } from './serialized-state.ts'
 import type { QuickJsVmHost } from './quickjs/vm.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { programResourceLimits } from './limits.ts'
 import type { DecodedQuickJsValue } from './quickjs/decoder.ts'
 import { isValidNameInProgram, parseProgramEffect, type ProgramEffect } from './program-effects.ts'

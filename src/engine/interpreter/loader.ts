@@ -1,5 +1,5 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
 import { createProgramProtocol } from './program-protocol.ts'
 import { loadQuickJs } from './quickjs/download.ts'
 import { createInterpreter, CompiledProgram } from './compiled-program.ts'

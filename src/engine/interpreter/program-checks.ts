@@ -1,7 +1,7 @@
-import type { Invariant } from '#core/engine/protocol.ts'
-import type { OptionalCheckSpec, OptionalCheckId } from '#core/engine/protocol/optional-checks.ts'
-import { NO_PROGRAM_ERRORS_CHECK_ID } from '#core/engine/program/user-program.ts'
-import { electionSafetyInvariant } from '#core/protocol-kit/election-safety.ts'
+import type { Invariant } from '#engine/simulator/protocol.ts'
+import type { OptionalCheckSpec, OptionalCheckId } from '#engine/simulator/protocol/optional-checks.ts'
+import { NO_PROGRAM_ERRORS_CHECK_ID } from '#engine/simulator/program/user-program.ts'
+import { electionSafetyInvariant } from '#engine/protocol-kit/election-safety.ts'
 import { getDiskOrStateField, getProgramRoleState, type ProgramServerState } from './program-state.ts'
 
 export const noProgramErrorsInvariant: Invariant<null, ProgramServerState> = {

@@ -1,6 +1,6 @@
-import type { Message } from '#core/engine/protocol.ts'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import type { Message } from '#engine/simulator/protocol.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { programResourceLimits } from './limits.ts'
 
 /** Program effects are validated by hand, because a schema library took a tenth of the time per event. */

@@ -5,11 +5,11 @@ import {
   type NodeEventBase,
   type Message,
   type NodeId,
-} from '#core/engine/protocol.ts'
-import { PROGRAM_PROTOCOL_ID, type ProgramErrorDetails } from '#core/engine/program/user-program.ts'
-import { deduplicateRequests } from '#core/protocol-kit/request-deduplication.ts'
-import type { ClientRequestMessage } from '#core/protocol-kit/client-messages.ts'
-import { ProtocolNode, setup, type Machine } from '#core/protocol-kit/node.ts'
+} from '#engine/simulator/protocol.ts'
+import { PROGRAM_PROTOCOL_ID, type ProgramErrorDetails } from '#engine/simulator/program/user-program.ts'
+import { deduplicateRequests } from '#engine/protocol-kit/request-deduplication.ts'
+import type { ClientRequestMessage } from '#engine/protocol-kit/client-messages.ts'
+import { ProtocolNode, setup, type Machine } from '#engine/protocol-kit/node.ts'
 import type { ProgramStateFields } from './guest-output.ts'
 import { programResourceLimits } from './limits.ts'
 import type { HandlerInput, CompiledProgram } from './compiled-program.ts'

@@ -1,7 +1,7 @@
-import type { NodeId, Value } from '#core/engine/protocol.ts'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import type { ProgramErrorDetails } from '#core/engine/program/user-program.ts'
-import { defineSpec } from '#core/protocol-kit/spec.ts'
+import type { NodeId, Value } from '#engine/simulator/protocol.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import type { ProgramErrorDetails } from '#engine/simulator/program/user-program.ts'
+import { defineSpec } from '#engine/protocol-kit/spec.ts'
 import type { ProgramStateFields, Declaration, ProgramManifest } from './guest-output.ts'
 import { sanitizeProgramOutput } from './error-messages.ts'
 

@@ -1,9 +1,9 @@
-import type { ReplicaEntry, Message, NodeRoleDisplay } from '#core/engine/protocol.ts'
-import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { createRowVisual, type ProtocolVisual, type CollectionItem } from '#core/engine/protocol/visuals.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { labelClientMessage, type ClientServerMessage } from '#core/protocol-kit/client-messages.ts'
+import type { ReplicaEntry, Message, NodeRoleDisplay } from '#engine/simulator/protocol.ts'
+import type { MessageLabel } from '#engine/simulator/protocol/visuals.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { createRowVisual, type ProtocolVisual, type CollectionItem } from '#engine/simulator/protocol/visuals.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { labelClientMessage, type ClientServerMessage } from '#engine/protocol-kit/client-messages.ts'
 import type { Declaration } from './guest-output.ts'
 import {
   getDiskOrStateField,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { runTestProgram } from './testing/program-run.ts'
 
 /** S1 sends S2 the numbers 1, 2, 3, … every 100 ms, and S2 notes each number that it receives. */

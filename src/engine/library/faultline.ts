@@ -5,20 +5,20 @@
  * @packageDocumentation
  */
 import type { AnyStateMachine } from 'xstate'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { defineProtocol as defineUnchecked } from '#core/protocol-kit/definition.ts'
-import { checkDefinition } from '#core/protocol-kit/strict/definition.ts'
-import { toStrictProtocol } from '#core/protocol-kit/strict/protocol.ts'
-import type { Machines } from '#core/protocol-kit/xstate/chart.ts'
-import { createMachineProtocol, type MachineOptions } from '#core/protocol-kit/xstate/from-machine.ts'
-import { assertOwnCheckIds } from '#core/checkers/own-check-ids.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { defineProtocol as defineUnchecked } from '#engine/protocol-kit/definition.ts'
+import { checkDefinition } from '#engine/protocol-kit/strict/definition.ts'
+import { toStrictProtocol } from '#engine/protocol-kit/strict/protocol.ts'
+import type { Machines } from '#engine/protocol-kit/xstate/chart.ts'
+import { createMachineProtocol, type MachineOptions } from '#engine/protocol-kit/xstate/from-machine.ts'
+import { assertOwnCheckIds } from '#engine/checkers/own-check-ids.ts'
 
 // Define a protocol
-export { always, eventually } from '#core/protocol-kit/always.ts'
-export { now, random } from '#core/protocol-kit/xstate/step.ts'
-export type { ServerInput } from '#core/protocol-kit/xstate/code.ts'
-export type { Server } from '#core/protocol-kit/xstate/server.ts'
-export type { Invariant, Metric, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+export { always, eventually } from '#engine/protocol-kit/always.ts'
+export { now, random } from '#engine/protocol-kit/xstate/step.ts'
+export type { ServerInput } from '#engine/protocol-kit/xstate/code.ts'
+export type { Server } from '#engine/protocol-kit/xstate/server.ts'
+export type { Invariant, Metric, NodeId, NodeState, Protocol } from '#engine/simulator/protocol.ts'
 export type { MachineOptions }
 
 /**
@@ -52,9 +52,16 @@ function withChecks(unchecked: Protocol): Protocol {
 }
 
 // Define a protocol in the class form of the built-in protocols
-export { defineSpec, message, type ConfigOf, type EventOf, type MessageOf, type Spec } from '#core/protocol-kit/spec.ts'
-export { ProtocolNode, setup, type StateOf } from '#core/protocol-kit/node.ts'
-export type { ProtocolDefinition } from '#core/protocol-kit/definition.ts'
+export {
+  defineSpec,
+  message,
+  type ConfigOf,
+  type EventOf,
+  type MessageOf,
+  type Spec,
+} from '#engine/protocol-kit/spec.ts'
+export { ProtocolNode, setup, type StateOf } from '#engine/protocol-kit/node.ts'
+export type { ProtocolDefinition } from '#engine/protocol-kit/definition.ts'
 
 /**
  * Builds a protocol from its spec, the machine of its servers, and its id and invariants.
@@ -76,10 +83,10 @@ export const defineProtocol: typeof defineUnchecked = (spec, machines, definitio
 }
 
 // Run it
-export { simulate, type SimulateResult } from '#runtime/library/simulate.ts'
-export { explore, type Counterexample, type ExploreOptions, type ExploreResult } from '#runtime/library/explore.ts'
-export type { Scenario } from '#core/engine/scenario/schema.ts'
-export type { Verdict } from '#core/checkers/verdict.ts'
+export { simulate, type SimulateResult } from './simulate.ts'
+export { explore, type Counterexample, type ExploreOptions, type ExploreResult } from './explore.ts'
+export type { Scenario } from '#engine/simulator/scenario/schema.ts'
+export type { Verdict } from '#engine/checkers/verdict.ts'
 
 // Run it as ordinary XState actors
 export {
@@ -88,8 +95,8 @@ export {
   type ClusterOptions,
   type ClusterReply,
   type ClusterSnapshot,
-} from '#actors/from-protocol.ts'
+} from './actors/from-protocol.ts'
 
 // Errors
-export { ProtocolError } from '#core/engine/protocol/error.ts'
-export { ScenarioError } from '#core/engine/scenario/errors.ts'
+export { ProtocolError } from '#engine/simulator/protocol/error.ts'
+export { ScenarioError } from '#engine/simulator/scenario/errors.ts'

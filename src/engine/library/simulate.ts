@@ -1,13 +1,13 @@
-import { checkRunExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { NodeState, Protocol } from '#core/engine/protocol.ts'
-import { headlessRunBudget } from '#core/engine/run/budget.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { Run } from '#runtime/run.ts'
-import { assertChecksRan, assertKnownCheckIds, isVerdictListed, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
-import { createScenario } from '#core/engine/scenario/own-protocol.ts'
+import { checkRunExpectations, type ExpectationResult } from '#engine/checkers/expectations.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { NodeState, Protocol } from '#engine/simulator/protocol.ts'
+import { headlessRunBudget } from '#engine/simulator/run/budget.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { Run } from '#engine/run/run.ts'
+import { assertChecksRan, assertKnownCheckIds, isVerdictListed, metricsAt, verdictsAt } from '#engine/run/verdicts.ts'
+import { createScenario } from '#engine/simulator/scenario/own-protocol.ts'
 
 export interface SimulateResult {
   /** One for each property that applies to the run. `holds` is `null` if the run does not decide it. */

@@ -1,7 +1,7 @@
-import type { HandledNodeEvent, Invariant, InvariantViolation, NodeId, NodeState } from '#core/engine/protocol.ts'
-import { formatField } from '#core/engine/protocol/field-text.ts'
-import { quoteStates } from '#core/engine/protocol/state-paths.ts'
-import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
+import type { HandledNodeEvent, Invariant, InvariantViolation, NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import { formatField } from '#engine/simulator/protocol/field-text.ts'
+import { quoteStates } from '#engine/simulator/protocol/state-paths.ts'
+import { countWithNoun, joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import { listWaitingServers, testServers } from './server-conditions.ts'
 import type { ConditionResult, FieldRead, Servers } from './server-conditions.ts'
 

@@ -1,6 +1,6 @@
-import type { NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { Card } from '#core/engine/protocol/figures/cards.ts'
-import type { FigureInput } from '#core/engine/world.ts'
+import type { NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import type { Card } from '#engine/simulator/protocol/figures/cards.ts'
+import type { FigureInput } from '#engine/simulator/world.ts'
 
 export const getDrawnServerIds = ({ servers }: FigureInput): readonly NodeId[] => servers.map(({ id }) => id)
 

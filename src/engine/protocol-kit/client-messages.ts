@@ -1,6 +1,6 @@
-import type { NodeId, Value } from '#core/engine/protocol.ts'
-import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
-import { formatFlatValue } from '#lib/format-text.ts'
+import type { NodeId, Value } from '#engine/simulator/protocol.ts'
+import type { MessageLabel } from '#engine/simulator/protocol/visuals.ts'
+import { formatFlatValue } from '#engine/lib/format-text.ts'
 
 /** A client request. `session` (new at each client boot) and `serial` let a server recognize a retry. */
 export interface ClientRequestMessage {

@@ -1,4 +1,4 @@
-import type { Config, HandledNodeEvent, Invariant, NodeState } from '#core/engine/protocol.ts'
+import type { Config, HandledNodeEvent, Invariant, NodeState } from '#engine/simulator/protocol.ts'
 
 interface ConditionalState<H> {
   readonly inner: H

@@ -1,5 +1,5 @@
-import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { InvalidKnobReason } from '#core/engine/protocol/settings.ts'
+import type { EngineEffect, Invariant, Metric, NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import type { InvalidKnobReason } from '#engine/simulator/protocol/settings.ts'
 import { getNotesEmittedInStep } from './step-effects.ts'
 
 /** Single-value consensus with crash-stop failures. A node has an `input`, and emits the note `decides` with a `value`. */

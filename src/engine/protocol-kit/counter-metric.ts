@@ -1,4 +1,4 @@
-import type { Metric } from '#core/engine/protocol.ts'
+import type { Metric } from '#engine/simulator/protocol.ts'
 
 /** Defines a metric whose state is its value: a number that starts at 0, such as a count or a maximum. */
 export const counterMetric = <State>(

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { EngineEffect, Message, NodeId, Op } from '#core/engine/protocol.ts'
-import { compileStatechart, type StatechartSnapshot } from '#core/engine/statechart/compiler.ts'
+import type { EngineEffect, Message, NodeId, Op } from '#engine/simulator/protocol.ts'
+import { compileStatechart, type StatechartSnapshot } from '#engine/simulator/statechart/compiler.ts'
 import { createDefaultClientKind, type DefaultClientState } from './default-client.ts'
 import type { ClientRequestMessage } from './client-messages.ts'
 

@@ -1,6 +1,14 @@
 import * as v from 'valibot'
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { NodeEventBase, Micros, NodeId, NodeState, Op, NodeKind, NodeRoleDisplay } from '#core/engine/protocol.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type {
+  NodeEventBase,
+  Micros,
+  NodeId,
+  NodeState,
+  Op,
+  NodeKind,
+  NodeRoleDisplay,
+} from '#engine/simulator/protocol.ts'
 import type { ClientResponseMessage, RedirectMessage } from './client-messages.ts'
 import { createNodeKind } from './node-kind.ts'
 import { ProtocolNode, setup, type StateOf } from './node.ts'

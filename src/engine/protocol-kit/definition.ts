@@ -8,14 +8,14 @@ import type {
   ProtocolBehavior,
   ProtocolChecks,
   ProtocolDisplay,
-} from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import type { LaneBarSpec, LaneLabelSpec, MessageLabel } from '#core/engine/protocol/visuals.ts'
-import type { AssumptionMonitor } from '#core/engine/protocol/assumption-monitor.ts'
-import type { ByzantineCapabilities } from '#core/engine/byzantine/types.ts'
-import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '#core/engine/protocol/system-model.ts'
-import type { Disclaimer, RunSetup, ProtocolKnob, InvalidKnobReason } from '#core/engine/protocol/settings.ts'
-import type { ByNote } from '#core/engine/trace.ts'
+} from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import type { LaneBarSpec, LaneLabelSpec, MessageLabel } from '#engine/simulator/protocol/visuals.ts'
+import type { AssumptionMonitor } from '#engine/simulator/protocol/assumption-monitor.ts'
+import type { ByzantineCapabilities } from '#engine/simulator/byzantine/types.ts'
+import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from '#engine/simulator/protocol/system-model.ts'
+import type { Disclaimer, RunSetup, ProtocolKnob, InvalidKnobReason } from '#engine/simulator/protocol/settings.ts'
+import type { ByNote } from '#engine/simulator/trace.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,

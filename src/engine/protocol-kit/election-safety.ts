@@ -1,4 +1,4 @@
-import type { Invariant, NodeId, NodeState } from '#core/engine/protocol.ts'
+import type { Invariant, NodeId, NodeState } from '#engine/simulator/protocol.ts'
 
 /** A linked list of the leader of each term, newest first. */
 interface TermLeader {

@@ -1,4 +1,4 @@
-import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '#core/engine/protocol.ts'
+import { microsToMs, type Metric, type Micros, type NodeId, type NodeState } from '#engine/simulator/protocol.ts'
 
 /** Returns the nodes that a failure detector started to suspect in one step. */
 type GetNewSuspects<State> = (before: NodeState<State>, after: NodeState<State>) => readonly NodeId[]

@@ -1,4 +1,4 @@
-import type { HandledNodeEvent, NodeId } from '#core/engine/protocol.ts'
+import type { HandledNodeEvent, NodeId } from '#engine/simulator/protocol.ts'
 
 /**
  * Derives the happened-before relation from the steps and deliveries of a run, so that an invariant does not have to

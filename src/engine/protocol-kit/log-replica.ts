@@ -1,5 +1,5 @@
-import { chunkedListAt, chunkedListSharedLength, type ChunkedList } from '#core/engine/primitives/chunked-list.ts'
-import type { NodeState, ReplicaChange, ReplicaEntry } from '#core/engine/protocol.ts'
+import { chunkedListAt, chunkedListSharedLength, type ChunkedList } from '#engine/simulator/primitives/chunked-list.ts'
+import type { NodeState, ReplicaChange, ReplicaEntry } from '#engine/simulator/protocol.ts'
 
 interface LogReplicaOptions<State, Item> {
   getLog(this: void, state: State): ChunkedList<Item>

@@ -1,4 +1,4 @@
-import type { NodeBootInfo, NodeKind } from '#core/engine/protocol.ts'
+import type { NodeBootInfo, NodeKind } from '#engine/simulator/protocol.ts'
 import { bootNode, type Machine } from './node.ts'
 
 /** One machine for all nodes, or one for each role or algorithm. A node calls `select` whenever it boots. */

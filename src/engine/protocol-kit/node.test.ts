@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { transition } from 'xstate'
-import { compileStatechart } from '#core/engine/statechart/compiler.ts'
+import { compileStatechart } from '#engine/simulator/statechart/compiler.ts'
 import { defineProtocol } from './definition.ts'
 import { bootNode, setup, ProtocolNode, type StateOf } from './node.ts'
 import { defineSpec, message, type EventOf } from './spec.ts'

@@ -1,11 +1,16 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { EngineEffect, Message, Micros, NodeBootInfo, NodeEventBase, NodeId } from '#core/engine/protocol.ts'
-import type { ClientOpOutcomeParams, NodeMachine, NoteSignificance, SendMessageParams } from '#core/engine/protocol.ts'
-import type { PseudocodeReporter } from '#core/engine/protocol/pseudocode.ts'
-import { getRoundStart } from '#core/engine/protocol/round-schedule.ts'
-import { buildXStateMachine, type StatechartAction } from '#core/engine/statechart/xstate-machine.ts'
-import type { StatechartActionApi } from '#core/engine/statechart/xstate-machine.ts'
-import type { RoundSchedule } from '#core/engine/protocol/system-model.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { EngineEffect, Message, Micros, NodeBootInfo, NodeEventBase, NodeId } from '#engine/simulator/protocol.ts'
+import type {
+  ClientOpOutcomeParams,
+  NodeMachine,
+  NoteSignificance,
+  SendMessageParams,
+} from '#engine/simulator/protocol.ts'
+import type { PseudocodeReporter } from '#engine/simulator/protocol/pseudocode.ts'
+import { getRoundStart } from '#engine/simulator/protocol/round-schedule.ts'
+import { buildXStateMachine, type StatechartAction } from '#engine/simulator/statechart/xstate-machine.ts'
+import type { StatechartActionApi } from '#engine/simulator/statechart/xstate-machine.ts'
+import type { RoundSchedule } from '#engine/simulator/protocol/system-model.ts'
 import type { ClientServerMessage } from './client-messages.ts'
 import { deduplicateRequests, keepDedupStateOnRestart } from './request-deduplication.ts'
 import type { MachineConfig } from './machine-config.ts'

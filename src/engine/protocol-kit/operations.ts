@@ -1,4 +1,4 @@
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
 
 /** Returns the `write` and `read` of a key-value store. A request without a key accesses `key`. */
 export const defineWriteAndRead = (key: string): readonly ProtocolOperationSpec[] => [

@@ -1,5 +1,5 @@
-import type { Message, NodeState } from '#core/engine/protocol.ts'
-import type { MessageCardField, StateTable, StateTableRow } from '#core/engine/protocol/state-tables.ts'
+import type { Message, NodeState } from '#engine/simulator/protocol.ts'
+import type { MessageCardField, StateTable, StateTableRow } from '#engine/simulator/protocol/state-tables.ts'
 
 export type TableColumn<State> = readonly [
   header: string | StateTable['columns'][number],

@@ -1,4 +1,4 @@
-import type { EngineEffect } from '#core/engine/protocol.ts'
+import type { EngineEffect } from '#engine/simulator/protocol.ts'
 import type { ClientServerMessage, ClientRequestMessage } from './client-messages.ts'
 
 /**

@@ -1,4 +1,4 @@
-import type { ScheduleLock, ScheduleStep } from '#core/engine/protocol/figures/schedule.ts'
+import type { ScheduleLock, ScheduleStep } from '#engine/simulator/protocol/figures/schedule.ts'
 
 /** A step of a schedule with its effect on the locks. A commit or abort releases all of them. */
 export interface LockingStep extends ScheduleStep {

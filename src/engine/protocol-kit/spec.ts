@@ -1,10 +1,10 @@
-import type { ByzantineStrategyEvent, Message, MessageEventOf } from '#core/engine/protocol.ts'
-import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
-import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '#core/engine/protocol.ts'
-import type { ProtocolKnob, SafetyRule } from '#core/engine/protocol/settings.ts'
-import { formatBareField, formatField } from '#core/engine/protocol/field-text.ts'
+import type { ByzantineStrategyEvent, Message, MessageEventOf } from '#engine/simulator/protocol.ts'
+import type { MessageLabel } from '#engine/simulator/protocol/visuals.ts'
+import type { NodeEventBase, NodeStartEvent, NoteSignificance, OpRequestEvent } from '#engine/simulator/protocol.ts'
+import type { ProtocolKnob, SafetyRule } from '#engine/simulator/protocol/settings.ts'
+import { formatBareField, formatField } from '#engine/simulator/protocol/field-text.ts'
 import type { ClientRequestMessage } from './client-messages.ts'
-import { formatFlatValue } from '#lib/format-text.ts'
+import { formatFlatValue } from '#engine/lib/format-text.ts'
 
 /** The declarations of one protocol. The types of its messages, events and settings are inferred from them. */
 export interface Spec {

@@ -1,6 +1,6 @@
-import type { Message, NodeId } from '#core/engine/protocol.ts'
-import type { PseudocodeHandledEvent } from '#core/engine/protocol/pseudocode.ts'
-import type { KnownNote } from '#core/engine/trace.ts'
+import type { Message, NodeId } from '#engine/simulator/protocol.ts'
+import type { PseudocodeHandledEvent } from '#engine/simulator/protocol/pseudocode.ts'
+import type { KnownNote } from '#engine/simulator/trace.ts'
 
 type StepEffects = Pick<PseudocodeHandledEvent, 'effects'>
 

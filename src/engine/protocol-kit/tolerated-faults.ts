@@ -1,4 +1,4 @@
-import type { Protocol } from '#core/engine/protocol.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
 
 /**
  * All faults except storage loss (`wipe`, `noFsync`) and forged messages (`tamper`), which crash-recovery protocols do

@@ -1,5 +1,5 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
-import type { FigureInput } from '#core/engine/world.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import type { FigureInput } from '#engine/simulator/world.ts'
 
 /** A state is cached after every event whose id is a multiple of this. */
 const CACHE_INTERVAL = 32

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { ProtocolNode } from './node.ts'
 import type { Spec } from './spec.ts'
 

@@ -1,14 +1,14 @@
 import * as v from 'valibot'
-import type { Checker } from '#core/checkers/checker.ts'
-import { formatMicrosAsMs } from '#core/checkers/verdict-text.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
+import type { Checker } from '#engine/checkers/checker.ts'
+import { formatMicrosAsMs } from '#engine/checkers/verdict-text.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import {
   booleanSchema,
   nonNegativeMsSchema,
   objectSchema,
   shortListSchema,
   textSchema,
-} from '#core/engine/scenario/schema-primitives.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
 
 /** The two reasons why the verdicts of a recording do not follow from its tape alone. */
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { Message, Micros, NodeId } from '#core/engine/protocol.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { nodeRefSchema, opSchemaFields, textSchema } from '#core/engine/scenario/schema-primitives.ts'
-import type { TapeOutput } from '#core/engine/tape.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { Message, Micros, NodeId } from '#engine/simulator/protocol.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { nodeRefSchema, opSchemaFields, textSchema } from '#engine/simulator/scenario/schema-primitives.ts'
+import type { TapeOutput } from '#engine/simulator/tape.ts'
 
 /** Parses the lines of a tape: messages of Maelstrom's protocol on stdout, role reports on stderr, and requests. */
 

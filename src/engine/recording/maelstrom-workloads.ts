@@ -1,7 +1,7 @@
-import { canonicalJson, isSameJsonValue } from '#lib/json-equality.ts'
-import type { OptionalCheckSpec } from '#core/engine/protocol/optional-checks.ts'
-import type { Op, Value } from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
+import { canonicalJson, isSameJsonValue } from '#engine/lib/json-equality.ts'
+import type { OptionalCheckSpec } from '#engine/simulator/protocol/optional-checks.ts'
+import type { Op, Value } from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
 import { isEntryList, listKeys, parseByKey, toSentKafkaKey, toSentOffsets, parseKeyOffsets } from './kafka/messages.ts'
 import type { MaelstromBody } from './maelstrom-lines.ts'
 

@@ -1,6 +1,6 @@
-import { formatValueForError } from '#core/engine/scenario/errors.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { ReceivedMessageEntry, Tape } from '#core/engine/tape.ts'
+import { formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { ReceivedMessageEntry, Tape } from '#engine/simulator/tape.ts'
 import {
   InvalidLineError,
   RAW_STDOUT_LINE_KEY,

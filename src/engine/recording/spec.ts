@@ -1,5 +1,5 @@
-import { isolationLevels } from '#core/checkers/isolation/levels.ts'
-import { defineSpec, type ConfigOf } from '#core/protocol-kit/spec.ts'
+import { isolationLevels } from '#engine/checkers/isolation/levels.ts'
+import { defineSpec, type ConfigOf } from '#engine/protocol-kit/spec.ts'
 
 /** The default of a limit, which turns its check off. */
 export const NO_LIMIT = 1_000_000_000

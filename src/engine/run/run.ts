@@ -1,24 +1,24 @@
-import type { CheckerInput, TraceSource } from '#core/checkers/checker.ts'
-import type { DurabilityByWrite } from '#core/checkers/durability/write-durability.ts'
+import type { CheckerInput, TraceSource } from '#engine/checkers/checker.ts'
+import type { DurabilityByWrite } from '#engine/checkers/durability/write-durability.ts'
 import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '#core/checkers/checker-reducers.ts'
-import type { RunBudget } from '#core/engine/run/budget.ts'
-import { microsToMs, msToMicros, type Micros, type Protocol } from '#core/engine/protocol.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+} from '#engine/checkers/checker-reducers.ts'
+import type { RunBudget } from '#engine/simulator/run/budget.ts'
+import { microsToMs, msToMicros, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import {
   getEarlierEndTimes,
   getExtendedRunEnd,
   getNextEndlessRunEnd,
   isEndlessRun,
-} from '#core/engine/run/extension.ts'
-import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '#core/engine/plan.ts'
-import { getRoleChangeReducer } from '#core/engine/run/role-history.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Timeline, type RunMoment } from '#core/engine/timeline.ts'
+} from '#engine/simulator/run/extension.ts'
+import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '#engine/simulator/plan.ts'
+import { getRoleChangeReducer } from '#engine/simulator/run/role-history.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Timeline, type RunMoment } from '#engine/simulator/timeline.ts'
 import { buildCheckerInput, buildRecoveredInput } from './check-input.ts'
 
 /**

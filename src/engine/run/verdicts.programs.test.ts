@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { protocol as raft } from '#content/protocols/raft/protocol.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { protocol as raft } from '#protocols/raft/protocol.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { runScenarioHeadless } from './verdicts.ts'
 
 /** Runs a student program on one server and returns its verdicts. Each request is an `[operation, value]` pair. */

@@ -4,35 +4,35 @@ import {
   type Checker,
   type CheckerInput,
   type CheckerFinding,
-} from '#core/checkers/checker.ts'
+} from '#engine/checkers/checker.ts'
 import {
   checkRunExpectations,
   type ExpectationResult,
   type RunVerdictsAndMetrics,
-} from '#core/checkers/expectations.ts'
-import { omit } from '#lib/omit.ts'
-import { runToOperationHistory } from '#core/checkers/history/run-history.ts'
-import type { OperationHistory } from '#core/checkers/history/history.ts'
-import { createCheckersAndMetrics, type CheckersAndMetrics } from '#core/checkers/registry.ts'
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
+} from '#engine/checkers/expectations.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { runToOperationHistory } from '#engine/checkers/history/run-history.ts'
+import type { OperationHistory } from '#engine/checkers/history/history.ts'
+import { createCheckersAndMetrics, type CheckersAndMetrics } from '#engine/checkers/registry.ts'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
 import {
   getScenarioCheckerReducers,
   createCheckerReducers,
   type CheckerReducers,
-} from '#core/checkers/checker-reducers.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { formatAllowedValues, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import { createRunPlan, planWithSeed, type RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { ScenarioExpectation, Scenario, ScenarioVariant } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+} from '#engine/checkers/checker-reducers.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { createRunPlan, planWithSeed, type RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { ScenarioExpectation, Scenario, ScenarioVariant } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import { buildFinalCheckerInput } from './check-input.ts'
 import type { Run } from './run.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { headlessRunBudget } from '#core/engine/run/budget.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
+import { headlessRunBudget } from '#engine/simulator/run/budget.ts'
 
 /** The checkers of a suite, memoized so that incremental checkers can reuse their work between moments. */
 const cachedCheckers = memoizeWeak(createCheckersAndMetrics)

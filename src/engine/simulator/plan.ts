@@ -34,7 +34,7 @@ import {
   type ReferenceScope,
 } from './scenario/references.ts'
 import type { SystemAssumptions } from './protocol/system-model.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { defaultRunBudget, type RunBudget } from './run/budget.ts'
 
 /** The part of a `RunPlan` that the simulator and the checkers may read. It has no lesson or display fields. */

@@ -1,7 +1,7 @@
 import type { Message, Micros, NodeId, Op } from './protocol/base-types.ts'
 import { ScenarioError } from './scenario/errors.ts'
 
-/** The `protocol` id of a scenario that contains a recording of real processes. See `core/recording`. */
+/** The `protocol` id of a scenario that contains a recording of real processes. See `engine/recording`. */
 export const RECORDED_PROTOCOL_ID = 'recorded'
 
 /** Something that a real process did, which its node receives as the event `{ type: 'output', output }`, or a request. */

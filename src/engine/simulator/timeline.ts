@@ -6,7 +6,7 @@ import type { TraceEvent } from './trace.ts'
 import type { WorldSnapshot } from './world.ts'
 import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run/budget.ts'
 import { isEndlessRun } from './run/extension.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { ProtocolError } from './protocol/error.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */

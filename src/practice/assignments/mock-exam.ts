@@ -1,7 +1,7 @@
 /** Chooses the questions of a mock exam. */
-import type { Chapter, Topic } from '#content/course/definition.ts'
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
-import { sum } from '#lib/lists.ts'
+import type { Chapter, Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { createSequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { isAuthoredType } from '#practice/questions/catalog.ts'
 import { loadTopicTypes, type LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import type { GeneratedQuestionRef } from '#practice/questions/url.ts'

@@ -1,5 +1,5 @@
 /** Writes Moodle XML with questions of the type "Embedded answers (Cloze)". */
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { escapeXmlText, escapeHtml, formatClozeField, type FieldResponse } from './cloze-fields.ts'
 import { figureToSvg } from '#practice/figure/export.ts'
 import { formatQuestionFragment } from '#practice/questions/url.ts'

@@ -1,6 +1,6 @@
-import { hashId } from '#core/engine/primitives/random.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
 import { MAX_QUESTION_SEED, type GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import { isAuthoredType, WRITTEN_TYPE_ERROR } from '#practice/questions/catalog.ts'
 import { generateQuestion, getTrapForSeed, type QuestionSize } from '#practice/questions/question-type.ts'

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { Figure, FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import type { NotationSource } from './notation.ts'
 import type { Simulator } from './simulator.ts'

@@ -1,4 +1,4 @@
-import { loadProtocolById } from '#content/protocol-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import type { WorksheetCaseKind } from './case-kind.ts'
 import { readWorksheetKindId, type WorksheetKindId } from './kind-ids.ts'
 import { splitNotationLines } from './notation.ts'

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 type ScenarioFields = Pick<Scenario, 'title' | 'protocol' | 'nodes' | 'endMs'> & Partial<Scenario>
 

@@ -1,7 +1,7 @@
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation, type SimulationOptions } from '#core/engine/simulation.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation, type SimulationOptions } from '#engine/simulator/simulation.ts'
 
 /** Starts a simulation. A solver gets it as an argument, so that a page that only draws a case loads no simulator. */
 export type Simulator = (scenario: Scenario, options?: SimulationOptions) => Simulation

@@ -1,4 +1,4 @@
-import { capitalize } from '#lib/format-text.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
 import type { Figure, FigureShape } from '#practice/figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '#practice/figure/paragraphs.ts'
 import type { WorksheetAnswer, WorksheetEdit, WorksheetViewState } from './case-kind.ts'

@@ -1,4 +1,4 @@
-import { getCrossArms, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+import { getCrossArms, nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 import {
   type FigureLayoutMode,
   estimateTextWidthPt,

@@ -1,6 +1,6 @@
-import type { DrawingWriter, StrokeStyle } from '#view-model/drawing/backend.ts'
-import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
-import { TikzWriter } from '#view-model/drawing/tikz-writer.ts'
+import type { DrawingWriter, StrokeStyle } from '#visualizer/drawing/backend.ts'
+import { SvgWriter } from '#visualizer/drawing/svg-writer.ts'
+import { TikzWriter } from '#visualizer/drawing/tikz-writer.ts'
 import {
   MIN_FONT_SIZE_PT,
   type CircleShape,

@@ -3,7 +3,7 @@
  * points, and y grows downwards.
  */
 
-import type { NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import type { NodeLook } from '#visualizer/scene/nodes/node-look.ts'
 
 export type FigurePoint = readonly [x: number, y: number]
 

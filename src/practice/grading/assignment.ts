@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { countQuestionsOfType } from '#practice/assignments/question-sheets.ts'
 import { findQuestionTopic, isWrittenType, questionCatalog, WRITTEN_TYPE_ERROR } from '#practice/questions/catalog.ts'
 import type { QuestionSize } from '#practice/questions/question-type.ts'

@@ -1,19 +1,19 @@
-import { plural } from '#lib/format-text.ts'
-import { normalizeStudentId } from '#lib/student-id.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { normalizeStudentId } from '#engine/lib/student-id.ts'
 import { formatQuestionAnswer } from '#practice/assignments/answer-text.ts'
 import type { AssignedQuestion } from '#practice/assignments/question-sheets.ts'
 import { describeUnreadableField } from '#practice/questions/answers.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { findShareLinks } from '#runtime/link/pasted-links.ts'
-import { sum } from '#lib/lists.ts'
-import { checkVariantStudentId } from '../student-id.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { findShareLinks } from '#visualizer/share/link/pasted-links.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { checkVariantStudentId } from '#visualizer/lessons/student-id.ts'
 import {
   createUngradedResult,
   type StudentSubmission,
   type SubmissionFlag,
   type SubmissionResult,
-} from '../submission.ts'
+} from '#visualizer/lessons/submission.ts'
 import { derivePracticeQuestions, getAssignmentFingerprint, loadPinnedQuestionTypes } from './questions.ts'
 import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from './answer.ts'
 import type { PracticeAssignment } from './assignment.ts'

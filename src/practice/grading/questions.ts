@@ -1,4 +1,4 @@
-import { normalizeStudentId } from '#lib/student-id.ts'
+import { normalizeStudentId } from '#engine/lib/student-id.ts'
 import { generateAssignedQuestions, type AssignedQuestion } from '#practice/assignments/question-sheets.ts'
 import { loadQuestionType, type LoadedQuestionType } from '#practice/questions/question-registry.ts'
 import type { PracticeAssignment } from './assignment.ts'

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { getScenarioName, scenarioIds } from '#content/scenario-registry.ts'
+import { getScenarioName, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
 import { getQuestionUrlPath, parseQuestionFragment, parseAuthoredFragment } from './url.ts'
 import { findQuestionTopic, questionCatalog } from './catalog.ts'
 

@@ -1,6 +1,6 @@
 /** The list of generated question types. Other pages link to it, so it imports no generator. */
-import { getTopicPracticePath, topics } from '#content/course/course.ts'
-import type { Topic } from '#content/course/definition.ts'
+import { getTopicPracticePath, topics } from '#protocols/catalog/syllabus/course.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
 
 export interface QuestionEntry {
   readonly id: string

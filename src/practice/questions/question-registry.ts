@@ -1,7 +1,7 @@
-import type { Topic } from '#content/course/definition.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import type { RecallQuestion } from '#content/recall/definition.ts'
-import type { WrittenQuestion } from '#content/written/definition.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import type { RecallQuestion } from '#practice/recall/definition.ts'
+import type { WrittenQuestion } from '#practice/written/definition.ts'
 import {
   findQuestionTopic,
   getTopicEntries,
@@ -18,8 +18,8 @@ import { createWrittenQuestionType } from './written-question.ts'
 
 /** Each file is named `<type>.v<version>.ts`. A published version never changes its questions; add a new one instead. */
 const modules = import.meta.glob<QuestionType>(['./*/*.v*.ts', '!**/*.test.ts'], { import: 'questionType' })
-const recallFiles = import.meta.glob<readonly RecallQuestion[]>('../../content/recall/*.yaml', { import: 'default' })
-const writtenFiles = import.meta.glob<readonly WrittenQuestion[]>('../../content/written/*.yaml', { import: 'default' })
+const recallFiles = import.meta.glob<readonly RecallQuestion[]>('../recall/*.yaml', { import: 'default' })
+const writtenFiles = import.meta.glob<readonly WrittenQuestion[]>('../written/*.yaml', { import: 'default' })
 
 const versions = Object.entries(modules).map(([path, load]) => {
   const [, id = '', version] = /([\w-]+)\.v(\d+)\.ts$/.exec(path) ?? []
@@ -52,7 +52,7 @@ function selectEdition(questions: readonly RecallQuestion[], edition: RecallEdit
 
 /** Returns a topic's recall questions, in the order of its file. A topic without a file has none. */
 export async function loadRecallTypes(topic: Topic, edition: RecallEdition = 'latest'): Promise<LoadedQuestionType[]> {
-  const questions = (await recallFiles[`../../content/recall/${topic.id}.yaml`]?.()) ?? []
+  const questions = (await recallFiles[`../recall/${topic.id}.yaml`]?.()) ?? []
   return selectEdition(questions, edition).map((question) => {
     const { id, scenario, variant } = question
     const entry = { id: toAuthoredTypeId(topic.id, id), title: topic.title, marks: 1, scenario, variant }
@@ -62,7 +62,7 @@ export async function loadRecallTypes(topic: Topic, edition: RecallEdition = 'la
 
 /** Returns a topic's written questions, in the order of its file. */
 export async function loadWrittenTypes(topic: Topic): Promise<LoadedQuestionType[]> {
-  const questions = (await writtenFiles[`../../content/written/${topic.id}.yaml`]?.()) ?? []
+  const questions = (await writtenFiles[`../written/${topic.id}.yaml`]?.()) ?? []
   return questions.map((question) => {
     const entry = { id: toWrittenTypeId(topic.id, question.id), title: topic.title, marks: question.points.length }
     return { entry, version: 1, type: createWrittenQuestionType(question) }

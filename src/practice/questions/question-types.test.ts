@@ -1,9 +1,9 @@
 // @module-tag slow
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { hashId } from '#core/engine/primitives/random.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 import { PAGE_WIDTH_PT } from '#practice/figure/figure.ts'
 import { findFigureDefects } from '#practice/figure/defects.ts'

@@ -1,4 +1,4 @@
-import type { RecallQuestion } from '#content/recall/definition.ts'
+import type { RecallQuestion } from '#practice/recall/definition.ts'
 import { gradeAllOrNothing, isSameAnswer } from './answers.ts'
 import type { QuestionType } from './question-type.ts'
 

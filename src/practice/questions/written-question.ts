@@ -1,4 +1,4 @@
-import type { WrittenQuestion } from '#content/written/definition.ts'
+import type { WrittenQuestion } from '#practice/written/definition.ts'
 import { getListAnswer, getSingleValueAnswer } from './answers.ts'
 import type { QuestionAnswer, QuestionType } from './question-type.ts'
 

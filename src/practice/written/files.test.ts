@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { algorithmCatalog } from '#content/algorithms.ts'
-import { topics } from '#content/course/course.ts'
-import { findCounterexampleLink } from '#content/rule-counterexamples.ts'
-import { parseRunTarget } from '#content/run-target.ts'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { toScenarioId } from '#content/scenario-registry.ts'
+import { algorithmCatalog } from '#protocols/catalog/algorithms.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { findCounterexampleLink } from '#protocols/catalog/rule-counterexamples.ts'
+import { parseRunTarget } from '#protocols/catalog/run-target.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { toScenarioId } from '#protocols/catalog/scenario-registry.ts'
 
 const files = readdirSync(import.meta.dirname).filter((file) => file.endsWith('.yaml'))
 const readFile = (name: string): unknown => parse(readFileSync(join(import.meta.dirname, `${name}.yaml`), 'utf8'))

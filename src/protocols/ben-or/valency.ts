@@ -45,7 +45,7 @@ type Broadcasts = readonly (Value | null)[]
  * Returns the values that some schedule can still decide, if the coin always gives 0. Two values mean "bivalent".
  *
  * A node's future depends only on which messages it counts in each phase. So the search takes one phase at a time, and
- * keeps the set of all possible broadcasts. It ends when that set repeats. The general search of `runtime/explore` needs
+ * keeps the set of all possible broadcasts. It ends when that set repeats. The general search of `engine/explore` needs
  * a bound on rounds, and seconds instead of microseconds, which is too slow for a hint.
  */
 function findReachableDecisions(configuration: Configuration, config: Config): readonly Bit[] {

@@ -1,6 +1,6 @@
 import { getFileName } from './file-name.ts'
 
-const files = import.meta.glob<readonly string[]>('./protocols/*/sandboxes/*.ts', {
+const files = import.meta.glob<readonly string[]>('../*/teaching/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=aliases',
   import: 'default',

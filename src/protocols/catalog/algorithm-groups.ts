@@ -1,5 +1,5 @@
 import { findAlgorithm, type AlgorithmCatalogEntry } from './algorithms.ts'
-import { groupByChapter } from './course/items.ts'
+import { groupByChapter } from './syllabus/items.ts'
 
 export const algorithmGroups = groupByChapter('experiment', findAlgorithm)
 

@@ -1,4 +1,4 @@
-const files = import.meta.glob<Readonly<Record<string, string>>>('./protocols/*/sandboxes/*.ts', {
+const files = import.meta.glob<Readonly<Record<string, string>>>('../*/teaching/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=terms',
   import: 'default',

@@ -1,4 +1,4 @@
-import type { Algorithm } from './sandbox-kit/definition.ts'
+import type { Algorithm } from '../sandbox-kit/definition.ts'
 import { getFileName } from './file-name.ts'
 
 export interface AlgorithmCatalogEntry extends Omit<Algorithm, 'aliases' | 'terms'> {
@@ -6,7 +6,7 @@ export interface AlgorithmCatalogEntry extends Omit<Algorithm, 'aliases' | 'term
   readonly slug: string
 }
 
-const cards = import.meta.glob<Omit<AlgorithmCatalogEntry, 'slug'>>('./protocols/*/sandboxes/*.ts', {
+const cards = import.meta.glob<Omit<AlgorithmCatalogEntry, 'slug'>>('../*/teaching/sandboxes/*.ts', {
   eager: true,
   query: '?algorithm=card',
   import: 'default',

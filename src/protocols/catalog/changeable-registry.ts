@@ -1,35 +1,35 @@
 /** A user's code: changed algorithms and modules. Import this module lazily: it brings a parser and the interpreter. */
-import { applyCodeChange, listOutdatedParts, toCodeChange } from '#core/code-change/change.ts'
-import { createModuleProtocol } from '#core/code-change/module/protocol.ts'
-import { assertFitsModule, createModuleScenario, replaceModule } from '#core/code-change/module/scenario.ts'
-import { createChangedProtocol } from '#core/code-change/protocol.ts'
-import type { Changeable } from '#core/code-change/schemas.ts'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { invalidValueError } from '#core/engine/scenario/errors.ts'
-import { withoutNarration } from '#core/engine/scenario/fields.ts'
-import type { CodeChange, Scenario, ScenarioCode } from '#core/engine/scenario/schema.ts'
-import { omit } from '#lib/omit.ts'
+import { applyCodeChange, listOutdatedParts, toCodeChange } from '#engine/code-change/change.ts'
+import { createModuleProtocol } from '#engine/code-change/module/protocol.ts'
+import { assertFitsModule, createModuleScenario, replaceModule } from '#engine/code-change/module/scenario.ts'
+import { createChangedProtocol } from '#engine/code-change/protocol.ts'
+import type { Changeable } from '#engine/code-change/schemas.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { invalidValueError } from '#engine/simulator/scenario/errors.ts'
+import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
+import type { CodeChange, Scenario, ScenarioCode } from '#engine/simulator/scenario/schema.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { changeableProtocolIds } from './changeable-ids.ts'
-import type { ChangeToTry } from './sandbox-kit/change-to-try.ts'
+import type { ChangeToTry } from '../sandbox-kit/change-to-try.ts'
 
-const files = import.meta.glob<Changeable>('./protocols/*/changeable.ts', { import: 'changeable' })
+const files = import.meta.glob<Changeable>('../*/teaching/changeable.ts', { import: 'changeable' })
 
 async function loadChangeable(protocolId: string): Promise<Changeable> {
-  const load = files[`./protocols/${protocolId.toLowerCase()}/changeable.ts`]
+  const load = files[`../${protocolId.toLowerCase()}/teaching/changeable.ts`]
   if (load) return load()
 
   const expected = `an algorithm whose code can be changed: ${changeableProtocolIds.join(', ')}`
   throw invalidValueError('protocol', protocolId, expected)
 }
 
-const questionFiles = import.meta.glob<readonly ChangeToTry[]>('./protocols/*/changes-to-try.ts', {
+const questionFiles = import.meta.glob<readonly ChangeToTry[]>('../*/teaching/changes-to-try.ts', {
   import: 'changesToTry',
 })
 
 /** Returns the exam questions that change a protocol's code. */
 export const loadChangesToTry = async (protocolId: string): Promise<readonly ChangeToTry[]> =>
-  questionFiles[`./protocols/${protocolId}/changes-to-try.ts`]?.() ?? []
+  questionFiles[`../${protocolId}/teaching/changes-to-try.ts`]?.() ?? []
 
 /** Returns the code that a scenario runs, with its change. Throws a `ScenarioError` or an `OutdatedChangeError`. */
 export async function loadCode({ protocol, codeChange, module }: ScenarioCode): Promise<string> {

@@ -1,4 +1,4 @@
-import type { ScenarioCode } from '#core/engine/scenario/schema.ts'
+import type { ScenarioCode } from '#engine/simulator/scenario/schema.ts'
 
 /** Rejects if a change of an algorithm, or a module, must not run. */
 type CodeChangeGuard = (code: ScenarioCode) => Promise<void>

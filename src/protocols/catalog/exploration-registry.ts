@@ -1,15 +1,15 @@
-import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
+import type { ExplorationSpec } from '#engine/simulator/protocol/exploration.ts'
 import { getProtocolFolder } from './protocol-registry.ts'
-import type { KnownRun } from './sandbox-kit/known-run.ts'
+import type { KnownRun } from '../sandbox-kit/known-run.ts'
 
-const files = import.meta.glob<ExplorationSpec>('./protocols/*/exploration.ts', { import: 'exploration' })
+const files = import.meta.glob<ExplorationSpec>('../*/teaching/exploration.ts', { import: 'exploration' })
 
 /** Returns how to explore a protocol, or `undefined` if it has no exhaustive search. */
 export const loadExplorationSpec = async (protocolId: string): Promise<ExplorationSpec | undefined> =>
-  files[`./protocols/${getProtocolFolder(protocolId)}/exploration.ts`]?.()
+  files[`../${getProtocolFolder(protocolId)}/teaching/exploration.ts`]?.()
 
-const runFiles = import.meta.glob<readonly KnownRun[]>('./protocols/*/known-runs.ts', { import: 'knownRuns' })
+const runFiles = import.meta.glob<readonly KnownRun[]>('../*/teaching/known-runs.ts', { import: 'knownRuns' })
 
 /** Returns the known runs in a protocol's folder. Most protocols have none. */
 export const loadWrittenRuns = async (protocolId: string): Promise<readonly KnownRun[]> =>
-  runFiles[`./protocols/${getProtocolFolder(protocolId)}/known-runs.ts`]?.() ?? []
+  runFiles[`../${getProtocolFolder(protocolId)}/teaching/known-runs.ts`]?.() ?? []

@@ -1,4 +1,4 @@
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { findAlgorithm } from './algorithms.ts'
 import { toProtocolId } from './protocol-registry.ts'
 import { getScenarioName, toScenarioId } from './scenario-registry.ts'

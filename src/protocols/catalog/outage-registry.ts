@@ -1,12 +1,12 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import { omit } from '#lib/omit.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { getProtocolIdOfFile } from './protocol-registry.ts'
-import type { AlgorithmSandbox } from './sandbox-kit/definition.ts'
-import type { OutageSandbox } from './sandbox-kit/outages.ts'
+import type { AlgorithmSandbox } from '../sandbox-kit/definition.ts'
+import type { OutageSandbox } from '../sandbox-kit/outages.ts'
 
 /** Discovers the outages' sandboxes. Import it lazily, because only their own pages need it. */
 
-const files = import.meta.glob<readonly OutageSandbox[]>('./protocols/*/outages.ts', { import: 'outages' })
+const files = import.meta.glob<readonly OutageSandbox[]>('../*/teaching/outages.ts', { import: 'outages' })
 
 export async function loadOutageDefinition(
   protocolId: string | undefined,

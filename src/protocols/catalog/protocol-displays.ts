@@ -1,13 +1,13 @@
-import type { Pseudocode } from '#core/engine/protocol/pseudocode.ts'
-import type { ResultRules } from '#core/engine/protocol/results.ts'
-import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
+import type { Pseudocode } from '#engine/simulator/protocol/pseudocode.ts'
+import type { ResultRules } from '#engine/simulator/protocol/results.ts'
+import type { StateTableDefinition } from '#engine/simulator/protocol/state-tables.ts'
 import { getProtocolFolder } from './protocol-registry.ts'
 
 /** Loads the parts of a protocol that only explain it. They are in separate files, so that a run does not load them. */
 
-const files = import.meta.glob<{ pseudocode: Pseudocode; stateTables: StateTableDefinition }>('./protocols/*/panels.ts')
+const files = import.meta.glob<{ pseudocode: Pseudocode; stateTables: StateTableDefinition }>('../*/teaching/panels.ts')
 
-const loadPanels = async (protocolId: string) => files[`./protocols/${getProtocolFolder(protocolId)}/panels.ts`]?.()
+const loadPanels = async (protocolId: string) => files[`../${getProtocolFolder(protocolId)}/teaching/panels.ts`]?.()
 
 /** Returns a built-in protocol's pseudocode, or `undefined` for a user's program. */
 export const loadPseudocode = async (protocolId: string): Promise<Pseudocode | undefined> =>
@@ -24,8 +24,8 @@ export async function loadStateTables(protocolId: string): Promise<StateTableDef
 
 export const getLoadedStateTables = (protocolId: string) => loadedTables.get(protocolId)
 
-const resultFiles = import.meta.glob<ResultRules>('./protocols/*/results.ts', { import: 'results' })
+const resultFiles = import.meta.glob<ResultRules>('../*/teaching/results.ts', { import: 'results' })
 
 /** Returns a built-in protocol's part in the results of faults, or `undefined` for a user's program. */
 export const loadResultRules = async (protocolId: string): Promise<ResultRules | undefined> =>
-  resultFiles[`./protocols/${getProtocolFolder(protocolId)}/results.ts`]?.()
+  resultFiles[`../${getProtocolFolder(protocolId)}/teaching/results.ts`]?.()

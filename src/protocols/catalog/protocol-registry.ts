@@ -1,16 +1,16 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import { PROGRAM_PROTOCOL_ID } from '#core/engine/program/user-program.ts'
-import { RECORDED_PROTOCOL_ID } from '#core/engine/tape.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { PROGRAM_PROTOCOL_ID } from '#engine/simulator/program/user-program.ts'
+import { RECORDED_PROTOCOL_ID } from '#engine/simulator/tape.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { passCodeChangeGuard } from './code-change-guard.ts'
 
 /** Discovers the protocols by folder. Separate from the scenario registry, which workers do not need. */
 
-const protocols = import.meta.glob<Protocol>('./protocols/*/protocol.ts', { import: 'protocol' })
+const protocols = import.meta.glob<Protocol>('../*/protocol.ts', { import: 'protocol' })
 
-const idsByFile = import.meta.glob<string>('./protocols/*/protocol.ts', {
+const idsByFile = import.meta.glob<string>('../*/protocol.ts', {
   query: '?id',
   import: 'id',
   eager: true,
@@ -22,7 +22,7 @@ const filesByName = indexFilePathsById(Object.keys(idsByFile).map((file) => [fil
 
 export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
-/** Returns the name of a protocol's folder in `src/content/protocols`, which may differ from its id. */
+/** Returns the name of a protocol's folder in `src/protocols`, which may differ from its id. */
 export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
 
 /** Returns the name that users see and type, which is the folder's: `chandy-lamport` for `money`. Returns any other id unchanged. */
@@ -34,7 +34,7 @@ export function toProtocolId(nameOrId: string): string {
   return protocolFiles.has(key) ? nameOrId : (idsByFile[filesByName.get(key) ?? ''] ?? nameOrId)
 }
 
-/** Returns the id of the protocol whose folder has this file. The path starts with `./protocols/`. */
+/** Returns the id of the protocol whose folder has this file. The path starts with `../`. */
 export const getProtocolIdOfFile = (file: string): string | undefined =>
   idsByFile[`./protocols/${file.split('/')[2]}/protocol.ts`]
 
@@ -73,7 +73,7 @@ export async function loadProtocolFor(
   }
 
   if (recording !== undefined || protocol === RECORDED_PROTOCOL_ID)
-    return (await import('#core/recording/recording-file.ts')).loadRecordedProtocol(scenario)
+    return (await import('#engine/recording/recording-file.ts')).loadRecordedProtocol(scenario)
   const isProgram = protocol.toLowerCase() === PROGRAM_PROTOCOL_ID
   if (program === undefined) {
     if (isProgram) throw new ScenarioError('program', 'nothing', 'an object { v, text }')
@@ -85,7 +85,7 @@ export async function loadProtocolFor(
       formatValueForError(protocol),
       `"${PROGRAM_PROTOCOL_ID}", because the scenario contains a program`,
     )
-  const { loadProgram } = await import('#core/interpreter/loader.ts')
+  const { loadProgram } = await import('#engine/interpreter/loader.ts')
   return loadProgram(program.text)
 }
 

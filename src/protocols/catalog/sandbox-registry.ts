@@ -1,13 +1,13 @@
-import type { NetworkSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { isOutageSandbox, OUTAGE_INFIX } from '#core/engine/scenario/outage-sandbox.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { omit, pick } from '#lib/omit.ts'
-import type { Algorithm, AlgorithmSandbox, SandboxSetup, SandboxTopology } from './sandbox-kit/definition.ts'
+import type { NetworkSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { isOutageSandbox, OUTAGE_INFIX } from '#engine/simulator/scenario/outage-sandbox.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { omit, pick } from '#engine/lib/omit.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxSetup, SandboxTopology } from '../sandbox-kit/definition.ts'
 import { getFileName } from './file-name.ts'
 import { UnknownIdError, getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
-import { portableFields } from '#core/engine/scenario/fields.ts'
-import { except } from '#lib/lists.ts'
+import { portableFields } from '#engine/simulator/scenario/fields.ts'
+import { except } from '#engine/lib/lists.ts'
 
 /**
  * Builds the scenarios of the algorithms' sandboxes. A sandbox's scenario id names its cluster: `raft-5` has five
@@ -20,7 +20,7 @@ interface SandboxFile {
   readonly sandbox: AlgorithmSandbox
 }
 
-const files = import.meta.glob<SandboxFile>('./protocols/*/sandboxes/*.ts')
+const files = import.meta.glob<SandboxFile>('../*/teaching/sandboxes/*.ts')
 
 const filesBySlug = indexFilePathsById(Object.keys(files).map((file) => [file, getFileName(file)]))
 

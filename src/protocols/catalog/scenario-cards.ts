@@ -1,6 +1,6 @@
-import { groupByChapter } from './course/items.ts'
+import { groupByChapter } from './syllabus/items.ts'
 import { toScenarioId } from './scenario-registry.ts'
-import type { Outage, Scenario } from '#core/engine/scenario/schema.ts'
+import type { Outage, Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** The summary of a scenario that the course and the search show. */
 
@@ -19,7 +19,7 @@ export interface ScenarioCard
 
 export type OutageCard = Pick<Outage, 'system' | 'kind' | 'year' | 'result' | 'summary'>
 
-const files = import.meta.glob<ScenarioCard>('./protocols/*/scenarios/*.ts', {
+const files = import.meta.glob<ScenarioCard>('../*/teaching/scenarios/*.ts', {
   eager: true,
   query: '?card',
   import: 'card',

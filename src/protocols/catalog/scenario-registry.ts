@@ -1,15 +1,15 @@
-import { findClosestMatch } from '#lib/closest-match.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { formatValueForError, ScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { formatValueForError, ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { getFileName } from './file-name.ts'
 import { getProtocolIdOfFile, indexFilePathsById } from './protocol-registry.ts'
 
 /** Discovers the scenarios in the protocols' folders. To add a scenario, add its file. */
 
-const scenarios = import.meta.glob<Scenario>('./protocols/*/scenarios/*.ts', { import: 'scenario' })
+const scenarios = import.meta.glob<Scenario>('../*/teaching/scenarios/*.ts', { import: 'scenario' })
 
-const idsByFile = import.meta.glob<string>('./protocols/*/scenarios/*.ts', { query: '?id', import: 'id', eager: true })
+const idsByFile = import.meta.glob<string>('../*/teaching/scenarios/*.ts', { query: '?id', import: 'id', eager: true })
 
 const recordings = import.meta.glob<Scenario>('./recordings/*.json', { import: 'default' })
 

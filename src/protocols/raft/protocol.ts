@@ -3,7 +3,7 @@ import { diskSchema, getInitialLogWarnings, type InitialDisk } from './initial-d
 import { invariants, metrics, snapshotInvariants, snapshotMetrics } from './invariants.ts'
 import { Server, type State } from './server.ts'
 import { spec } from './spec.ts'
-import { diffReplicaEntries, getReplicaEntries, visuals, isMember, view } from './view.ts'
+import { diffReplicaEntries, getReplicaEntries, visuals, isMember, view } from './teaching/view.ts'
 import { membership } from './membership.ts'
 
 /** Transitions to follower on an RPC with a higher term (§5.1 and Figure 4). */

@@ -1,9 +1,9 @@
-import type { Intervention, InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { Bounds } from '#core/engine/protocol/exploration.ts'
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Intervention, InterventionKind, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { Bounds } from '#engine/simulator/protocol/exploration.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Limit, SandboxTask } from './tasks.ts'
-import type { portableFields } from '#core/engine/scenario/fields.ts'
+import type { portableFields } from '#engine/simulator/scenario/fields.ts'
 
 /**
  * How the catalog, the search and the glossary list an algorithm. `sandboxes/<slug>.ts` exports it as `algorithm`. The
@@ -74,7 +74,7 @@ export interface AlgorithmSandbox<N extends string = string> {
   readonly leadUp?: { readonly ms: number; readonly create: Exclude<TrafficRound, string> }
   /**
    * The faults for which the diagram offers “Try every crash” or “Try every drop”. List one only if the opening run shows
-   * something with it, and check the map in `src/view-model/drag/golden` against the textbook.
+   * something with it, and check the map in `src/visualizer/gestures/drag/golden` against the textbook.
    */
   readonly faultMaps?: readonly MappedFault[]
   /** The three tasks of “Try this”: see the algorithm work, inject the fault that it exists for, and then break it. */

@@ -1,6 +1,6 @@
-import { isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import { isRepair, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { TrafficRound } from './definition.ts'
 
 /** Chooses the requests that follow a fault or a repair. */

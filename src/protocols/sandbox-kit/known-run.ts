@@ -1,5 +1,5 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /**
  * A short run that an algorithm survives, but a well-known mistake in it does not. It takes place in the main sandbox,

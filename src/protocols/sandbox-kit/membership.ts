@@ -1,8 +1,8 @@
-import { getHighestEpochLeader } from '#core/engine/run/current-leader.ts'
-import type { NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { Cluster, MembershipOffer } from '#core/engine/protocol/membership.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import { getHighestEpochLeader } from '#engine/simulator/run/current-leader.ts'
+import type { NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import type { Cluster, MembershipOffer } from '#engine/simulator/protocol/membership.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 
 /** Returns true if servers can join and leave the protocol's cluster during a run. */
 export const supportsMembershipChanges = ({ protocol }: RunPlan): boolean => protocol.membership !== undefined

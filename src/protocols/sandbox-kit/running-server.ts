@@ -1,6 +1,6 @@
-import { areConnected } from '#core/engine/network/reachability.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import { areConnected } from '#engine/simulator/network/reachability.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 
 /**
  * Returns the running server at `index`, counting around the cluster. For a `client`, it counts only the servers that the

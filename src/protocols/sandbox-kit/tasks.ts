@@ -1,7 +1,7 @@
-import type { InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { NodeId, NodeRoleDisplay, NodeState } from '#core/engine/protocol.ts'
-import type { KnownNote, NoteEvent, TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import type { InFlightMessage, WorldSnapshot } from '#core/engine/world.ts'
+import type { InterventionKind, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { NodeId, NodeRoleDisplay, NodeState } from '#engine/simulator/protocol.ts'
+import type { KnownNote, NoteEvent, TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import type { InFlightMessage, WorldSnapshot } from '#engine/simulator/world.ts'
 
 /** The tasks of “Try this” and “What would break it?”, and the steps that they are written with. `N` is a protocol's `NoteName`. */
 

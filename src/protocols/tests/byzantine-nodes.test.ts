@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { makeByzantineAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario, getViolatedCheckIds } from '#testing/protocols/scenario-builders.ts'
 
 describe('reliable broadcast', async () => {
   const protocol = await loadProtocolById('broadcast')

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { questionCatalog } from '#practice/questions/catalog.ts'
-import { getFamilyMembers } from '#content/algorithm-groups.ts'
-import { algorithmCatalog } from '#content/algorithms.ts'
-import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
-import { chapters, topics } from '#content/course/course.ts'
-import { findChapter, findScenarioChapter, listTopicItems } from '#content/course/items.ts'
-import type { Activity } from '#content/course/definition.ts'
-import { recordingIds, scenarioIds, toScenarioId } from '#content/scenario-registry.ts'
+import { getFamilyMembers } from '#protocols/catalog/algorithm-groups.ts'
+import { algorithmCatalog } from '#protocols/catalog/algorithms.ts'
+import { codingChallenges, getChallengeName } from '#challenges/levels/registry.ts'
+import { chapters, topics } from '#protocols/catalog/syllabus/course.ts'
+import { findChapter, findScenarioChapter, listTopicItems } from '#protocols/catalog/syllabus/items.ts'
+import type { Activity } from '#protocols/catalog/syllabus/definition.ts'
+import { recordingIds, scenarioIds, toScenarioId } from '#protocols/catalog/scenario-registry.ts'
 
 const listItems = (activity: Activity) => topics.flatMap((topic) => listTopicItems(topic, activity))
 

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 
 /** A property that the settings do not give is marked as not guaranteed, and the verdict names the setting. */
 

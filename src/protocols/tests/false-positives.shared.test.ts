@@ -1,10 +1,10 @@
 // @module-tag slow
 import { existsSync } from 'node:fs'
 import { describe } from 'vitest'
-import { getProtocolFolder, loadProtocolById } from '#content/protocol-registry.ts'
-import { createFaultFreeOverrides } from '#content/protocols/testing/fault-free-scenarios.ts'
-import type { WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
+import { getProtocolFolder, loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { createFaultFreeOverrides } from '#testing/protocols/fault-free-scenarios.ts'
+import type { WaivedChecksGetter } from '#testing/protocols/waived-checks.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 
 /** Checkers must not report a violation in a correct run of any protocol. */
@@ -12,9 +12,9 @@ import { selectedProtocolIds } from '#testing/selection.ts'
 const protocols = await Promise.all(
   selectedProtocolIds.map(async (id) => {
     const folder = getProtocolFolder(id)
-    const hasWaivedChecks = existsSync(`src/content/protocols/${folder}/testing/waived-checks.ts`)
+    const hasWaivedChecks = existsSync(`src/protocols/${folder}/tests/waived-checks.ts`)
     const { getWaivedChecks } = hasWaivedChecks
-      ? ((await import(`../protocols/${folder}/testing/waived-checks.ts`)) as {
+      ? ((await import(`../${folder}/tests/waived-checks.ts`)) as {
           readonly getWaivedChecks: WaivedChecksGetter
         })
       : {}

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { fireTimerAt, makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { fireTimerAt, makeByzantineAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 
 const protocol = await loadProtocolById('multi-paxos')
 

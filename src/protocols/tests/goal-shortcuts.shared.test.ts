@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { getScenarioName, loadScenario } from '#content/scenario-registry.ts'
-import { findDisallowedEdits } from '#core/checkers/learner-goal.ts'
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
-import { createRunPlan, sortInterventionsByTime, type RunPlan } from '#core/engine/plan.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { getScenarioName, loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { findDisallowedEdits } from '#engine/checkers/learner-goal.ts'
+import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRunPlan, sortInterventionsByTime, type RunPlan } from '#engine/simulator/plan.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 
 /** Tries to reach each goal without doing its task. Most goals disallow these attempts, which then need no simulation. */

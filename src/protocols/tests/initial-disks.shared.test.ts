@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>

@@ -1,19 +1,19 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { runScenarioWithChecks } from '#testing/protocols/checked-run.ts'
 import {
   crashAt,
   cutLinkAt,
   fireTimerAt,
   partitionNetworkAt,
   restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
+} from '#testing/protocols/intervention-builders.ts'
 import { isSelected, selectedProtocolIds } from '#testing/selection.ts'
 
 /** Invariants and their explanations must stay accurate when a safety rule is off or a fault is not tolerated. */

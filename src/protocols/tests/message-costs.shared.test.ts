@@ -1,15 +1,15 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getSandboxProtocolId } from '#content/sandbox-registry.ts'
+import { getSandboxProtocolId } from '#protocols/catalog/sandbox-registry.ts'
 import { isSelected } from '#testing/selection.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { sum } from '#lib/lists.ts'
-import { Run } from '#runtime/run.ts'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { valueNotation } from '#content/protocols/testing/value-notation.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { Run } from '#engine/run/run.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { valueNotation } from '#testing/protocols/value-notation.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 
 const write = { op: 'write', key: 'x', value: 1 }
 

@@ -1,8 +1,8 @@
 import { assertType, describe, it } from 'vitest'
 import { definePremises, getNewNotes, getNotesEmittedInStep } from '#kit'
 import type { Config, Pseudocode, PseudocodeHandledEvent, ResultContext, ResultRules, Scenario } from '#kit'
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { note, type SandboxTask } from '#content/sandbox-kit/tasks.ts'
+import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { note, type SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
 import type { NoteName } from '#testing/fixtures/stop-and-wait/protocol.ts'
 
 /** The compiler runs these tests: it reports each `@ts-expect-error` that has no error. */

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { selectedScenarioIds } from '#testing/selection.ts'
-import { algorithmCatalog } from '../algorithms.ts'
-import { loadProtocolFor } from '../protocol-registry.ts'
-import { scenarioCards } from '../scenario-cards.ts'
-import { loadScenario } from '../scenario-registry.ts'
+import { algorithmCatalog } from '../catalog/algorithms.ts'
+import { loadProtocolFor } from '../catalog/protocol-registry.ts'
+import { scenarioCards } from '../catalog/scenario-cards.ts'
+import { loadScenario } from '../catalog/scenario-registry.ts'
 
 const outageIds = selectedScenarioIds.filter((id) => scenarioCards.get(id)?.outage)
 const scenarios = await Promise.all(outageIds.map(loadScenario))

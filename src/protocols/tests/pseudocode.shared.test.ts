@@ -1,23 +1,23 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest'
-import { parseScenario, applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
-import type { Pseudocode } from '#core/engine/protocol/pseudocode.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
-import { toStrictProtocol } from '#core/protocol-kit/strict/protocol.ts'
-import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
-import { evaluatePseudocodeStep, replayPseudocodeStep } from '#view-model/scene/pseudocode/executed-lines.ts'
-import { getPseudocodeLines, parseSettingCondition } from '#view-model/scene/pseudocode/parser.ts'
-import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
-import { getProtocolFolder, loadProtocolById } from '#content/protocol-registry.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { parseScenario, applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { microsToMs, msToMicros, type Protocol } from '#engine/simulator/protocol.ts'
+import type { Pseudocode } from '#engine/simulator/protocol/pseudocode.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { DispatchedEvent } from '#engine/simulator/run/simulation-state.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
+import { toStrictProtocol } from '#engine/protocol-kit/strict/protocol.ts'
+import { withNodeDisplayNames } from '#visualizer/scene/text/event-sentences.ts'
+import { evaluatePseudocodeStep, replayPseudocodeStep } from '#visualizer/scene/pseudocode/executed-lines.ts'
+import { getPseudocodeLines, parseSettingCondition } from '#visualizer/scene/pseudocode/parser.ts'
+import { loadPseudocode, loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import { getProtocolFolder, loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { getProtocolPath, selectedProtocolIds, selectedScenarioIds } from '#testing/selection.ts'
 
 /**
@@ -30,7 +30,7 @@ const RANDOM_SEEDS = [1, 2, 3, 4, 5, 6]
 const MAX_STEPS_PER_RUN = 4000
 const BROKEN_TEXT = /undefined|NaN|\[object|Infinity/
 
-const testRuns = import.meta.glob<PseudocodeTestRuns>('../protocols/*/testing/pseudocode-runs.ts', {
+const testRuns = import.meta.glob<PseudocodeTestRuns>('../*/tests/pseudocode-runs.ts', {
   import: 'pseudocodeRuns',
 })
 const builtInScenarios = (await Promise.all(selectedScenarioIds.map(loadScenario))).flatMap((scenario) => [
@@ -43,7 +43,7 @@ const loaded = await Promise.all(
     protocol: await loadProtocolById(id),
     pseudocode: (await loadPseudocode(id)) as Pseudocode,
     stateTables: await loadStateTables(id),
-    runs: await testRuns[`../protocols/${getProtocolFolder(id)}/testing/pseudocode-runs.ts`]?.(),
+    runs: await testRuns[`../${getProtocolFolder(id)}/tests/pseudocode-runs.ts`]?.(),
   })),
 )
 

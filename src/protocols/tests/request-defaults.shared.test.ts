@@ -1,16 +1,16 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import { Run } from '#runtime/run.ts'
-import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
-import { getHistoryForExport, verdictsAt } from '#runtime/verdicts.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import { Run } from '#engine/run/run.ts'
+import { simulateTestRunToEnd } from '#engine/run/testing/finished-run.ts'
+import { getHistoryForExport, verdictsAt } from '#engine/run/verdicts.ts'
 import { propertyRuns } from '#testing/property-runs.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
-import { type Request, toScenario, twoWrites } from '#content/protocols/testing/request-sequence.ts'
+import { type Request, toScenario, twoWrites } from '#testing/protocols/request-sequence.ts'
 
 const protocols = await Promise.all(selectedProtocolIds.map(loadProtocolById))
 

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { toScenario, twoWrites } from '#content/protocols/testing/request-sequence.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { toScenario, twoWrites } from '#testing/protocols/request-sequence.ts'
 
 test('a program gets the key x if a write or read names none', async () => {
   const program = {

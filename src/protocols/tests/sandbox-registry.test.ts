@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createTopologyLinks } from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { createTopologyLinks } from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 
 it.each(['grid', 'tree', 'racks'] as const)(
   'the topology %s connects all nodes, with no link twice',

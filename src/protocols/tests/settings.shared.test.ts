@@ -1,24 +1,24 @@
 // @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { getProtocolFolder, loadProtocolById } from '#content/protocol-registry.ts'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
-import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { appliesWithSettings, type ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { createRunPlan, resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { defaultClientSpec } from '#core/protocol-kit/default-client.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { lazy } from '#lib/memoize.ts'
-import { omit } from '#lib/omit.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { getProtocolFolder, loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { createCheckersAndMetrics } from '#engine/checkers/registry.ts'
+import { createCheckerReducers } from '#engine/checkers/checker-reducers.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { appliesWithSettings, type ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { createRunPlan, resolveInitialConfig, type RunPlan } from '#engine/simulator/plan.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { defaultClientSpec } from '#engine/protocol-kit/default-client.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { lazy } from '#engine/lib/memoize.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
 import { selectedProtocolIds, selectedScenarioIds } from '#testing/selection.ts'
 
 /** Checks that every protocol is deterministic and that each of its knobs and safety rules has an effect. */
@@ -115,8 +115,8 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     )
     const file =
       name in defaultClientSpec.settings
-        ? 'src/core/protocol-kit/default-client.ts'
-        : `src/content/protocols/${getProtocolFolder(id)}`
+        ? 'src/engine/protocol-kit/default-client.ts'
+        : `src/protocols/${getProtocolFolder(id)}`
     expect(hasEffect, formatNoEffect(`The knob ${name}`, file, 'or ')).toBe(true)
   })
 
@@ -168,14 +168,11 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       return isChangedBy(scenario, { rulesOff: rulesOff.includes(rule) ? others : [...others, rule] })
     })
     const remedy = 'write a scenario that needs it, or '
-    expect(
-      hasEffect,
-      formatNoEffect(`The rule ${rule}`, `src/content/protocols/${getProtocolFolder(id)}`, remedy),
-    ).toBe(true)
+    expect(hasEffect, formatNoEffect(`The rule ${rule}`, `src/protocols/${getProtocolFolder(id)}`, remedy)).toBe(true)
   })
 
   it('every safety rule has a test that names the check violated without it', () => {
-    const folder = `src/content/protocols/${getProtocolFolder(id)}`
+    const folder = `src/protocols/${getProtocolFolder(id)}`
     const tests = readdirSync(folder).filter((file) => file.endsWith('.test.ts'))
     const texts = tests.map((file) => readFileSync(`${folder}/${file}`, 'utf8'))
     const checks = createCheckersAndMetrics(createCheckerReducers(protocol)).checkers.map((check) => check.id)
@@ -184,7 +181,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
       return texts.some((text) => [...text.matchAll(pinned)].some(([, checkId = '']) => checks.includes(checkId)))
     }
     const missing = protocol.rules.flatMap((rule) => (isPinned(rule.id) ? [] : [rule.id]))
-    expect(missing, 'add it to `defineRuleNecessityTests`, as in src/content/protocols/raft').toEqual([])
+    expect(missing, 'add it to `defineRuleNecessityTests`, as in src/protocols/raft').toEqual([])
   })
 })
 

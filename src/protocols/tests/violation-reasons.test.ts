@@ -1,13 +1,13 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { crashAt, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Run } from '#engine/run/run.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { crashAt, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 
 async function runToEnd(id: string, setup: Partial<Scenario>): Promise<Run> {
   const protocol = await loadProtocolById(id)

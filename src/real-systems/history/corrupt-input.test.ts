@@ -1,8 +1,8 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { historyModelNames } from '#core/checkers/history/history.ts'
-import { HistoryParseError } from './parse-error.ts'
+import { historyModelNames } from '#engine/checkers/history/history.ts'
+import { HistoryParseError } from '#engine/formats/parse-error.ts'
 import { readHistories } from './reader.ts'
 
 const samples = {

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { HistoryModelName } from '#core/checkers/history/history.ts'
-import { checkHistory } from '#core/checkers/history/check.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import type { HistoryModelName } from '#engine/checkers/history/history.ts'
+import { checkHistory } from '#engine/checkers/history/check.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { readHistories } from './reader.ts'
 
 /** Checks that a history has the same model and verdict in every supported file format. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkHistory } from '#core/checkers/history/check.ts'
+import { checkHistory } from '#engine/checkers/history/check.ts'
 import { readHistories, readNthHistoryInFiles } from './reader.ts'
 
 /** Converts operations such as `x write 1` or `x read null -> 1` (key, function, JSON values) to JSON Lines. */

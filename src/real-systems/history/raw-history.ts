@@ -5,11 +5,11 @@ import {
   type CallTimeSpan,
   type HistoryOpKind,
   type HistoryModelName,
-} from '#core/checkers/history/history.ts'
+} from '#engine/checkers/history/history.ts'
 import { buildImportedHistory, type InferredSettings, type HistoryImportOptions } from './import/builder.ts'
 import type { ClassifiedHistoryOp, RawFaultInterval } from './raw-operation.ts'
 import type { SkippedHistoryLines } from './jepsen/event.ts'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { getOpKindInModel, findValueTypeError, inferModelFromOps } from './import/model-inference.ts'
 
 /** A history as parsed from a file, before its data type (register, queue, …) is determined. */

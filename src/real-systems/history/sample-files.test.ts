@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
 import { historyFixturePath, testDataPath } from '#testing/test-data.ts'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
 import { readHistories } from './reader.ts'
 import { importTestHistory } from './testing/history-helpers.ts'
 

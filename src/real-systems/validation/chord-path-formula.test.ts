@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { protocol } from '#content/protocols/chord/protocol.ts'
+import { protocol } from '#protocols/chord/protocol.ts'
 import { runStudy } from './runner.ts'
 import { study } from './studies/chord-path.ts'
 

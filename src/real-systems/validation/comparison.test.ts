@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '#runtime/batch/run-outcome.ts'
-import type { CensoredNumber } from '#runtime/batch/metric-sample.ts'
+import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '#engine/batch/run-outcome.ts'
+import type { CensoredNumber } from '#engine/batch/metric-sample.ts'
 import { compareWithPublished, hasWideStudyTolerance } from './comparison.ts'
 import { study } from './studies/chain-latency.ts'
 import type { PublishedValue, StudyStatistic } from './study.ts'
-import { fakeOutcomeWithMetric } from '#runtime/batch/testing/outcomes.ts'
+import { fakeOutcomeWithMetric } from '#engine/batch/testing/outcomes.ts'
 
 const columns = { checks: [], measures: [{ id: 'waitMs', unit: 'ms' }] }
 

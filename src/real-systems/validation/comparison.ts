@@ -1,4 +1,4 @@
-import type { BatchChecksAndMetrics, BatchRunOutcome } from '#runtime/batch/run-outcome.ts'
+import type { BatchChecksAndMetrics, BatchRunOutcome } from '#engine/batch/run-outcome.ts'
 import {
   isCensoredNumber,
   censoredLowerBound,
@@ -8,7 +8,7 @@ import {
   buildMetricSample,
   type CensoredNumber,
   type MetricSample,
-} from '#runtime/batch/metric-sample.ts'
+} from '#engine/batch/metric-sample.ts'
 import type { ValidationExperiment, PublishedValue, StudySeries, StudyStatistic, StudySweepPoint } from './study.ts'
 
 export interface StudyComparison {

@@ -1,4 +1,4 @@
-import type { ScenarioExpectation, Scenario } from '#core/engine/scenario/schema.ts'
+import type { ScenarioExpectation, Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { ValidationExperiment, PublishedValue, StudySeries } from './study.ts'
 
 type StatisticKind = 'share' | 'mean'

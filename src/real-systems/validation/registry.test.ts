@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { getBatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
-import { applySweepPoint } from '#runtime/batch/sweep-point.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { getBatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
+import { applySweepPoint } from '#engine/batch/sweep-point.ts'
 import { isStudyResultExpected } from './comparison.ts'
 import { runStudy } from './runner.ts'
 import { validationStudies } from './registry.ts'

@@ -1,16 +1,20 @@
-import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '#core/checkers/history/history.ts'
-import { decideHistoryConsistency, type HistoryCheckResult, type HistoryVerdict } from '#core/checkers/history/check.ts'
-import { getVerdictSummary, withVerdictExplanation, isLazyViolation } from '#core/checkers/linearizability/result.ts'
-import { formatImportedCall } from '#core/checkers/history/labels.ts'
-import type { InferredSettings } from '#core/history/import/builder.ts'
-import type { SkippedHistoryLines } from '#core/history/jepsen/event.ts'
+import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '#engine/checkers/history/history.ts'
+import {
+  decideHistoryConsistency,
+  type HistoryCheckResult,
+  type HistoryVerdict,
+} from '#engine/checkers/history/check.ts'
+import { getVerdictSummary, withVerdictExplanation, isLazyViolation } from '#engine/checkers/linearizability/result.ts'
+import { formatImportedCall } from '#engine/checkers/history/labels.ts'
+import type { InferredSettings } from '#real-systems/history/import/builder.ts'
+import type { SkippedHistoryLines } from '#real-systems/history/jepsen/event.ts'
 import {
   readHistoryFiles,
   readNthHistoryInFiles,
   type TextFile,
   type SkippedHistoryFile,
-} from '#core/history/reader.ts'
-import type { ImportedHistory } from '#core/history/raw-history.ts'
+} from '#real-systems/history/reader.ts'
+import type { ImportedHistory } from '#real-systems/history/raw-history.ts'
 
 /** The user's choice of data model (such as a register) and initial value, replacing those in the file. */
 export interface HistoryModelOverrides {

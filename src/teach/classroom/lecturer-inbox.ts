@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { hashToUint32 } from './room-code.ts'
 import { classroomLimits, type BroadcastContent, type StudentMessage, type SubmissionMessage } from './messages.ts'
 

@@ -1,12 +1,12 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import {
   shortListSchema,
   boundedListSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from '#core/engine/scenario/schema-primitives.ts'
-import { textSlideSchema } from '#runtime/lecture/text-slide.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import { textSlideSchema } from '#visualizer/share/lecture/text-slide.ts'
 import { signClassroomMessage, verifyClassroomMessage, type RoomSigningKey } from './signatures.ts'
 
 /** Limits for live voting: the number of phones in a room, and the sizes of messages. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { shortListSchema, integerRangeSchema, type DeepReadonly } from '#core/engine/scenario/schema-primitives.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { shortListSchema, integerRangeSchema, type DeepReadonly } from '#engine/simulator/scenario/schema-primitives.ts'
 import { createReceiptHash, createVoteReceipt } from './lecturer-inbox.ts'
 import { parseRoomCode } from './room-code.ts'
 import {

@@ -1,5 +1,5 @@
-import type { ChallengeWeights } from '#content/challenges/challenge.ts'
-import type { GradingAssignment } from '../assignment.ts'
+import type { ChallengeWeights } from '#challenges/levels/challenge.ts'
+import type { GradingAssignment } from './assignment.ts'
 
 /** Returns the assignment with the lecturer's weights in place of its own. Only a challenge has weights. */
 export function withWeights(assignment: GradingAssignment, weights?: Partial<ChallengeWeights>): GradingAssignment {

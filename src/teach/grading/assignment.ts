@@ -1,12 +1,12 @@
-import type { ChallengeAssignment } from './challenge/grader.ts'
+import type { ChallengeAssignment } from '#challenges/grading/grader.ts'
 import type { GoalAssignment } from './goal/grader.ts'
-import type { PracticeAssignment } from './practice/assignment.ts'
+import type { PracticeAssignment } from '#practice/grading/assignment.ts'
 import {
   createUngradedResult,
   type GradingOptions,
   type StudentSubmission,
   type SubmissionResult,
-} from './submission.ts'
+} from '#visualizer/lessons/submission.ts'
 
 /** Everything that is needed to grade a submission, as plain data that the grading page stores and sends to workers. */
 export type GradingAssignment = GoalAssignment | ChallengeAssignment | PracticeAssignment
@@ -22,9 +22,11 @@ export async function gradeSubmission(
       case 'goal':
         return await (await import('./goal/grader.ts')).gradeGoalSubmission(assignment, submission)
       case 'challenge':
-        return await (await import('./challenge/grader.ts')).gradeChallengeSubmission(assignment, submission, options)
+        return await (
+          await import('#challenges/grading/grader.ts')
+        ).gradeChallengeSubmission(assignment, submission, options)
       case 'practice':
-        return await (await import('./practice/grader.ts')).gradePracticeSubmission(assignment, submission)
+        return await (await import('#practice/grading/grader.ts')).gradePracticeSubmission(assignment, submission)
     }
   } catch (error) {
     return createUngradedResult('not-graded', error instanceof Error ? error.message : String(error))

@@ -1,17 +1,17 @@
 /** Completes the slides of a user's demo, whose author has not written a stop for each result. */
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import {
   getPausePointAnswerKey,
   getReachedPausePoints,
   isDemoQuestion,
   type LocatedPausePoint,
-} from '#runtime/player/pause-points.ts'
-import type { DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
-import { findNextQuietMoment, getQuietPeriodUs } from '#runtime/player/stepping.ts'
-import type { Run } from '#runtime/run.ts'
-import type { LecturePart } from './schema.ts'
+} from '#visualizer/player/pause-points.ts'
+import type { DemoVerdictTimes } from '#visualizer/player/question-verdicts.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import { findNextQuietMoment, getQuietPeriodUs } from '#visualizer/player/stepping.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import type { Slide } from './slides.ts'
 
 /** The times at which a run shows the results of the fault or repair at `since`, before the next one happens at `until`. */

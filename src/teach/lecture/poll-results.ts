@@ -1,6 +1,6 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { Lecture, LecturePart, SavedPollResult } from './schema.ts'
-import { omit } from '#lib/omit.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { Lecture, LecturePart, SavedPollResult } from '#visualizer/share/lecture/schema.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 export const withoutSavedPollResults = (lecture: Lecture): Lecture => ({
   ...lecture,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { isSamePausePoint } from '#runtime/player/pause-points.ts'
-import { createPlayer } from '#runtime/player/player.ts'
+import { isSamePausePoint } from '#visualizer/player/pause-points.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
 import {
   getFractionalSlideIndex,
   getSlides,
@@ -11,7 +11,7 @@ import {
   goToSlide,
   locateSlideStops,
 } from './slides.ts'
-import { createTestRun } from '#runtime/player/testing/test-player.ts'
+import { createTestRun } from '#visualizer/player/testing/test-player.ts'
 
 const options = [{ say: 'this', right: true }, { say: 'that' }]
 const stops = [

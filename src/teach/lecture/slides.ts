@@ -1,20 +1,20 @@
-import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { isMomentAfter } from '#runtime/player/stepping.ts'
+import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { isMomentAfter } from '#visualizer/player/stepping.ts'
 import {
   type LocatedPausePoint,
   getPausePointAnswerKey,
   getApplicablePausePoints,
-} from '#runtime/player/pause-points.ts'
-import type { LecturePart } from './schema.ts'
-import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
-import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
-import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '#runtime/player/run-list.ts'
-import { setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '#runtime/player/session.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Micros } from '#core/engine/protocol.ts'
+} from '#visualizer/player/pause-points.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.ts'
+import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#visualizer/player/question-verdicts.ts'
+import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '#visualizer/player/run-list.ts'
+import { setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '#visualizer/player/session.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 
 /** One position in a lecture part at which pressing "next" pauses. */
 export type Slide = {

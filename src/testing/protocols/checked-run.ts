@@ -1,12 +1,12 @@
-import { findingToVerdict } from '#core/checkers/checker.ts'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
-import { getScenarioCheckerReducers, createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { buildFinalCheckerInput } from '#runtime/check-input.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
+import { findingToVerdict } from '#engine/checkers/checker.ts'
+import { createCheckersAndMetrics } from '#engine/checkers/registry.ts'
+import { getScenarioCheckerReducers, createCheckerReducers } from '#engine/checkers/checker-reducers.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { buildFinalCheckerInput } from '#engine/run/check-input.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
 
 /** Runs a scenario to the end and evaluates the protocol's invariants plus `checks`, or all checks. */
 export function runScenarioWithChecks(scenario: Scenario, protocol: Protocol, checks: readonly string[] | 'all') {

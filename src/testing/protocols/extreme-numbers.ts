@@ -1,11 +1,11 @@
-import { groupBy } from '#lib/lists.ts'
-import { omit } from '#lib/omit.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { omit } from '#engine/lib/omit.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 /**
  * Variations of scenarios, in each of which one number of a message, request, disk or knob is extreme, or one

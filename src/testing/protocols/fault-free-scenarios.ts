@@ -1,10 +1,10 @@
-import type { Protocol, Value } from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { pickRandom } from '#core/engine/primitives/random.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { Protocol, Value } from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import type { ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { pickRandom } from '#engine/simulator/primitives/random.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { getKnobsVariedInTests, type RandomScenarioOverrides } from './random-faults.ts'
 
 /** The cluster sizes of fault-free test scenarios. Consecutive seeds cycle through them. */

@@ -1,4 +1,4 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 
 /** Builds a partition. Each side is a space-separated list: `partitionNetworkAt(100, 'n1 c1', 'n2 n3')`. */
 export const partitionNetworkAt = (atMs: number, ...sides: readonly string[]): Intervention => ({

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** The runs that test a protocol's pseudocode, exported as `pseudocodeRuns` from its `testing/pseudocode-runs.ts`. */
 export interface PseudocodeTestRuns {

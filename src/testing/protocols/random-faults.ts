@@ -1,13 +1,13 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createKeyedRng, type KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import {
   restrictFaultsToSystemModel,
   restrictNetworkToSystemModel,
   getRandomByzantineStrategies,
-} from '#core/engine/faults/random-faults.ts'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import type { NetworkSpec, WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
+} from '#engine/simulator/faults/random-faults.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { NetworkSpec, WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { createRandomFaultScript } from '#engine/simulator/testing/random-fault-script.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
 
 /** Overrides for a random fault scenario. `script` is added to the generated faults. */

@@ -1,5 +1,5 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
 
 export type Request = Pick<WorkloadOpSpec, 'op' | 'key' | 'value'>

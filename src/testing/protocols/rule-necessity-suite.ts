@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { clusterTestScenario } from './scenario-builders.ts'
 import { runScenarioWithChecks } from './checked-run.ts'
 import { createRandomFaultScenario } from './random-faults.ts'

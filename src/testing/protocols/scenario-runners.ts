@@ -1,7 +1,7 @@
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getCostOfFix, runScenarioHeadless } from '#runtime/verdicts.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getCostOfFix, runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { getViolatedCheckIds } from './scenario-builders.ts'
 
 export const seedsUpTo = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1)

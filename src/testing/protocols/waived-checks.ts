@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TestRun } from '#core/engine/testing/test-run.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TestRun } from '#engine/simulator/testing/test-run.ts'
 
 /**
  * Returns the ids of the checks that a scenario's settings are not expected to satisfy. `replay` reruns the scenario. A

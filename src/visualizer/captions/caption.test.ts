@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '#runtime/run.ts'
-import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { Run } from '#engine/run/run.ts'
+import { simulateTestRunToEnd } from '#engine/run/testing/finished-run.ts'
 import { runDefaultScenario } from './testing/default-run.ts'
 import { momentAtMs } from './testing/sample-runs.ts'
 import { getStageCaption, getRecentNarratedEvents } from './caption.ts'

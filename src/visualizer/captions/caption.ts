@@ -1,21 +1,21 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { isRunUneditedUpTo } from '#core/engine/scenario/user-edits.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '#runtime/player/caption-pacing.ts'
-import type { PlayerStatus } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import { formatList, formatTime, getNodeName, formatViolationTime } from '#view-model/scene/text/format.ts'
-import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { isRunUneditedUpTo } from '#engine/simulator/scenario/user-edits.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
+import { captionCueAt, getCaptionCues, getPreviousCaptionTime } from '#visualizer/player/caption-pacing.ts'
+import type { PlayerStatus } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import { formatList, formatTime, getNodeName, formatViolationTime } from '#visualizer/scene/text/format.ts'
+import { formatQuotedRequest } from '#visualizer/scene/text/requests.ts'
 import {
   humanizeIdsAndTimes,
   narrateEvent,
   narrateSimultaneousEvents,
   toSentence,
-} from '#view-model/scene/text/event-sentences.ts'
+} from '#visualizer/scene/text/event-sentences.ts'
 import { getHarmBeyondThreshold, getWritesWithDurability, getImpactMetricAt } from './visible-state.ts'
 import { spellOutSmallCount, describeImpactMetric } from './phrases.ts'
 import {
@@ -25,7 +25,7 @@ import {
   getViolatedProperties,
   type ReadableVerdict,
 } from './verdict-summary.ts'
-import { durabilityLabels } from '#lib/durability-status.ts'
+import { durabilityLabels } from '#engine/lib/durability-status.ts'
 
 /** The one-sentence caption under the stage. */
 export interface StageCaption {

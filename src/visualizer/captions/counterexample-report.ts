@@ -1,17 +1,17 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { countLearnerEdits } from '#core/checkers/learner-edits.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { msToMicros, microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import type { Scenario, ScenarioVariant } from '#core/engine/scenario/schema.ts'
-import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/setting-change.ts'
-import { formatList, formatTime } from '#view-model/scene/text/format.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { countLearnerEdits } from '#engine/checkers/learner-edits.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { msToMicros, microsToMs, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
+import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario, ScenarioVariant } from '#engine/simulator/scenario/schema.ts'
+import { scenarioWithSetting, type SettingChange } from '#engine/simulator/scenario/setting-change.ts'
+import { formatList, formatTime } from '#visualizer/scene/text/format.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 import {
   describeIntervention,
   getKnobName,
   formatKnobValueWithUnit,
-} from '#view-model/scene/text/intervention-labels.ts'
+} from '#visualizer/scene/text/intervention-labels.ts'
 import {
   countFaultsAndCommands,
   getFaultSearchScenario,
@@ -19,14 +19,14 @@ import {
   type FaultSearchCounterexample,
   type FaultSearchProgress,
   type FaultSearchRequest,
-} from '#runtime/fault-search/search.ts'
-import { getLosslessNetwork, hasRandomLoss } from '#runtime/fault-search/scripted-faults.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { plural } from '#lib/format-text.ts'
+} from '#engine/fault-search/search.ts'
+import { getLosslessNetwork, hasRandomLoss } from '#engine/fault-search/scripted-faults.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { plural } from '#engine/lib/format-text.ts'
 import { compareKnobValues } from './compare/setup-differences.ts'
 import { formatNumber } from './metrics.ts'
-import type { RunBudget } from '#core/engine/run/budget.ts'
-import { isRepeated } from '#core/engine/scenario/workload.ts'
+import type { RunBudget } from '#engine/simulator/run/budget.ts'
+import { isRepeated } from '#engine/simulator/scenario/workload.ts'
 
 export interface FaultSearchReport {
   readonly headline: string

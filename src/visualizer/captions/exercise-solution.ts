@@ -1,5 +1,5 @@
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import type { ExerciseSolution } from '#runtime/exercise/grade.ts'
+import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
+import type { ExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
 import { diffRunSetups } from './compare/setup-differences.ts'
 
 /** Lists the interventions and settings in which a solution differs from the run that the exercise starts from. */

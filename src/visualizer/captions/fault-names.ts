@@ -1,4 +1,4 @@
-import { isFaultKind, type FaultKind } from '#core/engine/faults/interventions.ts'
+import { isFaultKind, type FaultKind } from '#engine/simulator/faults/interventions.ts'
 
 const faultNames: Readonly<Record<FaultKind, string>> = {
   crash: 'crash',

@@ -1,10 +1,10 @@
-import { getInterventionName } from '#core/checkers/learner-edits.ts'
-import { getMaxSettingChanges } from '#core/checkers/learner-goal.ts'
-import { isFaultKind } from '#core/engine/faults/interventions.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import type { ExerciseSpec } from '#runtime/exercise/grade.ts'
+import { getInterventionName } from '#engine/checkers/learner-edits.ts'
+import { getMaxSettingChanges } from '#engine/checkers/learner-goal.ts'
+import { isFaultKind } from '#engine/simulator/faults/interventions.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { LearnerGoalSpec } from '#engine/simulator/scenario/schema.ts'
+import { countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
+import type { ExerciseSpec } from '#visualizer/lessons/exercise/grade.ts'
 import { getActionName, getFaultDisplayNames } from './fault-names.ts'
 
 /** States in one sentence what a learner may do to reach a goal. */

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { sortInterventionsByTime } from '#core/engine/plan.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { sortInterventionsByTime } from '#engine/simulator/plan.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
 import { explainMissedGoal } from './missed-goal.ts'
 
 type Edit = (script: readonly Intervention[]) => readonly Intervention[]

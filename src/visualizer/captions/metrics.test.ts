@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
-import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import { protocol as primaryBackup } from '#content/protocols/primary-backup/protocol.ts'
-import { protocol as raft } from '#content/protocols/raft/protocol.ts'
+import { createCheckersAndMetrics } from '#engine/checkers/registry.ts'
+import { createCheckerReducers } from '#engine/checkers/checker-reducers.ts'
+import { protocol as primaryBackup } from '#protocols/primary-backup/protocol.ts'
+import { protocol as raft } from '#protocols/raft/protocol.ts'
 import { splitCamelCase, metricNames } from './metrics.ts'
 
 test('splitCamelCase turns field names into words', () => {

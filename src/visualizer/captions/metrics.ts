@@ -1,8 +1,8 @@
-import { capitalize } from '#lib/format-text.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
 
 type MetricTitles = readonly { readonly id: string; readonly title?: string | undefined }[]
 
-/** Names of the common metrics, by their ids in `core/checkers/registry.ts`. Protocols name their own. */
+/** Names of the common metrics, by their ids in `engine/checkers/registry.ts`. Protocols name their own. */
 export const metricNames: Readonly<Record<string, string>> = {
   ok: 'Successful requests',
   failed: 'Failed requests',

@@ -1,6 +1,6 @@
-import type { UndoneFault } from '#core/checkers/kept-faults.ts'
-import { countWithNoun, fillTemplate } from '#lib/format-text.ts'
-import type { GoalAttemptResult, UnmetGoalRequirement } from '#runtime/exercise/goal-attempt.ts'
+import type { UndoneFault } from '#engine/checkers/kept-faults.ts'
+import { countWithNoun, fillTemplate } from '#engine/lib/format-text.ts'
+import type { GoalAttemptResult, UnmetGoalRequirement } from '#visualizer/lessons/exercise/goal-attempt.ts'
 import { getActionName, getFaultDisplayNames } from './fault-names.ts'
 import { formatNumber, getMetricLabel } from './metrics.ts'
 

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Run } from '#runtime/run.ts'
+import type { Run } from '#engine/run/run.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { momentAtMs, runLibraryScenario } from './testing/sample-runs.ts'
 import { getOperationTableRows, type OperationTableRow } from './operation-rows.ts'

@@ -1,12 +1,12 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { WriteDurability } from '#core/checkers/durability/write-durability.ts'
-import { findRowIdAnomalies } from '#core/checkers/durability/row-ids.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Run } from '#runtime/run.ts'
-import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { WriteDurability } from '#engine/checkers/durability/write-durability.ts'
+import { findRowIdAnomalies } from '#engine/checkers/durability/row-ids.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Run } from '#engine/run/run.ts'
+import { formatList, getNodeName } from '#visualizer/scene/text/format.ts'
 import {
   formatResponseValue,
   isReadOnlyOp,
@@ -14,8 +14,8 @@ import {
   formatLateResponse,
   formatShortRequest,
   formatTransactionSteps,
-} from '#view-model/scene/text/requests.ts'
-import { getDurabilityStatus, durabilityLabels } from '#lib/durability-status.ts'
+} from '#visualizer/scene/text/requests.ts'
+import { getDurabilityStatus, durabilityLabels } from '#engine/lib/durability-status.ts'
 
 /** A table row for one operation: what its client saw, and where the write is actually stored. */
 export interface OperationTableRow {

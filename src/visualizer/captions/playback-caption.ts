@@ -1,8 +1,8 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
-import type { PlaybackStep } from '#runtime/player/steps.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { getCaptionCues } from '#visualizer/player/caption-pacing.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
+import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import {
   findSummary,
   formatEarlierHeading,

@@ -1,8 +1,8 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getUnnamedRules } from '#runtime/player/spoilers.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getApplicableRules } from '#engine/simulator/protocol/applicable-settings.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getUnnamedRules } from '#visualizer/player/spoilers.ts'
 
 /** Returns a figure's label for the safety rules that are off, or '' if all are on. It only counts the `unnamed` rules. */
 export function getRulesLabel(plan: RunPlan, config: RunPlan['config'], unnamed: readonly string[] = []): string {

@@ -1,5 +1,5 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 
 /** Returns a run's title, such as `Raft, changed` if the algorithm's code is not the original. */
 export const getRunTitle = ({ scenario, protocol }: RunPlan): string =>

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { describeInterventionGroup } from '#view-model/scene/text/intervention-labels.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
+import { describeInterventionGroup } from '#visualizer/scene/text/intervention-labels.ts'
 import { getStageCaption } from './caption.ts'
 import { describeUserEdit } from './user-edit.ts'
-import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
+import { getRunPairAt } from '#visualizer/results/finding/run-pair.ts'
 import { runDefaultScenario } from './testing/default-run.ts'
 import { momentAtMs, runLibraryScenario, runWithInterventions } from './testing/sample-runs.ts'
 

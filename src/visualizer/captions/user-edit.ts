@@ -3,12 +3,12 @@ import {
   getEditInterventions,
   getTimeBeforeMove,
   type UserScriptEdit,
-} from '#core/engine/scenario/user-edits.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isFault, type Intervention } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import { getNodeNameInSentence, formatList, formatTime } from '#view-model/scene/text/format.ts'
+} from '#engine/simulator/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import { getNodeNameInSentence, formatList, formatTime } from '#visualizer/scene/text/format.ts'
 import { formatNodeNames, spellOutSmallCount } from './phrases.ts'
 import {
   describeIntervention,
@@ -16,10 +16,10 @@ import {
   getKnobName,
   formatKnobValueWithUnit,
   isCrashWhileSending,
-} from '#view-model/scene/text/intervention-labels.ts'
-import type { Run } from '#runtime/run.ts'
-import { getFaultIntervals, getPartitionIntervals, getPartitionHealTime } from '#view-model/scene/fault-intervals.ts'
-import { plural } from '#lib/format-text.ts'
+} from '#visualizer/scene/text/intervention-labels.ts'
+import type { Run } from '#engine/run/run.ts'
+import { getFaultIntervals, getPartitionIntervals, getPartitionHealTime } from '#visualizer/scene/fault-intervals.ts'
+import { plural } from '#engine/lib/format-text.ts'
 
 /** Describes a user's edit and when its effect ended. Avoids "You" if the edit came from a shared link. */
 export function describeEditWithDuration(

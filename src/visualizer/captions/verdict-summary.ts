@@ -1,11 +1,11 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
 
 /** A checker's result with readable text. `since` is when the result began to apply, if known. */
 export interface ReadableVerdict extends Verdict {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
 import { formatWhatCanGoWrong } from './what-can-go-wrong.ts'
 
 const splitBrain = { check: 'one-writer-at-once', title: 'Single writer: no split brain' }

@@ -1,9 +1,9 @@
-import { offers, type ProtocolOrigin } from '#core/engine/capabilities.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { formatList } from '#view-model/scene/text/format.ts'
+import { offers, type ProtocolOrigin } from '#engine/simulator/capabilities.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { resultLabels, type ResultKind } from '#engine/simulator/protocol/results.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
+import { formatList } from '#visualizer/scene/text/format.ts'
 
 /** Names violated properties with the results of faults. See `docs/results.md`. */
 

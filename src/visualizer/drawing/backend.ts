@@ -1,4 +1,4 @@
-import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import type { Point, Rect } from '#visualizer/scene/layout/geometry.ts'
 
 export interface StrokeStyle {
   readonly color: string

@@ -1,4 +1,4 @@
-import { distance, lerpPoint, rotatePoint, type Point } from '#view-model/scene/layout/geometry.ts'
+import { distance, lerpPoint, rotatePoint, type Point } from '#visualizer/scene/layout/geometry.ts'
 
 /** Converts a glyph's path to polylines. Throws if it has a command other than M, L, H, V, Z or a circular arc. */
 export function flattenPath(path: string): readonly (readonly Point[])[] {

@@ -1,4 +1,4 @@
-import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
+import { distance, type Point } from '#visualizer/scene/layout/geometry.ts'
 import { formatSvgPoint } from './rounding.ts'
 
 /** SVG path data centred on (0, 0), sized for a node with a radius of 50. */

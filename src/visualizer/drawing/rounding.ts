@@ -1,4 +1,4 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 export const roundToTenth = (value: number): number => Math.round(value * 10) / 10
 

@@ -1,4 +1,4 @@
-import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
+import type { Point, Rect } from '#visualizer/scene/layout/geometry.ts'
 import { toDegrees, type DrawingWriter, type StrokeStyle, type TextAnchor, type TextStyle } from './backend.ts'
 import { escapeHtml } from './html.ts'
 import { formatSvgPoint, roundToTenth } from './rounding.ts'

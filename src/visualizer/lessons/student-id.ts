@@ -1,4 +1,4 @@
-import { normalizeStudentId } from '#lib/student-id.ts'
+import { normalizeStudentId } from '#engine/lib/student-id.ts'
 import type { SubmissionResult } from './submission.ts'
 
 /**

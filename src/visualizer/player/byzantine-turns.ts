@@ -1,9 +1,9 @@
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getRoundStart } from '#core/engine/protocol/round-schedule.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { getRoundStart } from '#engine/simulator/protocol/round-schedule.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 /** Returns true if a correct server would send something here, and the script does not say what the traitor sends. */
 function isOpenTurn(event: TraceEvent, { script }: RunPlan): boolean {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
-import { Run } from '#runtime/run.ts'
-import { scenario } from '#content/protocols/primary-backup/scenarios/write-concern.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
+import { Run } from '#engine/run/run.ts'
+import { scenario } from '#protocols/primary-backup/teaching/scenarios/write-concern.ts'
 import { captionCueAt, getPlayheadAdvanceUs } from './caption-pacing.ts'
 
 const { plan } = Run.create(scenario, protocol)

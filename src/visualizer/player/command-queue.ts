@@ -1,4 +1,4 @@
-import { SimulationInterruptedError, type CooperativeScheduler } from '#core/engine/run/cooperative-scheduler.ts'
+import { SimulationInterruptedError, type CooperativeScheduler } from '#engine/simulator/run/cooperative-scheduler.ts'
 
 /** Delivers player events in order, even if simulating one of them takes several time slices. */
 export class PlayerCommandQueue<Event> {

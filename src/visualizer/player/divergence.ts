@@ -1,6 +1,6 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 /** Returns a cache that maps each other timeline to the length of its common trace prefix with this timeline. */
 const getPrefixCache = memoizeWeak((_a: Timeline) => new WeakMap<Timeline, number>())

@@ -1,7 +1,7 @@
-import type { Intervention, InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { SettingChange } from '#core/engine/scenario/setting-change.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { Intervention, InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { SettingChange } from '#engine/simulator/scenario/setting-change.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Player, UntimedIntervention } from './player.ts'
 
 type Script = readonly Intervention[]

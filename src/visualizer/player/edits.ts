@@ -5,12 +5,12 @@ import {
   isUneditedRun,
   scenariosProduceSameRun,
   subtractInterventions,
-} from '#core/engine/scenario/user-edits.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { msToMicros, microsToMs, type Micros } from '#core/engine/protocol.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import type { Run } from '#runtime/run.ts'
+} from '#engine/simulator/scenario/user-edits.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { msToMicros, microsToMs, type Micros } from '#engine/simulator/protocol.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import type { Run } from '#engine/run/run.ts'
 import {
   getComparedMoment,
   getShownRunEntry,

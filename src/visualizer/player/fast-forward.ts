@@ -1,9 +1,9 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { partitionPoint } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 
 // All durations in ms are real time at normal speed.
 

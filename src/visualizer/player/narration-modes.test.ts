@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
 import { createPlayer, type Player } from './player.ts'
 import { createTestRun } from './testing/test-player.ts'
 

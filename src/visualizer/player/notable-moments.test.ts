@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
-import { Run } from '#runtime/run.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { createShareLink, openShareLink } from '#visualizer/share/link/share-link.ts'
+import { Run } from '#engine/run/run.ts'
 import { createPlayer, type Player } from './player.ts'
 
 async function loadPlayer(id: string): Promise<Player> {

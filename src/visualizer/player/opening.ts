@@ -1,8 +1,8 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { isCancelled } from '#core/engine/scenario/workload.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isCancelled } from '#engine/simulator/scenario/workload.ts'
 
 /**
  * Makes the first request among the user's new `entries` cancel the remaining requests of a sandbox's opening, which

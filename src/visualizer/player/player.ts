@@ -1,13 +1,13 @@
-import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
+import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
 import { createActor } from 'xstate'
-import { microsToMs, type Micros } from '#core/engine/protocol.ts'
-import type { Intervention, InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { RunAnnotations, RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
+import { microsToMs, type Micros } from '#engine/simulator/protocol.ts'
+import type { Intervention, InterventionKind, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { RunAnnotations, RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { PausePoint, Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
 import {
   getComparedMoment,
   getShownRunEntry,
@@ -31,7 +31,7 @@ import {
   switchShownRun,
   undoEdit,
 } from './edits.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { findNextByzantineTurn, findSyncSandboxEndTime } from './byzantine-turns.ts'
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent } from './machine.ts'

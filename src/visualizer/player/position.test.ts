@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { Run } from '#runtime/run.ts'
+import { Run } from '#engine/run/run.ts'
 import type { RunListEntry } from './run-list.ts'
 import { jumpToPausePoint, locateAllPausePoints, applyPlayerPosition, getPlayerPosition } from './position.ts'
 import { createPlayer, type Player } from './player.ts'

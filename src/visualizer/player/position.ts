@@ -1,4 +1,4 @@
-import type { Run } from '#runtime/run.ts'
+import type { Run } from '#engine/run/run.ts'
 import { getShownRunEntry } from './run-list.ts'
 import { setPlayhead, showPausePoint, simulateToTime, type PausePointAnswer, type PlayerSession } from './session.ts'
 import { getReachedPausePoints, type LocatedPausePoint } from './pause-points.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PausePoint, Scenario } from '#core/engine/scenario/schema.ts'
+import type { PausePoint, Scenario } from '#engine/simulator/scenario/schema.ts'
 import { findQuestionAwaitingVerdict } from './session.ts'
 import { createTestPlayer, getTestPlayheadMs, playTestPlayerFor } from './testing/test-player.ts'
 

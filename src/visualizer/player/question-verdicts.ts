@@ -1,9 +1,9 @@
 /** The verdict on a prediction is a pause point of its own, at the moment when the run shows the answer. */
-import type { RunPlan } from '#core/engine/plan.ts'
-import { microsToMs, type Micros } from '#core/engine/protocol.ts'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { microsToMs, type Micros } from '#engine/simulator/protocol.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
 import {
   findStopMoment,
   getApplicablePausePoints,

@@ -1,5 +1,5 @@
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
 import type { Player } from './player.ts'
 import { hasQuestionAhead } from './spoilers.ts'
 

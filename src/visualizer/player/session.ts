@@ -1,9 +1,9 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
 import {
   getComparedMoment,
   getShownRunEntry,

@@ -1,10 +1,10 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
 
 /** An interval of simulated time that must take at least `minDurationMs` of real time to play. */
 export interface SlowMotionInterval {

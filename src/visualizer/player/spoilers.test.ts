@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { Run } from '#runtime/run.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { Run } from '#engine/run/run.ts'
 import { createPlayer } from './player.ts'
 import { isOutcomeHidden } from './spoilers.ts'
 

@@ -1,8 +1,8 @@
-import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
+import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
 import type { Player } from './player.ts'
 import type { PlayerSession } from './session.ts'
 import { isMomentAfter } from './stepping.ts'
@@ -12,8 +12,8 @@ import {
   getActivePausePoints,
   getUserPausePoints,
 } from './pause-points.ts'
-import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
 
 /** Ignores the questions before `moment`: the user has either skipped them or just written them. */
 function listOpenQuestions({ plan, timeline }: Run, { answers, narration }: PlayerSession, moment: RunMoment) {

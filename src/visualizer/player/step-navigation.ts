@@ -1,5 +1,5 @@
 /** Moves the playhead along the steps from an action or a request to its result. */
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Player } from './player.ts'
 import { seekToResult } from './session.ts'
 

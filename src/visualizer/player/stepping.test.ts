@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { isSignificantEvent } from '#core/engine/trace.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { isSignificantEvent } from '#engine/simulator/trace.ts'
 import { findNextQuietMoment } from './stepping.ts'
 import { createTestRun } from './testing/test-player.ts'
 

@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 
 /** A timer that a step waits for. From `from` on, nothing else happens that the step is about. */
 export interface AwaitedTimer {

@@ -1,8 +1,8 @@
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getFirstEditTime } from '#core/engine/scenario/user-edits.ts'
-import type { Run } from '#runtime/run.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { getFirstEditTime } from '#engine/simulator/scenario/user-edits.ts'
+import type { Run } from '#engine/run/run.ts'
 import { getCaptionCues } from './caption-pacing.ts'
 import {
   findActivitiesAround,

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { Run } from '#runtime/run.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { Run } from '#engine/run/run.ts'
 import { editCode, loadWithCode } from '#testing/changed-code.ts'
 import { findAnswer } from './answer.ts'
 import { findRemark, SandboxUser } from './testing/sandbox-faults.ts'

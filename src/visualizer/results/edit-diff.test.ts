@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import { getEditDiff } from './edit-diff.ts'
-import { loadLibraryRunForTest, runWithInterventions } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest, runWithInterventions } from '#visualizer/captions/testing/sample-runs.ts'
 
 test.each([
   ['E5', 'n3', 3000],

@@ -1,10 +1,10 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
-import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
-import { getWritesWithDurability } from '#view-model/narration/visible-state.ts'
-import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
+import { metricsAt, verdictsAt } from '#engine/run/verdicts.ts'
+import { getWritesWithDurability } from '#visualizer/captions/visible-state.ts'
+import { getRunPairAt } from './finding/run-pair.ts'
 
 /** A value that differs between the displayed run and the run without its last user edit. */
 interface InBothRuns<T> {

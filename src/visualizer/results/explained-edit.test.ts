@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
-import { describeEditWithDuration } from '#view-model/narration/user-edit.ts'
+import { describeEditWithDuration } from '#visualizer/captions/user-edit.ts'
 import { findExplainedEdit } from './explained-edit.ts'
 
 function getExplained({ player }: SandboxUser) {

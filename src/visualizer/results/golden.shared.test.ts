@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { SandboxUser } from './testing/sandbox-faults.ts'
 

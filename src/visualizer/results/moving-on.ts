@@ -1,7 +1,7 @@
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getTrafficLog } from '#runtime/traffic/log.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 
 /**
  * Returns true if the user has sent a request or changed a setting after the time `since`. A request that is queued behind the

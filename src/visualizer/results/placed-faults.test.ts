@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { groupBy } from '#lib/lists.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { Opening } from './testing/placed-faults.ts'
 import { formatResult } from './testing/sandbox-faults.ts'

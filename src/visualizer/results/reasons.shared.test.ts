@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import { getProtocolFolder } from '#content/protocol-registry.ts'
-import { uniqueBy } from '#lib/lists.ts'
+import { getProtocolFolder } from '#protocols/catalog/protocol-registry.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
 import { getProtocolPath, selectedProtocolIds } from '#testing/selection.ts'
 import { findUnusedPhrases, listResultFiles } from './testing/phrases.ts'
 import { createPinnedRun, describeResults, formatRun, parseRuns } from './testing/pinned-runs.ts'
@@ -37,8 +37,8 @@ function listFiles(folder: string, ending: string): readonly string[] {
 }
 
 test('a run of some protocol shows each reason of the protocol kit', () => {
-  const texts = listFiles('content/protocols', 'reasons.txt').map((file) => readFileSync(file, 'utf8'))
-  const sources = listFiles('core/protocol-kit/results', '.ts').filter((file) => !file.endsWith('.test.ts'))
+  const texts = listFiles('protocols', 'reasons.txt').map((file) => readFileSync(file, 'utf8'))
+  const sources = listFiles('engine/protocol-kit/results', '.ts').filter((file) => !file.endsWith('.test.ts'))
 
   const unused = findUnusedPhrases(sources, texts.join(''))
   expect(unused, 'Add a run that shows each of these to a protocol’s golden/reasons.txt, or delete it').toEqual([])

@@ -1,8 +1,8 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { ResultKind, Subject } from '#core/engine/protocol/results.ts'
-import type { PlaybackStep } from '#runtime/player/steps.ts'
-import type { Mark } from '#view-model/scene/highlight.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { ResultKind, Subject } from '#engine/simulator/protocol/results.ts'
+import type { PlaybackStep } from '#visualizer/player/steps.ts'
+import type { Mark } from '#visualizer/scene/highlight.ts'
 
 /** These say that nothing worse happens. */
 export const MILD_KINDS: ReadonlySet<ResultKind> = new Set([

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getScenarioProtocolId } from '#content/scenario-registry.ts'
-import { hashId } from '#core/engine/primitives/random.ts'
-import { groupBy } from '#lib/lists.ts'
+import { getScenarioProtocolId } from '#protocols/catalog/scenario-registry.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import { injectScenarioFaults } from './testing/random-faults.ts'
 
 const idsByProtocol = [...groupBy(selectedScenarioIds, (id) => getScenarioProtocolId(id))]

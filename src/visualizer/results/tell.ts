@@ -1,6 +1,6 @@
-import { getEditTime, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { toActionStep } from '#view-model/narration/steps/sequence.ts'
+import { getEditTime, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { toActionStep } from '#visualizer/captions/steps/sequence.ts'
 import type { FaultAnswer } from './result.ts'
 
 /** Gives the player the step of an edit, which says `text`, and the steps to its results once they are known. */

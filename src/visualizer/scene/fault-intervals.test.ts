@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { getFaultBands } from './fault-intervals.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs } from '#visualizer/captions/testing/sample-runs.ts'
 
 const bandsAt = (ms: number, script?: readonly Intervention[]) => {
   const run = runDefaultScenario(script)

@@ -1,15 +1,15 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import {
   isOnOffNodeFault,
   getInterventionTraits,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
-} from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import { isUnscriptedCrash, type TraceEvent } from '#core/engine/trace.ts'
+} from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import { isUnscriptedCrash, type TraceEvent } from '#engine/simulator/trace.ts'
 import { formatList, getNodeName } from './text/format.ts'
 import { toggleFaultLabels } from './text/toggle-fault-labels.ts'
 import { describeIntervention } from './text/intervention-labels.ts'

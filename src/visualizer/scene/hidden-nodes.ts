@@ -1,8 +1,8 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { StageDisplayOptions } from '#core/engine/scenario/schema.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { StageDisplayOptions } from '#engine/simulator/scenario/schema.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import { getNodeRoleDisplay } from './protocol-view-cache.ts'
 import { formatRoleLabel } from './nodes/node-model.ts'
 

@@ -1,5 +1,5 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { MessageLossReason } from '#core/engine/trace.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { MessageLossReason } from '#engine/simulator/trace.ts'
 
 /**
  * The marks by which every figure shows the caption's result. A figure draws these, and chooses no subject of its own.

@@ -1,7 +1,7 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import { ANY_TIMER, type NodeMachine } from '#core/engine/protocol.ts'
-import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { ANY_TIMER, type NodeMachine } from '#engine/simulator/protocol.ts'
+import { usesWallClock } from '#engine/simulator/protocol/clock-use.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import { topologyHasLinks } from './network/link-model.ts'
 
 export const faultTools = ['drop', 'cut', 'kill', 'skew'] as const

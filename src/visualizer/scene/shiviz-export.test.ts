@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { Timeline } from '#core/engine/timeline.ts'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
-import { scenario } from '#content/protocols/primary-backup/scenarios/write-concern.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { Timeline } from '#engine/simulator/timeline.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
+import { scenario } from '#protocols/primary-backup/teaching/scenarios/write-concern.ts'
 import { formatShiVizLog } from './shiviz-export.ts'
 
 const crash = { do: 'crash', node: 'n3' } as const

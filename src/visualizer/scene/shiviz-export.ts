@@ -1,5 +1,5 @@
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { getNodeName } from './text/format.ts'
 import { narrateEvent, type NarrationContext } from './text/event-sentences.ts'
 

@@ -13,9 +13,9 @@ import { benchClusterGrowth, benchLargeRun } from './large-clusters.ts'
 import { benchUnsafeChanges } from './unsafe-changes.ts'
 import { benchExploration } from './exploration.ts'
 import { benchHostileInput } from './hostile-input.ts'
-import { parseIntegerOption } from '../shared/arguments.ts'
-import type { ExitStatus } from '../shared/command.ts'
-import { formatCountWithNoun } from '../shared/output.ts'
+import { parseIntegerOption } from '#visualizer/cli/shared/arguments.ts'
+import type { ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { formatCountWithNoun } from '#visualizer/cli/shared/output.ts'
 
 type Section = readonly [heading: string, benchmark: () => Iterable<BenchResult> | AsyncIterable<BenchResult>]
 

@@ -1,15 +1,15 @@
-import type { OperationHistory } from '#core/checkers/history/history.ts'
-import { checkIsolation } from '#core/checkers/isolation/check.ts'
-import { runOnReferenceStore } from '#core/checkers/isolation/testing/reference-stores.ts'
-import { checkLinearizability } from '#core/checkers/linearizability/check.ts'
+import type { OperationHistory } from '#engine/checkers/history/history.ts'
+import { checkIsolation } from '#engine/checkers/isolation/check.ts'
+import { runOnReferenceStore } from '#engine/checkers/isolation/testing/reference-stores.ts'
+import { checkLinearizability } from '#engine/checkers/linearizability/check.ts'
 import {
   createMulberry32,
   repeatedAppendsWorkload,
   fewValuesWorkload,
   generateLinearizableHistory,
   uniqueWritesWorkload,
-} from '#core/checkers/linearizability/testing/synthetic-histories.ts'
-import { readHistories } from '#core/history/reader.ts'
+} from '#engine/checkers/linearizability/testing/synthetic-histories.ts'
+import { readHistories } from '#real-systems/history/reader.ts'
 import { hasThirdPartyTestData, readTestData, titleWithSkipReason } from '#testing/test-data.ts'
 import { measureBestSeconds } from './measurement.ts'
 import type { BenchResult } from './result.ts'

@@ -1,6 +1,6 @@
-import { planMaelstromRun } from '../run/plan.ts'
-import { recordRun } from '../run/recorder.ts'
-import { buildRealRunReport } from '../run/report.ts'
+import { planMaelstromRun } from '#real-systems/cli/run/plan.ts'
+import { recordRun } from '#real-systems/cli/run/recorder.ts'
+import { buildRealRunReport } from '#real-systems/cli/run/report.ts'
 import type { BenchResult } from './result.ts'
 
 /** An echo server that also sends each request on a path of 100 hops through the cluster. */

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { mutants } from '#content/challenges/07-quorum-register/mutants.ts'
-import solution from '#content/challenges/07-quorum-register/solution.js?raw'
-import { buildMutantSource } from '#content/challenges/mutant.ts'
+import { mutants } from '#challenges/levels/07-quorum-register/mutants.ts'
+import solution from '#challenges/levels/07-quorum-register/solution.js?raw'
+import { buildMutantSource } from '#challenges/levels/mutant.ts'
 import type { BenchResult } from './result.ts'
 
 const SUBMISSIONS = 24

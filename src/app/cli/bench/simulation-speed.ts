@@ -1,12 +1,12 @@
-import { createInvariantMonitor } from '#core/checkers/reducers/invariant-monitor.ts'
-import { createCheckerReducers } from '#core/checkers/checker-reducers.ts'
-import type { RunStepReducer } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { Simulation } from '#core/engine/simulation.ts'
+import { createInvariantMonitor } from '#engine/checkers/reducers/invariant-monitor.ts'
+import { createCheckerReducers } from '#engine/checkers/checker-reducers.ts'
+import type { RunStepReducer } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
 import { measureBestSeconds } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './result.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
 
 const target = { atLeast: 1_000_000, floor: 250_000 }
 const rounds = 8

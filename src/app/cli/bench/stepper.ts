@@ -1,12 +1,12 @@
 import { transition } from 'xstate'
-import type { NodeState } from '#core/engine/protocol.ts'
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import { Simulation } from '#core/engine/simulation.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
 import {
   type StatechartSnapshot,
   type CompiledStatechart,
   compileStatechart,
-} from '#core/engine/statechart/compiler.ts'
+} from '#engine/simulator/statechart/compiler.ts'
 import { measureBestSeconds } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './result.ts'
@@ -16,7 +16,7 @@ import {
   initialBenchmarkContext,
   createBenchmarkEvents,
   type BenchmarkState,
-} from '#core/engine/testing/benchmark-statechart.ts'
+} from '#engine/simulator/testing/benchmark-statechart.ts'
 
 /** Compares the speed of our compiled statechart and XState's `transition()` on a Raft run's events. */
 export function* benchRaftStepper(): Generator<BenchResult> {

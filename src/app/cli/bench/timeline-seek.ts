@@ -1,10 +1,10 @@
-import { percentile } from '#core/checkers/metrics.ts'
-import { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
+import { percentile } from '#engine/checkers/metrics.ts'
+import { Run } from '#engine/run/run.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
 import { measureHeapMb, measureMs } from './measurement.ts'
 import { raftBenchScenario, raftBenchProtocol } from './raft-scenario.ts'
 import type { BenchResult } from './result.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
 
 const seeks = 400
 

@@ -1,5 +1,5 @@
-import { always, defineProtocol, defineSpec, message, ProtocolNode, setup } from '../../faultline.ts'
-import type { EventOf, Invariant, NodeId, Protocol } from '../../faultline.ts'
+import { always, defineProtocol, defineSpec, message, ProtocolNode, setup } from '#engine/library/faultline.ts'
+import type { EventOf, Invariant, NodeId, Protocol } from '#engine/library/faultline.ts'
 
 /** Two-phase commit, written with the library as a user would write it. The first server is the coordinator. */
 

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { catchCliErrorMessage, createTestTempFolder } from '#testing/cli-helpers.ts'
-import type { Command } from '../shared/command.ts'
-import { runSimCommand } from '../sim/command.ts'
+import type { Command } from '#visualizer/cli/shared/command.ts'
+import { runSimCommand } from '#visualizer/cli/sim/command.ts'
 import { runExploreCommand } from './command.ts'
 
 const file = join(createTestTempFolder(), 'scenario.json')

@@ -1,15 +1,15 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#core/engine/protocol/exploration.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { toStallViolation } from '#runtime/explore/report/answer.ts'
-import { listChecks } from '#runtime/explore/search/checks.ts'
-import { fitToRun, type Fit } from '#runtime/explore/cases/fit.ts'
-import { loadInquiry } from '#runtime/explore/cases/inquiry-loader.ts'
-import type { Inquiry } from '#runtime/explore/inquiry.ts'
-import { getFirstCaseLimit } from '#runtime/explore/cases/first-case.ts'
-import { NO_EVIDENCE } from '#runtime/explore/report/evidence.ts'
-import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { budgetNames, MAX_BOUND, MAX_STATES, type Bounds } from '#engine/simulator/protocol/exploration.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { toStallViolation } from '#engine/explore/report/answer.ts'
+import { listChecks } from '#engine/explore/search/checks.ts'
+import { fitToRun, type Fit } from '#engine/explore/cases/fit.ts'
+import { loadInquiry } from '#visualizer/panels/explore/inquiry-loader.ts'
+import type { Inquiry } from '#engine/explore/inquiry.ts'
+import { getFirstCaseLimit } from '#engine/explore/cases/first-case.ts'
+import { NO_EVIDENCE } from '#engine/explore/report/evidence.ts'
+import type { Counterexample } from '#engine/explore/report/guarantee-report.ts'
 import {
   listVariants,
   loadProblem,
@@ -18,26 +18,26 @@ import {
   withChosenBounds,
   type ProblemRequest,
   type Unsupported,
-} from '#runtime/explore/cases/loader.ts'
-import { StateGraph } from '#runtime/explore/search/outcomes.ts'
+} from '#visualizer/panels/explore/loader.ts'
+import { StateGraph } from '#engine/explore/search/outcomes.ts'
 import {
   createOpening,
   limitRequestStream,
   UnsupportedMomentError,
   type Problem,
-} from '#runtime/explore/cases/problem.ts'
-import { findContinuedRun, findOwnViolations } from '#runtime/explore/report/run-end.ts'
-import { DEFAULT_MAX_STATES } from '#runtime/explore/search/state-store.ts'
-import { checkProgress } from '#runtime/fault-search/progress.ts'
-import { lazy } from '#lib/memoize.ts'
-import { findScenarioViolations, getScenarioCase } from '#runtime/program-tests/challenge-case.ts'
-import { assertKnownCheckIds } from '#runtime/verdicts.ts'
-import { parseArguments, parseEnumOption, parseIntegerOption } from '../shared/arguments.ts'
-import { compareCounterexample, withSourceFile } from '../shared/changed-code.ts'
-import { UsageError, type ExitStatus } from '../shared/command.ts'
-import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '../shared/input.ts'
-import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
-import { disableSafetyRules, searchRandomRuns } from '../sim/fault-search.ts'
+} from '#engine/explore/cases/problem.ts'
+import { findContinuedRun, findOwnViolations } from '#engine/explore/report/run-end.ts'
+import { DEFAULT_MAX_STATES } from '#engine/explore/search/state-store.ts'
+import { checkProgress } from '#engine/fault-search/progress.ts'
+import { lazy } from '#engine/lib/memoize.ts'
+import { findScenarioViolations, getScenarioCase } from '#challenges/program-tests/challenge-case.ts'
+import { assertKnownCheckIds } from '#engine/run/verdicts.ts'
+import { parseArguments, parseEnumOption, parseIntegerOption } from '#visualizer/cli/shared/arguments.ts'
+import { compareCounterexample, withSourceFile } from '#visualizer/cli/shared/changed-code.ts'
+import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { loadOwnProtocol, loadScenarioArgument, type LoadedScenario } from '#visualizer/cli/shared/input.ts'
+import { printError, printEscapedLines, printEscapedText } from '#visualizer/cli/shared/output.ts'
+import { disableSafetyRules, searchRandomRuns } from '#visualizer/cli/sim/fault-search.ts'
 import { followPlan } from './live-report.ts'
 import { formatProgress } from './progress-report.ts'
 import { formatRandomReport, toRandomJsonReport } from './random-report.ts'
@@ -320,6 +320,6 @@ async function drawCounterexample(
   if (file === undefined) return
   if (!found) return printError(`${file} was not written, because the search found no counterexample to a guarantee.`)
 
-  const { writeDiagramFile } = await import('../shared/diagram-file.ts')
+  const { writeDiagramFile } = await import('#visualizer/cli/shared/diagram-file.ts')
   writeDiagramFile(found.scenario, protocol, file, { violation: found.verdict })
 }

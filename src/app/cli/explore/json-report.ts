@@ -1,8 +1,8 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { getInitialServerIds } from '#core/engine/plan.ts'
-import { createOpening, isOwnProtocol, type Problem } from '#runtime/explore/cases/problem.ts'
-import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
-import { describeEffort } from '#view-model/explore/effort.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { getInitialServerIds } from '#engine/simulator/plan.ts'
+import { createOpening, isOwnProtocol, type Problem } from '#engine/explore/cases/problem.ts'
+import type { Counterexample } from '#engine/explore/report/guarantee-report.ts'
+import { describeEffort } from '#visualizer/panels/explore/effort.ts'
 import { toJsonProgress } from './progress-report.ts'
 import { listKnobs, listRulesOff, type Report, type Searched } from './report.ts'
 

@@ -1,14 +1,14 @@
 /** Reports on a search while it runs. */
-import type { Inquiry } from '#runtime/explore/inquiry.ts'
-import { Plan } from '#runtime/explore/plan.ts'
-import { getAnswer } from '#runtime/explore/report/answer.ts'
-import { isSettled, type Evidence } from '#runtime/explore/report/evidence.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { formatStates } from '#view-model/explore/answer.ts'
-import { describeActivity } from '#view-model/explore/effort.ts'
-import { SAFETY_IS_OPEN } from '#view-model/explore/headline.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import { printError } from '../shared/output.ts'
+import type { Inquiry } from '#engine/explore/inquiry.ts'
+import { Plan } from '#engine/explore/plan.ts'
+import { getAnswer } from '#engine/explore/report/answer.ts'
+import { isSettled, type Evidence } from '#engine/explore/report/evidence.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { formatStates } from '#visualizer/panels/explore/answer.ts'
+import { describeActivity } from '#visualizer/panels/explore/effort.ts'
+import { SAFETY_IS_OPEN } from '#visualizer/panels/explore/headline.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
+import { printError } from '#visualizer/cli/shared/output.ts'
 
 const PERCENT_PER_LINE = 20
 const STATES_PER_LINE = 131_072

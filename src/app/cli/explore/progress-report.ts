@@ -1,8 +1,8 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { STALL_TITLE } from '#core/engine/protocol/progress.ts'
-import type { ProgressReport } from '#runtime/fault-search/progress.ts'
-import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#view-model/explore/progress.ts'
-import { formatTableSection } from '../shared/output.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { STALL_TITLE } from '#engine/simulator/protocol/progress.ts'
+import type { ProgressReport } from '#engine/fault-search/progress.ts'
+import { describeProgress, describeStall, PROGRESS_ASSUMPTIONS } from '#visualizer/panels/explore/progress.ts'
+import { formatTableSection } from '#visualizer/cli/shared/output.ts'
 
 export function formatProgress(report: ProgressReport, protocol: Protocol): readonly string[] {
   const assumptions = `  ${PROGRESS_ASSUMPTIONS.join(' ')}`

@@ -1,6 +1,6 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Counterexample } from '#runtime/explore/report/guarantee-report.ts'
-import { explainCounterexample, formatExplanation } from '#view-model/counterexample/explanation.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Counterexample } from '#engine/explore/report/guarantee-report.ts'
+import { explainCounterexample, formatExplanation } from '#visualizer/results/counterexample/explanation.ts'
 
 /** Returns the list that the page shows for a counterexample. `protocol` is the one that has run it. */
 export async function formatSteps(counterexample: Counterexample, protocol: Protocol): Promise<readonly string[]> {

@@ -1,17 +1,17 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getSitePages } from '#features/course/catalog/site-pages.ts'
-import { openFileText } from '#features/share/saved-work/deserializer.ts'
-import { readLectureFile } from '#features/teach/lecture/lecture-file.ts'
-import { parseGradingAssignments } from '#grading/assignment-file.ts'
-import { gradeSubmission, type GradingAssignment } from '#grading/assignment.ts'
-import { decodePracticeLink } from '#grading/practice/link.ts'
-import { decodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { decodeRunLink } from '#runtime/link/run-link.ts'
-import { openLinkedWorkspace } from '#ui/state/workspace.ts'
+import { loadProtocolById, protocolIds } from '#protocols/catalog/protocol-registry.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { getSitePages } from '#course/ui/catalog/site-pages.ts'
+import { openFileText } from '#visualizer/share/ui/saved-work/deserializer.ts'
+import { readLectureFile } from '#teach/ui/lecture/lecture-file.ts'
+import { parseGradingAssignments } from '#teach/grading/assignment-file.ts'
+import { gradeSubmission, type GradingAssignment } from '#teach/grading/assignment.ts'
+import { decodePracticeLink } from '#practice/grading/link.ts'
+import { decodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
+import { openLinkedWorkspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Opens what each release wrote. If a test fails, change the code and not the files: users have copies of them. */
 

@@ -1,8 +1,8 @@
 /** The app's entries in the browser history. */
-import { readPagePath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
-import { isSimulatorShown, preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
-import { markOwnLink, withFullLink } from '#features/share/link/link-checks.ts'
-import { forgetWorkspaceUrls, rememberWorkspaceUrl } from '#features/share/saved-work/reload-state.ts'
+import { readPagePath, toHrefWithSiteParams } from '#visualizer/base/ui/browser/page-url.ts'
+import { isSimulatorShown, preferTeachSectionFlag, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { markOwnLink, withFullLink } from '#visualizer/share/ui/link/link-checks.ts'
+import { forgetWorkspaceUrls, rememberWorkspaceUrl } from '#visualizer/share/ui/saved-work/reload-state.ts'
 
 /** Returns a `history.state` value. It distinguishes the app's history entries from URLs that the user enters. */
 const createEntryId = () => `faultline ${Math.random()}`

@@ -1,7 +1,7 @@
-import { revealText } from '#ui/browser/linked-text.ts'
-import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
-import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { revealText } from '#visualizer/base/ui/browser/linked-text.ts'
+import { setCollapsibleOpen } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** The pseudocode, and three sections of the Setup tab. */
 const panels = ['algorithm', 'settings', 'rules', 'lesson'] as const

@@ -1,7 +1,7 @@
-import { openScenarioFromUrl } from '#features/course/catalog/scenario-url.ts'
-import { openLink } from '#features/teach/lecture/link-opener.ts'
-import { openProgramLazily } from '#features/challenges/editor/entry-points.ts'
-import { openDefaultScenario, openWelcomeWorkspace, type Workspace } from '#ui/state/workspace.ts'
+import { openScenarioFromUrl } from '#course/ui/catalog/scenario-url.ts'
+import { openLink } from '#teach/ui/lecture/link-opener.ts'
+import { openProgramLazily } from '#challenges/ui/editor/entry-points.ts'
+import { openDefaultScenario, openWelcomeWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /**
  * Opens the scenario, sandbox, challenge or share link that a URL names. A share link in the fragment takes precedence over the
@@ -20,18 +20,19 @@ async function openRun({ pathname, searchParams, hash }: URL): Promise<Workspace
   if (section === 'scenarios' && slug) return openScenarioFromUrl(slug, searchParams.get('variant') ?? undefined)
   if (section === 'algorithms' && slug) {
     if (['task', 'limits', 'tool', 'listing'].some((name) => searchParams.has(name)))
-      return (await import('#features/algorithms/sandbox/linked-sandbox.ts')).openLinkedSandbox(slug, searchParams)
-    const { openSandboxFromUrl } = await import('#features/algorithms/sandbox/route.ts')
+      return (await import('#visualizer/sandbox/ui/controls/linked-sandbox.ts')).openLinkedSandbox(slug, searchParams)
+    const { openSandboxFromUrl } = await import('#visualizer/sandbox/ui/controls/route.ts')
     return openSandboxFromUrl(slug)
   }
 
   const rule = searchParams.get('rule')
   if (rule !== null) return (await import('./linked-rule.ts')).openRuleCounterexample(rule)
   if (searchParams.has('recording'))
-    return (await import('#features/algorithms/recordings/pending-recording.ts')).openPendingRecording()
-  if (section === 'editor') return (await import('#features/algorithms/sandbox/workspaces.ts')).openSandboxOnSetupTab()
+    return (await import('#real-systems/ui/recordings/pending-recording.ts')).openPendingRecording()
+  if (section === 'editor')
+    return (await import('#visualizer/sandbox/ui/controls/workspaces.ts')).openSandboxOnSetupTab()
   if (section === 'write')
-    return (await import('#features/algorithms/change/modules.ts')).openModulePage(searchParams.get('starter'))
+    return (await import('#visualizer/sandbox/ui/code-change/modules.ts')).openModulePage(searchParams.get('starter'))
 
   const program = searchParams.get('workshop') ?? (section === 'challenges' ? pathname : null)
   if (program !== null) return openProgramLazily(program)
@@ -41,6 +42,6 @@ async function openRun({ pathname, searchParams, hash }: URL): Promise<Workspace
 /** Skips the warning about third-party text if the share link comes from a figure in one of our essays. */
 async function trustIfBookLink(workspace: Workspace, chapter: string | null): Promise<Workspace> {
   if (chapter === null || !workspace.shareLinkHasCustomText) return workspace
-  const { hasOnlyTrustedText } = await import('#features/course/essays/trusted-text.ts')
+  const { hasOnlyTrustedText } = await import('#course/ui/essays/trusted-text.ts')
   return { ...workspace, shareLinkHasCustomText: !(await hasOnlyTrustedText(workspace, chapter)) }
 }

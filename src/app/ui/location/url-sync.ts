@@ -1,18 +1,18 @@
-import { getScenarioPath } from '#content/scenario-registry.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { getLectureUrlHash } from '#features/teach/lecture/lecture-url.ts'
-import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
-import { saveLastVisitedScenario } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { createLinkWithoutChecksum, createViewLink } from '#features/share/link/workspace-link.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { getLectureUrlHash } from '#teach/ui/lecture/lecture-url.ts'
+import { getLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import { saveLastVisitedScenario } from '#visualizer/player/ui/state/navigation.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { createLinkWithoutChecksum, createViewLink } from '#visualizer/share/ui/link/workspace-link.ts'
 import { isUnknownScenarioPath } from './run-paths.ts'
-import { RECORDING_FILE_PAGE } from '#features/algorithms/recordings/handover.ts'
+import { RECORDING_FILE_PAGE } from '#real-systems/ui/recordings/handover.ts'
 import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
-import { getShownView, subscribeToShownView } from '#ui/state/link-view.ts'
-import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
+import { getShownView, subscribeToShownView } from '#visualizer/player/ui/state/link-view.ts'
+import type { LinkOptions } from '#visualizer/share/link/speaker-notes.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -27,7 +27,7 @@ async function getWorkspacePath(workspace: Workspace): Promise<string> {
   }
   if (isPreset) return getScenarioPath(origin.id)
   if (!origin.program) return '/simulator/'
-  const { findChallengeForScenario } = await import('#runtime/program-tests/base-scenario.ts')
+  const { findChallengeForScenario } = await import('#challenges/program-tests/base-scenario.ts')
   return findChallengeForScenario(origin)?.path ?? '/simulator/'
 }
 

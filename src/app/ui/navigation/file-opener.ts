@@ -1,16 +1,20 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { navigate, useNavigation } from '#ui/state/navigation.ts'
-import { closeOverlays, setNoticeActions } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { WorkspaceOpener } from '#ui/state/workspace.ts'
-import { openHistoryFiles } from '#features/algorithms/history-checker/store.ts'
-import { isChapterFile, openChapterFile } from '#features/course/essays/custom-chapter.ts'
-import { isGradebookShown, openGradebookFiles } from '#features/teach/gradebook/entry-points.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
-import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
-import { isChallengeFile, isLectureFile, isWorkspaceOrScenario } from '#features/share/saved-work/workspace-file.ts'
-import { autosaveIfRecording } from '#features/share/saved-work/useAutosave.ts'
-import { isRecordingFile, pendingRecording } from '#features/algorithms/recordings/handover.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { navigate, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { closeOverlays, setNoticeActions } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import { openHistoryFiles } from '#real-systems/ui/history-checker/store.ts'
+import { isChapterFile, openChapterFile } from '#course/ui/essays/custom-chapter.ts'
+import { isGradebookShown, openGradebookFiles } from '#teach/ui/gradebook/entry-points.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import {
+  isChallengeFile,
+  isLectureFile,
+  isWorkspaceOrScenario,
+} from '#visualizer/share/ui/saved-work/workspace-file.ts'
+import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/useAutosave.ts'
+import { isRecordingFile, pendingRecording } from '#real-systems/ui/recordings/handover.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, module or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
@@ -46,8 +50,7 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
 
 /** Returns true for an LMS's files. An archive, a table or a program next to a history does not count. */
 async function areForGrading(files: readonly File[]): Promise<boolean> {
-  const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } =
-    await import('#features/teach/gradebook/picked-files.ts')
+  const { isZipOrSpreadsheet, isAssignmentFile, isSubmissionFile } = await import('#teach/ui/gradebook/picked-files.ts')
   if ((await Promise.all(files.map(isSubmissionFile))).includes(true)) return true
 
   const isOneOfSeveralPrograms = ({ name }: File) => files.length > 1 && /\.[cm]?js$/i.test(name)
@@ -89,7 +92,7 @@ const isModuleFile = async (file: File): Promise<boolean> =>
   (/\.js$/i.test(file.name) && /['"](faultline|xstate)['"]/.test(await readFileHead(file)))
 
 const openModule = (file: File, opener: WorkspaceOpener): Promise<void> =>
-  opener.workspace(async () => (await import('#features/algorithms/change/modules.ts')).openModuleFile(file))
+  opener.workspace(async () => (await import('#visualizer/sandbox/ui/code-change/modules.ts')).openModuleFile(file))
 
 async function openChapter(file: File): Promise<void> {
   const problem = await openChapterFile(file)
@@ -101,12 +104,12 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
   if (isLectureFile(content)) return openLectureFile(content, name)
   if (isChallengeFile(content))
     return opener.workspace(async () =>
-      (await import('#features/challenges/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
+      (await import('#challenges/ui/editor/sharing/challenge-file.ts')).openChallengeFile(content, name),
     )
 
   let isInvalid = false
   await opener.workspace(async () => {
-    const { openFileText } = await import('#features/share/saved-work/deserializer.ts')
+    const { openFileText } = await import('#visualizer/share/ui/saved-work/deserializer.ts')
     // After a reload, an earlier recording must not open in place of this file.
     pendingRecording.write(undefined)
     return openFileText(content, name).then(autosaveIfRecording, (error: unknown) => {
@@ -119,13 +122,13 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
 
 /** Adds a button to the error notice, which opens the invalid scenario file in the JSON editor. */
 async function offerJsonEditor(content: string): Promise<void> {
-  const { openJsonEditor } = await import('#features/simulator/setup/drafts.ts')
+  const { openJsonEditor } = await import('#visualizer/panels/ui/setup/drafts.ts')
   setNoticeActions([{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }])
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {
-  const { readLectureFile } = await import('#features/teach/lecture/lecture-file.ts')
-  const { importLecture } = await import('#features/teach/lecture/editor/store.ts')
+  const { readLectureFile } = await import('#teach/ui/lecture/lecture-file.ts')
+  const { importLecture } = await import('#teach/ui/lecture/editor/store.ts')
   try {
     await importLecture(await readLectureFile(content, name))
   } catch (error) {

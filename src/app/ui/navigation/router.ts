@@ -1,4 +1,4 @@
-import { isFromCodeEditor } from '#ui/browser/editor-event.ts'
+import { isFromCodeEditor } from '#visualizer/base/ui/browser/editor-event.ts'
 import {
   isStaticPagePath,
   isPracticePath,
@@ -6,10 +6,10 @@ import {
   parsePageUrl,
   readPagePath,
   toHrefWithSiteParams,
-} from '#ui/browser/page-url.ts'
-import { useNavigation } from '#ui/state/navigation.ts'
-import { closeOverlays } from '#ui/state/actions/overlays.ts'
-import { leavePresentation } from '#ui/state/actions/page-mode.ts'
+} from '#visualizer/base/ui/browser/page-url.ts'
+import { useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { closeOverlays } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { leavePresentation } from '#visualizer/player/ui/state/actions/page-mode.ts'
 import {
   beginNavigation,
   claimEntry,
@@ -19,9 +19,9 @@ import {
   replaceEntry,
   restoreAddress,
   showPageFromUrl,
-} from './history.ts'
+} from '../location/history.ts'
 import { opener, openOwnRun } from './workspace-opener.ts'
-import { getWorkspace } from './workspace-store.ts'
+import { getWorkspace } from '../location/workspace-store.ts'
 
 /** Handles the app's links, Back and Forward, and share links that are entered or pasted. Returns a cleanup function. */
 export function startRouter(): () => void {
@@ -58,7 +58,7 @@ async function leaveRun(): Promise<void> {
   if (!workspace) return
 
   workspace.player.pause()
-  const { saveWorkspaceEntry } = await import('./url-sync.ts')
+  const { saveWorkspaceEntry } = await import('../location/url-sync.ts')
   await saveWorkspaceEntry(workspace)
 }
 
@@ -72,7 +72,7 @@ async function openReachedEntry(): Promise<void> {
   if (!isSimulatorPath(path) || isAtWorkspaceEntry()) return showPageFromUrl()
 
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)
-  const { isUnknownScenarioPath } = await import('./run-paths.ts')
+  const { isUnknownScenarioPath } = await import('../location/run-paths.ts')
   const isUnknown = url.hash === '' && (await isUnknownScenarioPath(path))
   if (signal.aborted) return
 

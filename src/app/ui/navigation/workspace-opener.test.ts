@@ -1,16 +1,16 @@
 // @module-tag slow
 import { afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { loadCode } from '#content/changeable-registry.ts'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { applyCode } from '#features/algorithms/change/apply.ts'
-import { sendSandboxRequest } from '#features/algorithms/sandbox/requests.ts'
-import { queueRestart } from '#features/algorithms/sandbox/restart-queue.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { openPresetScenario, type Workspace, type WorkspaceOpener } from '#ui/state/workspace.ts'
-import { setWorkspace, useWorkspaceStore } from './workspace-store.ts'
+import { loadCode } from '#protocols/catalog/changeable-registry.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { applyCode } from '#visualizer/sandbox/ui/code-change/apply.ts'
+import { sendSandboxRequest } from '#visualizer/sandbox/ui/controls/requests.ts'
+import { queueRestart } from '#visualizer/sandbox/ui/controls/restart-queue.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { changeProtocolSetting } from '#visualizer/player/ui/state/actions/settings.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { openPresetScenario, type Workspace, type WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import { setWorkspace, useWorkspaceStore } from '../location/workspace-store.ts'
 
 // The real switch needs a document.
 vi.mock(import('./workspace-switch.ts'), () => ({

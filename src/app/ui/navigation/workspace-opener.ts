@@ -1,12 +1,12 @@
-import { showOpenError } from '#features/share/link/link-checks.ts'
-import { findPracticeLinkPage, parsePageUrl } from '#ui/browser/page-url.ts'
-import { navigate } from '#ui/state/navigation.ts'
-import { isAbortError, runLongTask } from '#ui/state/scheduling/long-task.ts'
-import { deferActionsUntil } from '#ui/state/actions/replacement.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { OpenOptions, Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
-import { beginNavigation } from './history.ts'
-import { getWorkspace } from './workspace-store.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { findPracticeLinkPage, parsePageUrl } from '#visualizer/base/ui/browser/page-url.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { isAbortError, runLongTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { deferActionsUntil } from '#visualizer/player/ui/state/actions/replacement.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { OpenOptions, Workspace, WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import { beginNavigation } from '../location/history.ts'
+import { getWorkspace } from '../location/workspace-store.ts'
 
 const untilAborted = (work: Promise<unknown>, signal?: AbortSignal): Promise<unknown> =>
   Promise.race([work, new Promise((resolve) => signal?.addEventListener('abort', resolve))])
@@ -22,7 +22,7 @@ export async function loadSimulator(signal?: AbortSignal): Promise<void> {
 
 /** Opens the run at `url`, after loading the code that does so. */
 export async function openOwnRun(url: URL): Promise<Workspace> {
-  const { openWorkspaceFromUrl } = await import('./url-opener.ts')
+  const { openWorkspaceFromUrl } = await import('../location/url-opener.ts')
   return openWorkspaceFromUrl(url)
 }
 
@@ -61,7 +61,7 @@ export const opener: WorkspaceOpener = {
     const practicePage = findPracticeLinkPage(text)
     if (practicePage) return navigate(practicePage)
     return opener.workspace(async () => {
-      const workspace = await (await import('#features/teach/lecture/link-opener.ts')).openLink(text)
+      const workspace = await (await import('#teach/ui/lecture/link-opener.ts')).openLink(text)
       // A link without a view closes the panels of the previous run.
       return { ...workspace, view: workspace.view ?? {} }
     })

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { SiteRouter } from '#ui/components/SiteLayout.tsx'
-import { PlayButtonView } from '#ui/timeline/transport/PlayButtonView.tsx'
+import { SiteRouter } from '#visualizer/base/ui/components/SiteLayout.tsx'
+import { PlayButtonView } from '#visualizer/timeline/ui/transport/PlayButtonView.tsx'
 import { FigureSwapButton } from '../run/parts/FigureSwapButton.tsx'
 import { Breadcrumbs, type ParentPage } from '../run/parts/Breadcrumbs.tsx'
 

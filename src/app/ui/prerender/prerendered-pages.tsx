@@ -1,24 +1,24 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
-import { findChapter, findFirstScenarioId, findTopic } from '#content/course/items.ts'
-import { getProtocolFolder, loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { getScenarioName, loadScenario } from '#content/scenario-registry.ts'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getSitePages } from '#features/course/catalog/site-pages.ts'
-import { type SitePage } from '#features/course/catalog/top-level-pages.ts'
+import { codingChallenges, getChallengeName } from '#challenges/levels/registry.ts'
+import { findChapter, findFirstScenarioId, findTopic } from '#protocols/catalog/syllabus/items.ts'
+import { getProtocolFolder, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { getScenarioName, loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { hasTwoFigures } from '#engine/simulator/scenario/main-diagram.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getSitePages } from '#course/ui/catalog/site-pages.ts'
+import { type SitePage } from '#visualizer/base/ui/components/top-level-pages.ts'
 import {
   ThumbnailsContext,
   ScenarioThumbnail,
   type ThumbnailsById,
-} from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import { isSimulatorPath } from '#ui/browser/page-url.ts'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { SiteLayout, SiteRouter } from '#ui/components/SiteLayout.tsx'
-import { getFigureKind } from '#ui/stage/figure-registry.ts'
+} from '#course/ui/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { isSimulatorPath } from '#visualizer/base/ui/browser/page-url.ts'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { SiteLayout, SiteRouter } from '#visualizer/base/ui/components/SiteLayout.tsx'
+import { getFigureKind } from '#visualizer/drawing/ui/stage/figure-registry.ts'
 import { algorithmsPage, getScenarioParentLink } from '../run/parts/parent-pages.ts'
 import { SimulatorPlaceholder } from './SimulatorPlaceholder.tsx'
 import { findPageFile, pageFiles } from '../site/routes.ts'
@@ -119,30 +119,30 @@ export async function getPageSources(page: SitePage): Promise<string[] | undefin
 
   const scenario = await loadPageScenario(page)
   if (scenario) return getRunSources(scenario)
-  if (kind === 'challenge') return ['src/core/interpreter/loader.ts', 'src/app/run/pages/challenge.tsx']
+  if (kind === 'challenge') return ['src/engine/interpreter/loader.ts', 'src/app/ui/run/pages/challenge.tsx']
   if (kind === 'scenario')
     return [
-      `src/content/recordings/${path.split('/')[2]}.json`,
-      'src/core/recording/recording-file.ts',
-      'src/app/run/pages/recording.tsx',
+      `src/protocols/catalog/recordings/${path.split('/')[2]}.json`,
+      'src/engine/recording/recording-file.ts',
+      'src/app/ui/run/pages/recording.tsx',
     ]
-  return ['src/app/run/pages/sandbox.tsx']
+  return ['src/app/ui/run/pages/sandbox.tsx']
 }
 
 function getContentSources(path: string): string[] {
   const question = questionCatalog.find(({ id }) => getQuestionTypePath(id) === path)
-  const page = `src/app/site/${findPageFile(path)}`
+  const page = `src/app/ui/site/${findPageFile(path)}`
   return question ? [page, `src/practice/questions/${findQuestionFile(question.id)}`] : [page]
 }
 
 async function getRunSources(scenario: Scenario): Promise<string[]> {
   const figure = getFigureKind({ scenario, protocol: await loadProtocolFor(scenario) })
-  const folder = `src/content/protocols/${getProtocolFolder(scenario.protocol)}`
+  const folder = `src/protocols/${getProtocolFolder(scenario.protocol)}`
   return [
     `${folder}/protocol.ts`,
-    ...(figure ? [`src/view-model/scene/figures/${figure}/figure.ts`] : []),
+    ...(figure ? [`src/visualizer/scene/figures/${figure}/figure.ts`] : []),
     ...(scenario.sandbox === undefined
       ? [`${folder}/scenarios/${getScenarioName(scenario.id)}.ts`]
-      : ['src/features/algorithms/sandbox/route.ts', `${folder}/sandboxes/${scenario.sandbox}.ts`]),
+      : ['src/visualizer/sandbox/ui/controls/route.ts', `${folder}/sandboxes/${scenario.sandbox}.ts`]),
   ]
 }

@@ -1,43 +1,46 @@
 import { useEffect } from 'react'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { CloseDialogContext } from '#ui/components/ErrorBoundary.tsx'
-import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
-import { startTalkTimer } from '#features/teach/presentation/speaker/talk-timer.ts'
-import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
-import type { HandInFormProps } from '#features/teach/lecture/exercise/HandInForm.tsx'
-import { canOpenDrawer, showReadOnlyToast } from '#ui/state/selectors/capabilities.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { CloseDialogContext } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { useUiStore, type DrawerId } from '#visualizer/player/ui/state/ui-store.ts'
+import { startTalkTimer } from '#teach/ui/presentation/speaker/talk-timer.ts'
+import { useClassroomRoleStore } from '#teach/ui/classroom/room-config.ts'
+import type { HandInFormProps } from '#teach/ui/lecture/exercise/HandInForm.tsx'
+import { canOpenDrawer, showReadOnlyToast } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 
-const BatchPanel = lazyComponent(() => import('#features/simulator/batch/BatchPanel.tsx'), 'BatchPanel')
+const BatchPanel = lazyComponent(() => import('#visualizer/panels/ui/batch/BatchPanel.tsx'), 'BatchPanel')
 const RunsPanel = lazyComponent<'RunsPanel', object>(
-  () => import('#features/simulator/runs/RunsPanel.tsx'),
+  () => import('#visualizer/panels/ui/runs/RunsPanel.tsx'),
   'RunsPanel',
 )
-const ComparePanel = lazyComponent(() => import('#features/simulator/runs/compare/ComparePanel.tsx'), 'ComparePanel')
-const SharePanel = lazyComponent(() => import('#features/share/panel/SharePanel.tsx'), 'SharePanel')
+const ComparePanel = lazyComponent(() => import('#visualizer/panels/ui/runs/compare/ComparePanel.tsx'), 'ComparePanel')
+const SharePanel = lazyComponent(() => import('#visualizer/share/ui/panel/SharePanel.tsx'), 'SharePanel')
 const QrDialog = lazyComponent(() => import('./QrDialog.tsx'), 'QrDialog')
 const LectureEditorPage = lazyComponent<'LectureEditorPage', { onStart: () => void }>(
-  () => import('#features/teach/lecture/editor/LectureEditorPage.tsx'),
+  () => import('#teach/ui/lecture/editor/LectureEditorPage.tsx'),
   'LectureEditorPage',
 )
-const Stops = lazyComponent(() => import('#features/teach/presentation/PausePointsDrawer.tsx'), 'PausePointsDrawer')
+const Stops = lazyComponent(() => import('#teach/ui/presentation/PausePointsDrawer.tsx'), 'PausePointsDrawer')
 const HandInForm = lazyComponent<'HandInForm', HandInFormProps>(
-  () => import('#features/teach/lecture/exercise/HandInForm.tsx'),
+  () => import('#teach/ui/lecture/exercise/HandInForm.tsx'),
   'HandInForm',
 )
 const RoomSubmitButton = lazyComponent<'RoomSubmitButton', { link: string }>(
-  () => import('#features/teach/classroom/student/RoomSubmitButton.tsx'),
+  () => import('#teach/ui/classroom/student/RoomSubmitButton.tsx'),
   'RoomSubmitButton',
 )
-const VotingPanel = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingPanel.tsx'), 'VotingPanel')
-const GradesDialog = lazyComponent(() => import('#features/teach/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
-const SavedWorkPanel = lazyComponent(() => import('#features/share/saved-work/SavedWorkPanel.tsx'), 'SavedWorkPanel')
+const VotingPanel = lazyComponent(() => import('#teach/ui/classroom/lecturer/VotingPanel.tsx'), 'VotingPanel')
+const GradesDialog = lazyComponent(() => import('#teach/ui/classroom/lecturer/GradesDialog.tsx'), 'GradesDialog')
+const SavedWorkPanel = lazyComponent(
+  () => import('#visualizer/share/ui/saved-work/SavedWorkPanel.tsx'),
+  'SavedWorkPanel',
+)
 const ScenarioJsonDialog = lazyComponent(
-  () => import('#features/simulator/setup/ScenarioJsonDialog.tsx'),
+  () => import('#visualizer/panels/ui/setup/ScenarioJsonDialog.tsx'),
   'ScenarioJsonDialog',
 )
 const OutagePanel = lazyComponent(() => import('./parts/OutagePanel.tsx'), 'OutagePanel')
-const HelpPanel = lazyComponent(() => import('#features/simulator/shortcuts/HelpPanel.tsx'), 'HelpPanel')
+const HelpPanel = lazyComponent(() => import('#app/ui/shortcuts/HelpPanel.tsx'), 'HelpPanel')
 
 function SubmitDrawer() {
   const isInRoom = useClassroomRoleStore(({ role }) => role === 'phone')

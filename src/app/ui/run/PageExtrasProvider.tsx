@@ -1,14 +1,11 @@
 import { useMemo, type ReactNode } from 'react'
-import { RelatedReading } from '#features/course/path/RelatedReading.tsx'
-import { useRunStep } from '#features/course/path/useRunStep.ts'
-import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { PageExtrasContext, type PageExtras } from '#ui/state/page-extras.ts'
+import { RelatedReading } from '#course/ui/path/RelatedReading.tsx'
+import { useRunStep } from '#course/ui/path/useRunStep.ts'
+import { RunContinueLink } from '#course/ui/progress/RunContinueLink.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { PageExtrasContext, type PageExtras } from '#visualizer/player/ui/state/page-extras.ts'
 
-const PausePointsPanel = lazyComponent(
-  () => import('#features/teach/presentation/PausePointsPanel.tsx'),
-  'PausePointsPanel',
-)
+const PausePointsPanel = lazyComponent(() => import('#teach/ui/presentation/PausePointsPanel.tsx'), 'PausePointsPanel')
 
 /** Passes the visualizer what it shows of the parts that are built on it. */
 export function PageExtrasProvider({ children }: { children: ReactNode }) {

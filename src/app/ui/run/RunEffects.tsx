@@ -1,28 +1,32 @@
 import { useEffect } from 'react'
-import { markPagePartLoading, pageReady } from '#ui/browser/page-ready-marker.ts'
-import { installKeyBindings } from '#features/simulator/shortcuts/key-bindings.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { syncNarrationMode } from '#features/course/lesson/store.ts'
-import { RunAnnouncer } from '#ui/live-region/RunAnnouncer.tsx'
+import { markPagePartLoading, pageReady } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { installKeyBindings } from '#app/ui/shortcuts/key-bindings.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { syncNarrationMode } from '#visualizer/lessons/ui/lesson/store.ts'
+import { RunAnnouncer } from '#visualizer/captions/ui/RunAnnouncer.tsx'
 import { loadLectureCode, useLectureCode, withLectureCode } from './lecture-code.ts'
 import { needsLectureCode } from './page-loader.ts'
 import { MenuSlot } from './parts/MenuSlot.tsx'
-import { trackLearnerProgress } from '#features/course/lesson/progress-tracker.ts'
-import { usePresentation } from '#features/teach/presentation/store.ts'
-import { useAutosave } from '#features/share/saved-work/useAutosave.ts'
-import { syncUrlWithWorkspace } from '../navigation/url-sync.ts'
-import { toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
-import { activateLecturePosition, useLecturePosition, useTextSlide } from '#ui/state/lecture-position.ts'
-import { openTraitorTabOnTurn } from '#ui/state/actions/traitor.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useExerciseKind } from '#ui/state/selectors/useExerciseKind.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { useWorkspaceStore } from '../navigation/workspace-store.ts'
-import { followGoalLimits } from '#features/course/lesson/goal/attempt.ts'
+import { trackLearnerProgress } from '#visualizer/lessons/ui/lesson/progress-tracker.ts'
+import { usePresentation } from '#teach/ui/presentation/store.ts'
+import { useAutosave } from '#visualizer/share/ui/saved-work/useAutosave.ts'
+import { syncUrlWithWorkspace } from '../location/url-sync.ts'
+import { toggleFaultTool } from '#visualizer/gestures/ui/tools/active-tool.ts'
+import {
+  activateLecturePosition,
+  useLecturePosition,
+  useTextSlide,
+} from '#visualizer/player/ui/state/lecture-position.ts'
+import { openTraitorTabOnTurn } from '#visualizer/player/ui/state/actions/traitor.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useExerciseKind } from '#visualizer/player/ui/state/selectors/useExerciseKind.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { useWorkspaceStore } from '../location/workspace-store.ts'
+import { followGoalLimits } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
 
 const PresentationLayer = lazyComponent(
-  () => import('#features/teach/presentation/PresentationLayer.tsx'),
+  () => import('#teach/ui/presentation/PresentationLayer.tsx'),
   'PresentationLayer',
 )
 

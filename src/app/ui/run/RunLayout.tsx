@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
 import './docked-panel.css'
 import './main-figure.css'
 

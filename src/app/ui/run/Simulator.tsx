@@ -1,15 +1,15 @@
 import { useEffect } from 'react'
-import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { useTextSlide } from '#ui/state/lecture-position.ts'
-import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
-import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
-import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
-import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
+import { useClassroomRoleStore } from '#teach/ui/classroom/room-config.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { useTextSlide } from '#visualizer/player/ui/state/lecture-position.ts'
+import type { TextSlide } from '#visualizer/share/lecture/text-slide.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { tickWhilePlaying } from '#visualizer/player/ui/state/scheduling/playback-ticks.ts'
+import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useIsPanelBelowStage } from '#visualizer/player/ui/state/selectors/layout.ts'
+import { startOnboarding } from '#visualizer/lessons/ui/onboarding/onboarding.ts'
 import { toComparisonPage } from './pages/comparison.tsx'
 import { FiguresContext, type Figures, type RunPage } from './run-page.ts'
 import { PageExtrasProvider } from './PageExtrasProvider.tsx'
@@ -19,18 +19,18 @@ import { useFigures } from './useFigures.ts'
 import { useRunPage } from './useRunPage.ts'
 import { useIsComparing, useIsExploring, useRunTitle } from './run-state.ts'
 import { FigureLabel } from './parts/FigureLabel.tsx'
-import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { useIsWhyOpen } from '#ui/state/why.ts'
+import { ThirdPartyWarning } from '#teach/ui/lecture/ThirdPartyWarning.tsx'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useIsWhyOpen } from '#visualizer/player/ui/state/why.ts'
 
 const TextSlidePage = lazyComponent<'TextSlidePage', { slide: TextSlide }>(
   () => import('./TextSlidePage.tsx'),
   'TextSlidePage',
 )
 const Drawers = lazyComponent(() => import('./Drawers.tsx'), 'Drawers')
-const StudentView = lazyComponent(() => import('#features/teach/classroom/student/StudentView.tsx'), 'StudentView')
-const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
+const StudentView = lazyComponent(() => import('#teach/ui/classroom/student/StudentView.tsx'), 'StudentView')
+const VotingStatus = lazyComponent(() => import('#teach/ui/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
 
 /** Everything that needs a workspace. While another page is shown, the run is paused and its drawers still work. */
 export function Simulator({ isShown }: { isShown: boolean }) {

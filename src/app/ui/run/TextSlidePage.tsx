@@ -1,22 +1,22 @@
 import { useEffect } from 'react'
-import { useClassroomRoleStore } from '#features/teach/classroom/room-config.ts'
-import { getTextSlideTitle } from '#features/teach/lecture/part-info.ts'
-import { MainWindowLectureMenu } from '#features/teach/lecture/playback/LectureMenu.tsx'
-import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#features/teach/lecture/playback/navigation.ts'
-import { TextSlideView } from '#features/teach/lecture/slide/TextSlideView.tsx'
-import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
-import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { useClassroomRoleStore } from '#teach/ui/classroom/room-config.ts'
+import { getTextSlideTitle } from '#teach/ui/lecture/part-info.ts'
+import { MainWindowLectureMenu } from '#teach/ui/lecture/playback/LectureMenu.tsx'
+import { createWorkspaceSwitcher, stepToAdjacentSlide } from '#teach/ui/lecture/playback/navigation.ts'
+import { TextSlideView } from '#teach/ui/lecture/slide/TextSlideView.tsx'
+import { ThirdPartyWarning } from '#teach/ui/lecture/ThirdPartyWarning.tsx'
+import type { TextSlide } from '#visualizer/share/lecture/text-slide.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 import { Breadcrumbs } from './parts/Breadcrumbs.tsx'
 import { RunLayout } from './RunLayout.tsx'
 import { PresentButton } from './parts/PresentButton.tsx'
 
-const VotingStatus = lazyComponent(() => import('#features/teach/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
+const VotingStatus = lazyComponent(() => import('#teach/ui/classroom/lecturer/VotingStatus.tsx'), 'VotingStatus')
 
 /** Shows a lecture's title or text slide in place of the simulator. */
 export function TextSlidePage({ slide }: { slide: TextSlide }) {

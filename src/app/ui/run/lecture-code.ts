@@ -3,9 +3,9 @@ import { create } from 'zustand'
 
 async function importLectureCode() {
   const [{ followLecture }, { createWorkspaceSwitcher, stepToAdjacentSlide }, { answerQuestion }] = await Promise.all([
-    import('#features/teach/lecture/playback/position-sync.ts'),
-    import('#features/teach/lecture/playback/navigation.ts'),
-    import('#features/teach/lecture/playback/questions.ts'),
+    import('#teach/ui/lecture/playback/position-sync.ts'),
+    import('#teach/ui/lecture/playback/navigation.ts'),
+    import('#teach/ui/lecture/playback/questions.ts'),
   ])
   return { followLecture, createWorkspaceSwitcher, stepToAdjacentSlide, answerQuestion }
 }

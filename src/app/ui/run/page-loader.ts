@@ -1,17 +1,17 @@
 /** Downloads the page of a run. `scripts/config/chunks.js` packs each module that this file imports lazily into few files. */
 import { create } from 'zustand'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { loadPseudocode, loadStateTables } from '#content/protocol-displays.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { getLecturePosition, getTextSlide } from '#ui/state/lecture-position.ts'
-import { isBuildingExecution } from '#ui/state/selectors/execution.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
+import { hasMainDiagram } from '#engine/simulator/scenario/main-diagram.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { loadPseudocode, loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { getLecturePosition, getTextSlide } from '#visualizer/player/ui/state/lecture-position.ts'
+import { isBuildingExecution } from '#visualizer/player/ui/state/selectors/execution.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import type { RunPage } from './run-page.ts'
-import { opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
+import { opensWithStateTable } from '#visualizer/player/ui/state/selectors/state-table-size.ts'
 
 const pages = {
   welcome: async () => (await import('./pages/welcome.tsx')).welcomePage,
@@ -66,29 +66,29 @@ function* requestParts(workspace: Workspace): Generator<Promise<unknown>> {
   const { isPresenting } = useUiStore.getState()
   const kind = getPageKind(workspace)
 
-  if (needsLectureCode(workspace, isPresenting)) yield import('#features/teach/lecture/playback/position-sync.ts')
+  if (needsLectureCode(workspace, isPresenting)) yield import('#teach/ui/lecture/playback/position-sync.ts')
   if (isPresenting) {
-    yield import('#features/teach/presentation/PresentationLayer.tsx')
-    yield import('#features/teach/presentation/PresentationMenu.tsx')
+    yield import('#teach/ui/presentation/PresentationLayer.tsx')
+    yield import('#teach/ui/presentation/PresentationMenu.tsx')
   }
   if (getTextSlide(workspace)) return yield import('./TextSlidePage.tsx')
 
-  yield import('#ui/stage/input/navigation.ts')
-  if (player.getState().status !== 'playing') yield import('#features/course/lesson/glossary/GlossaryTerms.tsx')
+  yield import('#visualizer/gestures/ui/input/navigation.ts')
+  if (player.getState().status !== 'playing') yield import('#visualizer/lessons/ui/lesson/glossary/GlossaryTerms.tsx')
   if (kind === 'challenge') return
 
-  if (!isUneditedRun(plan)) yield import('#ui/timeline/drag/SliderHandles.tsx')
-  if (hasMainDiagram(origin)) yield import('#ui/timeline/views/MainDiagram.tsx')
-  if (isSeparateFigure(origin.stage?.figure)) yield import('#ui/stage/SeparateFigure.tsx')
+  if (!isUneditedRun(plan)) yield import('#visualizer/timeline/ui/drag/SliderHandles.tsx')
+  if (hasMainDiagram(origin)) yield import('#visualizer/timeline/ui/views/MainDiagram.tsx')
+  if (isSeparateFigure(origin.stage?.figure)) yield import('#visualizer/drawing/ui/stage/SeparateFigure.tsx')
   if (opensWithStateTable(plan)) {
-    yield import('#features/simulator/state-table/StateTablePanel.tsx')
+    yield import('#visualizer/panels/ui/state-table/StateTablePanel.tsx')
     yield loadStateTables(plan.protocol.id)
   }
 
   if (isPresenting || !matchMedia(WIDE_SCREEN_QUERY).matches) return
-  yield import('#features/simulator/inspector/Inspector.tsx')
+  yield import('#visualizer/panels/ui/inspector/Inspector.tsx')
   if (kind === 'sandbox') {
-    yield import('#features/simulator/pseudocode/AlgorithmTab.tsx')
+    yield import('#visualizer/panels/ui/pseudocode/AlgorithmTab.tsx')
     yield loadPseudocode(plan.protocol.id)
-  } else yield import('#features/simulator/inspector/checks/ChecksTab.tsx')
+  } else yield import('#visualizer/panels/ui/inspector/checks/ChecksTab.tsx')
 }

@@ -1,8 +1,8 @@
-import type { Outage } from '#core/engine/scenario/schema.ts'
+import type { Outage } from '#engine/simulator/scenario/schema.ts'
 import { useSyncExternalStore } from 'react'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useOffers, usePlayer } from '#ui/state/usePlayer.ts'
-import { getRunTitle } from '#view-model/narration/run-title.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useOffers, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { getRunTitle } from '#visualizer/captions/run-title.ts'
 
 /** The title comes from the run, because the user can edit it. */
 export const useRunTitle = (): string => getRunTitle(usePlayer().run().plan)

@@ -1,18 +1,18 @@
 import { useMemo } from 'react'
-import { hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
-import { useLogOrder } from '#features/simulator/logs/view-state.ts'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
-import { useIsPanelBelowStage } from '#ui/state/selectors/layout.ts'
+import { hasTwoFigures } from '#engine/simulator/scenario/main-diagram.ts'
+import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
+import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useIsPanelBelowStage } from '#visualizer/player/ui/state/selectors/layout.ts'
 import type { Figures, RunPage } from './run-page.ts'
 import {
   getDefaultStateTableSize,
   TALL_SCREEN_QUERY,
   type StateTableSize,
-} from '#ui/state/selectors/state-table-size.ts'
+} from '#visualizer/player/ui/state/selectors/state-table-size.ts'
 
 export function useFigures(page: RunPage): Figures {
   // Server logs replace the state: an operator sees nothing else.

@@ -1,13 +1,13 @@
-import { RadioGroup, Checkbox } from '#ui/components/Select.tsx'
-import { SideDrawer } from '#ui/components/SideDrawer.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { useUiStore, type Theme } from '#ui/state/ui-store.ts'
+import { RadioGroup, Checkbox } from '#visualizer/base/ui/components/Select.tsx'
+import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { useUiStore, type Theme } from '#visualizer/player/ui/state/ui-store.ts'
 import { skipLinkTargets } from './skip-link-targets.ts'
-import { useOffers } from '#ui/state/usePlayer.ts'
-import { getReadOnlyReason } from '#ui/state/selectors/capabilities.ts'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { commands } from '#ui/stage/commands.ts'
+import { useOffers } from '#visualizer/player/ui/state/usePlayer.ts'
+import { getReadOnlyReason } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { commands } from '#visualizer/gestures/ui/tools/commands.ts'
 
 type KeyRow = readonly [key: string, description: string]
 

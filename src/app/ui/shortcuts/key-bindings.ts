@@ -1,28 +1,40 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { skipToResult } from '#runtime/player/step-navigation.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
-import { openNewPausePointForm } from '#features/teach/pause-points/store.ts'
-import { toggleDiagnosticLog } from '#features/simulator/logs/view-state.ts'
-import { textSlideKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
-import { listenForClicker } from '#features/teach/presentation/clicker-keys.ts'
-import { presentationKeyBindings } from '#features/teach/presentation/shortcuts.ts'
-import { toggleTimelineView } from '#ui/timeline/views/TimelineViewSwitch.tsx'
-import { listenForShortcuts, focusedControlHandlesKey, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
-import { toggleInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { deactivateFaultTool, toggleFaultTool, applyActiveFaultTool } from '#ui/stage/tools/active-tool.ts'
-import { toggleManualDelivery } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
-import { commands } from '#ui/stage/commands.ts'
-import { faultTools } from '#view-model/scene/offered-tools.ts'
-import { setLoopBoundAtPlayhead, formatPlaybackLoop, type PlaybackLoopBound } from '#ui/timeline/stepping/loop-range.ts'
-import { seekUntilCondition } from '#ui/timeline/stepping/seek-conditions.ts'
-import { stepToSignificantEvent } from '#ui/timeline/stepping/next-violation.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
-import { getFocusedOrSelectedNode } from '#ui/stage/input/focused-node.ts'
-import { runOffers, showReadOnlyToast } from '#ui/state/selectors/capabilities.ts'
-import { closeWhy, useWhyStore } from '#ui/state/why.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { skipToResult } from '#visualizer/player/step-navigation.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { toggleRunComparison } from '#visualizer/panels/ui/runs/compare/compared-runs.ts'
+import { openNewPausePointForm } from '#visualizer/lessons/ui/pause-points/store.ts'
+import { toggleDiagnosticLog } from '#visualizer/panels/ui/logs/view-state.ts'
+import { textSlideKeyDirections } from '#visualizer/base/ui/slide/slide-keys.ts'
+import { listenForClicker } from '#teach/ui/presentation/clicker-keys.ts'
+import { presentationKeyBindings } from '#teach/ui/presentation/shortcuts.ts'
+import { toggleTimelineView } from '#visualizer/timeline/ui/views/TimelineViewSwitch.tsx'
+import {
+  listenForShortcuts,
+  focusedControlHandlesKey,
+  isTextField,
+} from '#visualizer/base/ui/browser/keyboard-shortcuts.ts'
+import { toggleInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import {
+  deactivateFaultTool,
+  toggleFaultTool,
+  applyActiveFaultTool,
+} from '#visualizer/gestures/ui/tools/active-tool.ts'
+import { toggleManualDelivery } from '#visualizer/gestures/ui/tools/ManualDeliverySwitch.tsx'
+import { commands } from '#visualizer/gestures/ui/tools/commands.ts'
+import { faultTools } from '#visualizer/scene/offered-tools.ts'
+import {
+  setLoopBoundAtPlayhead,
+  formatPlaybackLoop,
+  type PlaybackLoopBound,
+} from '#visualizer/timeline/ui/stepping/loop-range.ts'
+import { seekUntilCondition } from '#visualizer/timeline/ui/stepping/seek-conditions.ts'
+import { stepToSignificantEvent } from '#visualizer/timeline/ui/stepping/next-violation.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import { getFocusedOrSelectedNode } from '#visualizer/gestures/ui/input/focused-node.ts'
+import { runOffers, showReadOnlyToast } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { closeWhy, useWhyStore } from '#visualizer/player/ui/state/why.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
 type Navigate = (direction: 1 | -1) => void
@@ -199,12 +211,12 @@ const isInStageArea = (focused: Element) => focused === document.body || focused
  */
 async function writeToNode(player: Player): Promise<void> {
   if (isEndlessRun(player.run().plan) && !getFocusedOrSelectedNode())
-    return void import('#features/algorithms/sandbox/requests.ts').then(({ sendMainRequest }) =>
+    return void import('#visualizer/sandbox/ui/controls/requests.ts').then(({ sendMainRequest }) =>
       sendMainRequest(player),
     )
   const target = getTargetNode(player)
   if (!target) return
-  const { getOfferedActions } = await import('#ui/stage/input/actions/target-actions.ts')
+  const { getOfferedActions } = await import('#visualizer/gestures/ui/input/actions/target-actions.ts')
   const action = getOfferedActions(target, player).find(
     ({ id, isNodeOperation }) => isNodeOperation === true || id === 'op-write',
   )

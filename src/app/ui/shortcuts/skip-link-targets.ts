@@ -1,8 +1,8 @@
-import { focusWhenShown } from '#ui/browser/focus.ts'
-import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
-import { revealInspectorTab, closeInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore, type InspectorTab } from '#ui/state/ui-store.ts'
-import { showPane } from '#features/challenges/editor/ui-state.ts'
+import { focusWhenShown } from '#visualizer/base/ui/browser/focus.ts'
+import { setCollapsibleOpen } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { revealInspectorTab, closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore, type InspectorTab } from '#visualizer/player/ui/state/ui-store.ts'
+import { showPane } from '#challenges/ui/editor/ui-state.ts'
 
 export interface SkipLinkTarget {
   /** The key that, with Shift, moves the focus to this panel. */

@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
-import type { SearchResultItem } from '#features/course/search/ResultRow.tsx'
-import { SearchPage } from '#features/course/search/SearchPage.tsx'
-import { openLectureInEditor } from '#features/teach/lecture/editor/store.ts'
-import { refreshLectures, useLectureStore } from '#features/teach/lecture/lecture-store.ts'
-import { sortProgramsByRecency, useStoredPrograms } from '#features/challenges/editor/programs/storage.ts'
+import type { SearchResultItem } from '#course/ui/search/ResultRow.tsx'
+import { SearchPage } from '#course/ui/search/SearchPage.tsx'
+import { openLectureInEditor } from '#teach/ui/lecture/editor/store.ts'
+import { refreshLectures, useLectureStore } from '#teach/ui/lecture/lecture-store.ts'
+import { sortProgramsByRecency, useStoredPrograms } from '#challenges/ui/editor/programs/storage.ts'
 
 /** Searches the site and the user's work. */
 export const SiteSearch = ({ isNotFound = false }: { isNotFound?: boolean }) => (

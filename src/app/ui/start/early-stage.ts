@@ -1,19 +1,22 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { hasMainDiagram, hasTwoFigures } from '#core/engine/scenario/main-diagram.ts'
-import { startOnboarding } from '#features/course/onboarding/onboarding.ts'
-import { loadTabAutosaveSlot } from '#features/share/saved-work/reload-state.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getEarlyInput, type EarlyInput } from '#ui/browser/prerendered-page.ts'
-import { bindStageToPlayer } from '#ui/stage/player-binding.ts'
-import { attachStageInput } from '#ui/stage/input/stage-input.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import { tickWhilePlaying } from '#ui/state/scheduling/playback-ticks.ts'
-import { showGraphAsMain } from '#ui/state/actions/figure.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { getDefaultStateTableSize, opensWithStateTable } from '#ui/state/selectors/state-table-size.ts'
-import { getShownRulesLabel } from '#view-model/narration/rules-label.ts'
-import { getRunTitle } from '#view-model/narration/run-title.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { hasMainDiagram, hasTwoFigures } from '#engine/simulator/scenario/main-diagram.ts'
+import { startOnboarding } from '#visualizer/lessons/ui/onboarding/onboarding.ts'
+import { loadTabAutosaveSlot } from '#visualizer/share/ui/saved-work/reload-state.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getEarlyInput, type EarlyInput } from '#visualizer/base/ui/browser/prerendered-page.ts'
+import { bindStageToPlayer } from '#visualizer/drawing/ui/stage/player-binding.ts'
+import { attachStageInput } from '#visualizer/gestures/ui/input/stage-input.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { tickWhilePlaying } from '#visualizer/player/ui/state/scheduling/playback-ticks.ts'
+import { showGraphAsMain } from '#visualizer/player/ui/state/actions/figure.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import {
+  getDefaultStateTableSize,
+  opensWithStateTable,
+} from '#visualizer/player/ui/state/selectors/state-table-size.ts'
+import { getShownRulesLabel } from '#visualizer/captions/rules-label.ts'
+import { getRunTitle } from '#visualizer/captions/run-title.ts'
 
 /** If a link's run takes longer to simulate, the app is loaded meanwhile, for its progress bar and Cancel button. */
 const LONG_TASK_MS = 1000
@@ -166,7 +169,7 @@ function createSvg(...classes: string[]): SVGSVGElement {
 
 /** Draws the figure that is not the graph. Its tools come with the app, and a gesture on the graph does not wait for it. */
 async function showDiagram({ player, origin }: Workspace, slot: Element, signal: AbortSignal): Promise<void> {
-  const spaceTime = hasMainDiagram(origin) && (await import('#ui/timeline/spacetime/svg-diagram.ts'))
+  const spaceTime = hasMainDiagram(origin) && (await import('#visualizer/timeline/ui/spacetime/svg-diagram.ts'))
   if (signal.aborted) return
   const svg = createSvg(spaceTime ? 'early-diagram' : 'stage', 'early-stage')
   slot.querySelector('.page-diagram')?.prepend(svg)

@@ -1,7 +1,7 @@
-import { skipOnboardingFlag } from '#features/course/onboarding/skip-onboarding-flag.ts'
-import { createLinkVerifier, showOpenError } from '#features/share/link/link-checks.ts'
-import { readStartupLink } from '#features/share/saved-work/offline/startup-link.ts'
-import { loadTabAutosaveSlot, type StoredPresentation } from '#features/share/saved-work/reload-state.ts'
+import { skipOnboardingFlag } from '#visualizer/lessons/ui/onboarding/skip-onboarding-flag.ts'
+import { createLinkVerifier, showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { readStartupLink } from '#visualizer/share/ui/saved-work/offline/startup-link.ts'
+import { loadTabAutosaveSlot, type StoredPresentation } from '#visualizer/share/ui/saved-work/reload-state.ts'
 import {
   findPracticeLinkPage,
   isPracticePath,
@@ -9,13 +9,13 @@ import {
   parsePageUrl,
   readPagePath,
   toHrefWithSiteParams,
-} from '#ui/browser/page-url.ts'
-import { preferTeachSectionFlag, useNavigation } from '#ui/state/navigation.ts'
-import { isAbortError } from '#ui/state/scheduling/long-task.ts'
-import { setOnboardingStep } from '#ui/state/actions/page-mode.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { ensureWorkspace, setWorkspace, useWorkspaceStore } from '../navigation/workspace-store.ts'
+} from '#visualizer/base/ui/browser/page-url.ts'
+import { preferTeachSectionFlag, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { setOnboardingStep } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { ensureWorkspace, setWorkspace, useWorkspaceStore } from '../location/workspace-store.ts'
 
 /** Repairs the URL, and returns the path of the page to show. */
 export async function findFirstPath(): Promise<string> {
@@ -26,7 +26,7 @@ export async function findFirstPath(): Promise<string> {
   // A page that has a document of its own exists.
   if (document.querySelector('html:not([data-opens=other]) .prerender-page')) return path
 
-  const { isUnknownScenarioPath } = await import('../navigation/run-paths.ts')
+  const { isUnknownScenarioPath } = await import('../location/run-paths.ts')
   return (await isUnknownScenarioPath(path)) ? '/not-found/' : path
 }
 
@@ -76,7 +76,7 @@ export async function openFirstPage(
   else if (!restored) await openRun(path, saved !== undefined).catch(showOpenError)
 
   if (saved?.lecturePosition) {
-    const { restoreLecturePosition } = await import('#features/teach/lecture/playback/position-sync.ts')
+    const { restoreLecturePosition } = await import('#teach/ui/lecture/playback/position-sync.ts')
     await restoreLecturePosition(await ensureWorkspace(), saved.lecturePosition)
   }
 
@@ -84,7 +84,7 @@ export async function openFirstPage(
 
   // A broken link falls back to the default run.
   const workspace = await ensureWorkspace()
-  if (workspace.view) (await import('#ui/state/link-view.ts')).showLinkedView(workspace)
+  if (workspace.view) (await import('#visualizer/player/ui/state/link-view.ts')).showLinkedView(workspace)
   return workspace
 }
 
@@ -93,7 +93,7 @@ async function restoreTabWorkspace(): Promise<Workspace | undefined> {
   const slot = loadTabAutosaveSlot()
   if (slot === undefined) return undefined
   try {
-    const { restoreAfterReload } = await import('#features/share/saved-work/deserializer.ts')
+    const { restoreAfterReload } = await import('#visualizer/share/ui/saved-work/deserializer.ts')
     return await restoreAfterReload(slot, location.hash)
   } catch (error) {
     await showOpenError(error)
@@ -110,7 +110,7 @@ function showPathInUrl(path: string): void {
 
 async function openRun(path: string, isReload: boolean): Promise<void> {
   const url = parsePageUrl(`${path}${location.search}${location.hash}`)
-  const { openWorkspaceFromUrl } = await import('../navigation/url-opener.ts')
+  const { openWorkspaceFromUrl } = await import('../location/url-opener.ts')
   const workspace = await openWorkspaceFromUrl(url).catch((error: unknown) => {
     // A user who cancels a link gets the page that the link is based on.
     if (!isAbortError(error)) throw error

@@ -1,5 +1,5 @@
 import { createElement, type ReactNode } from 'react'
-import { isStaticPagePath, readPagePath } from '#ui/browser/page-url.ts'
+import { isStaticPagePath, readPagePath } from '#visualizer/base/ui/browser/page-url.ts'
 
 type PageLoader = () => Promise<ReactNode>
 
@@ -19,16 +19,16 @@ export function loadStandalonePage(loadApp: PageLoader): Promise<ReactNode> | un
 }
 
 async function loadSpeakerWindow(lectureId: string): Promise<ReactNode> {
-  const { SpeakerWindow } = await import('#features/teach/presentation/speaker/SpeakerWindow.tsx')
+  const { SpeakerWindow } = await import('#teach/ui/presentation/speaker/SpeakerWindow.tsx')
   return createElement(SpeakerWindow, { lectureId })
 }
 
 async function loadText(essayId: string | null, loadFallback: PageLoader): Promise<ReactNode> {
-  const { routeToEssay } = await import('#features/course/essays/route.ts')
+  const { routeToEssay } = await import('#course/ui/essays/route.ts')
   const essay = await routeToEssay(essayId)
   if (essay !== undefined) return essay
 
-  const { routeToNotes } = await import('#features/course/notes/route.ts')
+  const { routeToNotes } = await import('#course/ui/notes/route.ts')
   const notes = await routeToNotes()
   return notes === undefined ? loadFallback() : notes
 }

@@ -1,5 +1,5 @@
-import { MIN_LEADER_TENURE_US } from '#core/checkers/guarantees/leader-liveness.ts'
-import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
+import { MIN_LEADER_TENURE_US } from '#engine/checkers/guarantees/leader-liveness.ts'
+import { microsToMs, type NodeId } from '#engine/simulator/protocol.ts'
 import { HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../cluster-driver.ts'
 import {
   getFiveServersLeaderFirst,

@@ -1,8 +1,8 @@
-import { getOkOperations, valueToJsonKey } from '#core/checkers/guarantees/responses.ts'
-import { getOpResultAsList, sumCounterAdds } from '#core/checkers/guarantees/eventual-consistency.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import { buildRandomFault, getFaultPeers } from '#core/engine/faults/random-faults.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import { getOkOperations, valueToJsonKey } from '#engine/checkers/guarantees/responses.ts'
+import { getOpResultAsList, sumCounterAdds } from '#engine/checkers/guarantees/eventual-consistency.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { buildRandomFault, getFaultPeers } from '#engine/simulator/faults/random-faults.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import { getEdgeValues, GRADING_WORKLOAD_KEYS } from '../client-driver.ts'
 import {
   readUntilOk,

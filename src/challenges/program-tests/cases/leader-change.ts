@@ -1,4 +1,4 @@
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros, type NodeId } from '#engine/simulator/protocol.ts'
 import { GRADING_WORKLOAD_KEYS, type OperationRecordGetter, type GradingClientRequest } from '../client-driver.ts'
 import { HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../cluster-driver.ts'
 import {

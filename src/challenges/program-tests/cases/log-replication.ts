@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { GRADING_WORKLOAD_KEYS } from '../client-driver.ts'
 import { HEARTBEAT_WAIT_MS, MAX_GRADING_DELAY_MS, GRADING_ROUND_TRIP_MS } from '../cluster-driver.ts'
 import {

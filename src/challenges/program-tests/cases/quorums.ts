@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { GradingClientRequest } from '../client-driver.ts'
 import type { ClusterDriver } from '../cluster-driver.ts'
 import {

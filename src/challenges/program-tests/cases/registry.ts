@@ -1,4 +1,4 @@
-import type { FaultPatternId } from '#content/challenges/challenge.ts'
+import type { FaultPatternId } from '#challenges/levels/challenge.ts'
 import * as faults from './faults.ts'
 import * as elections from './elections.ts'
 import * as leaderChange from './leader-change.ts'

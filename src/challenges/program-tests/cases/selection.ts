@@ -1,4 +1,4 @@
-import type { ChallengeCheckId, ChallengeDefinition, FaultPatternId } from '#content/challenges/challenge.ts'
+import type { ChallengeCheckId, ChallengeDefinition, FaultPatternId } from '#challenges/levels/challenge.ts'
 import { getEdgeValues } from '../client-driver.ts'
 
 /** Selects the test cases of a custom challenge: all that fit its cluster and inject only faults that it allows. */

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { retryElectionUntil, expireElectionTimeouts, forceHeartbeat, prepareForcedElection } from './forced-election.ts'
 import { maybeRunProbe, throwIfViolated, type ProbeContext } from './probe-helpers.ts'
 import {

@@ -1,15 +1,15 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { mutants } from '#content/challenges/08-leader-election/mutants.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { buildMutantSource, type SolutionMutant } from '#content/challenges/mutant.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
-import { loadProblem } from '#runtime/explore/cases/loader.ts'
-import type { Problem } from '#runtime/explore/cases/problem.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { mutants } from '#challenges/levels/08-leader-election/mutants.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { buildMutantSource, type SolutionMutant } from '#challenges/levels/mutant.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { checkGuarantees } from '#engine/explore/search/guarantees.ts'
+import { loadProblem } from '#visualizer/panels/explore/loader.ts'
+import type { Problem } from '#engine/explore/cases/problem.ts'
 import { buildChallengeScenario } from '../base-scenario.ts'
 import { listProgramCases } from '../challenge-case.ts'
 import { gradeChallengeScenario, gradeGeneratedRun } from '../grade.ts'
@@ -21,7 +21,7 @@ import { randomSwarmConfig } from './swarm-config.ts'
 
 const getChallenge = (number: number) => codingChallenges[number - 1] as CodingChallenge
 const readSolution = (folder: string) =>
-  readFileSync(new URL(`../../../content/challenges/${folder}/solution.js`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../../levels/${folder}/solution.js`, import.meta.url), 'utf8')
 const load = (text: string) => loadProtocolFor(toProgramFields(text))
 
 const election = readSolution('08-leader-election')

@@ -1,4 +1,4 @@
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 
 /** The faults that a program must tolerate in a challenge. The search injects no others. */
 export interface FaultModel {

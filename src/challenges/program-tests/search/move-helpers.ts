@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { ProbeContext } from './probe-helpers.ts'
 import { probeForViolations } from './probes.ts'
 import type { BugSearchRun } from './search-run.ts'

@@ -1,6 +1,6 @@
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
-import { buildRandomFault } from '#core/engine/faults/random-faults.ts'
-import { omit } from '#lib/omit.ts'
+import { msToMicros, type NodeId } from '#engine/simulator/protocol.ts'
+import { buildRandomFault } from '#engine/simulator/faults/random-faults.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { NemesisAction } from '../adaptive-nemesis.ts'
 import {
   retryElectionUntil,

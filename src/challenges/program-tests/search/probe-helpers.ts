@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { checkGuaranteesSoFar } from '../grade.ts'
 import type { ElectionMethod } from './forced-election.ts'
 import type { BugSearchRun } from './search-run.ts'

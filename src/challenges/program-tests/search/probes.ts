@@ -1,5 +1,5 @@
-import { msToMicros, type NodeId, type ReplicaEntry } from '#core/engine/protocol.ts'
-import type { ReplayableMessage } from '#core/engine/faults/message-replay.ts'
+import { msToMicros, type NodeId, type ReplicaEntry } from '#engine/simulator/protocol.ts'
+import type { ReplayableMessage } from '#engine/simulator/faults/message-replay.ts'
 import { awaitLogConvergence } from '../cases/helpers.ts'
 import { probeMinorityElection, probeRivalCandidates } from './election-probes.ts'
 import { recordMoment } from './exhaustive-stage.ts'

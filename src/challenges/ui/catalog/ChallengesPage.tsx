@@ -1,18 +1,14 @@
 import { Link } from 'wouter'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges, findChallenge } from '#content/challenges/registry.ts'
-import { groupByChapter } from '#content/course/items.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { findPreviousProgram } from '#features/challenges/editor/programs/previous-challenge.ts'
-import {
-  sortProgramsByRecency,
-  useStoredPrograms,
-  type StoredProgram,
-} from '#features/challenges/editor/programs/storage.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges, findChallenge } from '#challenges/levels/registry.ts'
+import { groupByChapter } from '#protocols/catalog/syllabus/items.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { findPreviousProgram } from '#challenges/ui/editor/programs/previous-challenge.ts'
+import { sortProgramsByRecency, useStoredPrograms, type StoredProgram } from '#challenges/ui/editor/programs/storage.ts'
 import { ChallengeFileButton } from './ChallengeFileButton.tsx'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { SaveStatus } from '#visualizer/base/ui/notifications/SaveStatus.tsx'
 
 const groups = groupByChapter('code', findChallenge)
 

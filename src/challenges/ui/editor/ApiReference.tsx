@@ -1,5 +1,5 @@
-import { SideDrawer } from '#ui/components/SideDrawer.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
 
 type ReferenceEntry = readonly [code: string, description: string]
 

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { findPreviousProgram, getPreviousChallenge } from './programs/previous-challenge.ts'
 import { useStoredPrograms } from './programs/storage.ts'
 

@@ -1,14 +1,18 @@
 import { useEffect, useMemo, useState } from 'react'
-import { getProgramCrashes, ProgramLoadError, type ProgramErrorDetails } from '#core/engine/program/user-program.ts'
-import type { Run } from '#runtime/run.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { setHasProgramEditor } from '#ui/state/actions/page-mode.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { openInspector } from '#ui/state/actions/inspector.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
+import {
+  getProgramCrashes,
+  ProgramLoadError,
+  type ProgramErrorDetails,
+} from '#engine/simulator/program/user-program.ts'
+import type { Run } from '#engine/run/run.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { setHasProgramEditor } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { openInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
 import { ChallengeBrief, ChallengeNav } from './ChallengeBrief.tsx'
 import {
   getEditingContext,
@@ -17,11 +21,11 @@ import {
   updateStoredProgram,
   type EditingContext,
 } from './programs/editing-context.ts'
-import { lintProgram, type ProgramDiagnostic } from './code/lint.ts'
-import { RESERVED_TYPE_WARNING } from './code/message-lint.ts'
+import { lintProgram, type ProgramDiagnostic } from '#visualizer/base/ui/code-editor/lint.ts'
+import { RESERVED_TYPE_WARNING } from '#visualizer/base/ui/code-editor/message-lint.ts'
 import { challengeUrlParam } from './url-param.ts'
 import { findLinesSendingTypeField } from './tracing/line-events.ts'
-import { CodeEditor, DiagnosticList } from './code/CodeEditor.tsx'
+import { CodeEditor, DiagnosticList } from './CodeEditor.tsx'
 import { getStoredProgram, useStoredPrograms, type StoredProgram } from './programs/storage.ts'
 import { showEditorPanel, showPane, useChallengeEditorUi } from './ui-state.ts'
 import { StepSummary } from './tracing/StepSummary.tsx'

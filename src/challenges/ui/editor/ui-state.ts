@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { MessageId } from '#core/engine/trace.ts'
-import type { CodeEditorHandle } from './code/codemirror.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import type { CodeEditorHandle } from '#visualizer/base/ui/code-editor/codemirror.ts'
 
 interface ChallengeEditorUiState {
   /** The side that is shown on screens too narrow for both. */

@@ -1,4 +1,4 @@
-import { createQueryParamAccessor } from '#ui/browser/query-param.ts'
+import { createQueryParamAccessor } from '#visualizer/base/ui/browser/query-param.ts'
 
 /** `?workshop=<key>` opens a stored program, and `?workshop=new` a blank one. */
 export const challengeUrlParam = createQueryParamAccessor('workshop')

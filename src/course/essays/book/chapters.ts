@@ -1,6 +1,6 @@
-import { chapters } from '#content/course/course.ts'
+import { chapters } from '#protocols/catalog/syllabus/course.ts'
 
-const files = import.meta.glob<string>(['../../../content/essays/*.md', '!**/README.md'], {
+const files = import.meta.glob<string>(['../../chapters/*.md', '!**/README.md'], {
   query: '?raw',
   import: 'default',
 })
@@ -11,8 +11,8 @@ export interface EssayChapter {
 }
 
 export async function loadEssayMarkdown(id: string): Promise<string> {
-  const load = files[`../../../content/essays/${id}.md`]
-  if (!load) throw new Error(`There is no essay src/content/essays/${id}.md.`)
+  const load = files[`../../chapters/${id}.md`]
+  if (!load) throw new Error(`There is no essay src/course/chapters/${id}.md.`)
   return load()
 }
 

@@ -1,8 +1,7 @@
-const files = import.meta.glob<readonly string[]>(['../../../content/essays/*.md', '!**/README.md'], {
+const files = import.meta.glob<readonly string[]>(['../../chapters/*.md', '!**/README.md'], {
   query: '?headings',
   import: 'headings',
   eager: true,
 })
 
-export const getChapterHeadings = ({ id }: { id: string }): readonly string[] =>
-  files[`../../../content/essays/${id}.md`] ?? []
+export const getChapterHeadings = ({ id }: { id: string }): readonly string[] => files[`../../chapters/${id}.md`] ?? []

@@ -1,6 +1,6 @@
 import type { EssaySummary } from './outline.ts'
 
-const files = import.meta.glob<EssaySummary>(['../../../content/essays/*.md', '!**/README.md'], {
+const files = import.meta.glob<EssaySummary>(['../../chapters/*.md', '!**/README.md'], {
   query: '?cover',
   import: 'cover',
   eager: true,
@@ -8,7 +8,7 @@ const files = import.meta.glob<EssaySummary>(['../../../content/essays/*.md', '!
 
 /** Returns the opening question and reading time of a chapter's essay, which `scripts/build/plugins/book.js` extracts. */
 export function getEssaySummary({ id }: { id: string }): EssaySummary {
-  const summary = files[`../../../content/essays/${id}.md`]
-  if (!summary) throw new Error(`There is no essay src/content/essays/${id}.md.`)
+  const summary = files[`../../chapters/${id}.md`]
+  if (!summary) throw new Error(`There is no essay src/course/chapters/${id}.md.`)
   return summary
 }

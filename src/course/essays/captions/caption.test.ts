@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadResultRules } from '#content/protocol-displays.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
-import { findAnswer } from '#view-model/results/answer.ts'
+import { loadResultRules } from '#protocols/catalog/protocol-displays.ts'
+import { getStageCaption } from '#visualizer/captions/caption.ts'
+import { findAnswer } from '#visualizer/results/answer.ts'
 import { getFigureCaption } from './caption.ts'
 import { loadEssayMarkdown } from '../book/chapters.ts'
 import type { EssayFigure } from '../figure/types.ts'

@@ -1,8 +1,8 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import { capitalize } from '#lib/format-text.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
+import { spellOutSmallCount } from '#visualizer/captions/phrases.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 import type { CaptionCondition, FigureCaptionRule, FigureCaption } from '../figure/types.ts'
 import type { FigureMetricValue, FigureMetricReader } from '../figure/metrics.ts'
 

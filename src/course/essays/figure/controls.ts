@@ -1,4 +1,4 @@
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 import type { FigureNumberControl, EssayFigure, FigureControlValues } from './types.ts'
 
 export const getControlDefaults = ({ numbers, choices }: EssayFigure): FigureControlValues => ({

@@ -1,20 +1,20 @@
-import { getDurabilityStatus } from '#lib/durability-status.ts'
-import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import { findClosestMatch } from '#lib/closest-match.ts'
-import { msToMicros, type Value } from '#core/engine/protocol.ts'
-import { formatAllowedValues, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#core/engine/world.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { formatResponseValue } from '#view-model/scene/text/requests.ts'
-import type { Run } from '#runtime/run.ts'
-import { metricAt } from '#runtime/verdicts.ts'
-import { getLeadershipIntervalsUpTo } from '#view-model/narration/visible-state.ts'
+import { getDurabilityStatus } from '#engine/lib/durability-status.ts'
+import { getUserEditsUpTo, getEditInterventions, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
+import { msToMicros, type Value } from '#engine/simulator/protocol.ts'
+import { formatAllowedValues, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { NodeSnapshot, OperationRecord, WorldSnapshot } from '#engine/simulator/world.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { formatResponseValue } from '#visualizer/scene/text/requests.ts'
+import type { Run } from '#engine/run/run.ts'
+import { metricAt } from '#engine/run/verdicts.ts'
+import { getLeadershipIntervalsUpTo } from '#visualizer/captions/visible-state.ts'
 import type { EssayFigure, FigureControlValues } from './types.ts'
 import { getControlDefaults } from './controls.ts'
 import { findFigureAction } from './actions.ts'
 
-/** This module defines the metrics for figure captions and conditions. `src/content/essays/README.md` lists them. */
+/** This module defines the metrics for figure captions and conditions. `src/course/chapters/README.md` lists them. */
 
 /** The value of a figure metric, or null if there is nothing to measure. */
 export type FigureMetricValue = number | string | null

@@ -1,6 +1,6 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import { getPlayheadAdvanceUs } from '#runtime/player/caption-pacing.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { getPlayheadAdvanceUs } from '#visualizer/player/caption-pacing.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import type { EssayFigure, FigureControlValues } from './types.ts'
 import { getAuthoredCaption } from '../captions/authored.ts'
 

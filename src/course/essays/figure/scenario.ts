@@ -1,12 +1,12 @@
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isRecord, formatAllowedValues, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
-import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isRecord, formatAllowedValues, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import type { RunPlan, RunPlanNode } from '#engine/simulator/plan.ts'
+import { applyScenarioVariant, applyJsonMergePatch, parseScenario } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { EssayFigure, FigureControlValues, GanttChartSpec } from './types.ts'
 import { getControlDefaults } from './controls.ts'
-import { withoutNarration } from '#core/engine/scenario/fields.ts'
-import { omit } from '#lib/omit.ts'
+import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 /** Builds the scenario that a figure runs, from a base scenario and the control values. Throws `ScenarioError`. */
 export function buildFigureScenario(

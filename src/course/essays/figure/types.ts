@@ -1,9 +1,9 @@
 import type * as v from 'valibot'
-import type { DeepReadonly } from '#core/engine/scenario/schema-primitives.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
+import type { DeepReadonly } from '#engine/simulator/scenario/schema-primitives.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
 import type { figureSchema } from '../parser/figure-schema.ts'
 
-/** A validated figure block. `view-model/essay/parser/figure-schema.ts` documents the fields. */
+/** A validated figure block. `course/essays/parser/figure-schema.ts` documents the fields. */
 type FigureBlock = DeepReadonly<v.InferOutput<typeof figureSchema>>
 
 /** An interactive essay figure: a library scenario with overrides, controls and captions. Plain JSON. */

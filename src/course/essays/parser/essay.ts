@@ -1,5 +1,5 @@
 import { Lexer, type MarkedToken, type Token } from 'marked'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { extractEssaySummary } from '../book/outline.ts'
 import { EssayError } from '../error.ts'
 import {

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { stageOptionsSchema } from '#core/engine/scenario/schema.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { stageOptionsSchema } from '#engine/simulator/scenario/schema.ts'
 import {
   shortListSchema,
   objectSchema,
@@ -14,7 +14,7 @@ import {
   uncheckedRecordSchema,
   textSchema,
   integerRangeSchema,
-} from '#core/engine/scenario/schema-primitives.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
 
 const nameHint = 'a single word of letters and digits'
 export const figureIdentifierSchema = v.pipe(

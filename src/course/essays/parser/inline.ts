@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { MarkedToken, Token } from 'marked'
-import { formatAllowedValues } from '#core/engine/scenario/errors.ts'
+import { formatAllowedValues } from '#engine/simulator/scenario/errors.ts'
 import { toChapterId } from '../book/essay-ids.ts'
 import { EssayError } from '../error.ts'
 import type { FigureControlNode, EssayInlineNode, EssayLinkNode, RichText } from '../ast.ts'

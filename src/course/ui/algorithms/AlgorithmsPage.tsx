@@ -4,12 +4,12 @@ import {
   findAlgorithm,
   getAlgorithmPath,
   type AlgorithmCatalogEntry,
-} from '#content/algorithms.ts'
-import { algorithmGroups, getFamilyMembers } from '#content/algorithm-groups.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
+} from '#protocols/catalog/algorithms.ts'
+import { algorithmGroups, getFamilyMembers } from '#protocols/catalog/algorithm-groups.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { ScenarioThumbnail } from '#course/ui/catalog/thumbnails/ScenarioThumbnail.tsx'
 
 const featured = ['raft', 'paxos', 'two-phase-commit', 'vector-clocks', 'quorums', 'consistent-hashing'].flatMap(
   (slug) => findAlgorithm(slug) ?? [],

@@ -1,6 +1,6 @@
 import { use } from 'react'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import {
   isolationLevelColumns,
   formatIsolationLevel,

@@ -1,8 +1,8 @@
 import { Link } from 'wouter'
-import { Icon } from '#ui/components/Icon.tsx'
-import { actionLabels, type CourseProgress, type Step } from '#features/course/path/steps.ts'
-import { savePosition } from '#features/course/path/storage.ts'
-import { getResumePage } from '#features/course/progress/course-progress.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { actionLabels, type CourseProgress, type Step } from '#course/ui/path/steps.ts'
+import { savePosition } from '#visualizer/lessons/ui/finished-steps.ts'
+import { getResumePage } from '#course/ui/progress/course-progress.ts'
 
 export interface StepMarks {
   /** The step that Continue opens. */

@@ -1,8 +1,8 @@
-import { listTopicItems } from '#content/course/items.ts'
-import type { Topic } from '#content/course/definition.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { allSteps, isRunStep } from '#features/course/path/steps.ts'
-import { WorksheetLinks } from '#features/course/path/WorksheetLinks.tsx'
+import { listTopicItems } from '#protocols/catalog/syllabus/items.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { allSteps, isRunStep } from '#course/ui/path/steps.ts'
+import { WorksheetLinks } from '#course/ui/path/WorksheetLinks.tsx'
 import { formatMinutes, StepList, type StepMarks } from './StepList.tsx'
 import { ScenarioThumbnail } from './thumbnails/ScenarioThumbnail.tsx'
 

@@ -1,4 +1,4 @@
-import { toScenarioId } from '#content/scenario-registry.ts'
+import { toScenarioId } from '#protocols/catalog/scenario-registry.ts'
 
 /** The isolation anomalies, each with the id of the scenario that demonstrates it. */
 export const anomalyScenarios = [

@@ -1,8 +1,8 @@
-import { toScenarioId } from '#content/scenario-registry.ts'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { topics } from '#content/course/course.ts'
-import { listTopicItems } from '#content/course/items.ts'
+import { toScenarioId } from '#protocols/catalog/scenario-registry.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { listTopicItems } from '#protocols/catalog/syllabus/items.ts'
 import { courseSchedules, unscheduledTopics, type UniversityCourse } from './syllabi.ts'
 
 const MAX_SCENARIOS = 6

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { getFaultDisplayNames } from '#view-model/narration/fault-names.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { getFaultDisplayNames } from '#visualizer/captions/fault-names.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 
 test.each(selectedScenarioIds)('%s has valid library metadata', (id) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { topics } from '#content/course/course.ts'
-import { getFadingNarrationMode } from '#features/course/lesson/store.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { getFadingNarrationMode } from '#visualizer/lessons/ui/lesson/store.ts'
 import { getSyllabusTopics, universityCourses } from './syllabi.ts'
 
 test('narration is full for the first scenario seen in a chapter and half for the rest', () => {

@@ -5,15 +5,15 @@ import {
   getScenarioPath,
   loadScenario,
   recordingIds,
-} from '#content/scenario-registry.ts'
-import { navigate } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+} from '#protocols/catalog/scenario-registry.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import {
   loadScenarioPrefetchProtocol,
   openDefaultScenario,
   openPresetScenario,
   type Workspace,
-} from '#ui/state/workspace.ts'
+} from '#visualizer/player/ui/state/workspace.ts'
 
 /**
  * Opens the scenario and variant named in the URL, ignoring case. For an unknown name, shows a notice (with the closest

@@ -1,8 +1,8 @@
-import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { getAlgorithmPath } from '#content/algorithms.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
+import { algorithmsInCourseOrder } from '#protocols/catalog/algorithm-groups.ts'
+import { getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
 import {
   chapters,
@@ -12,11 +12,11 @@ import {
   getNotesPath,
   getTopicPracticePath,
   topics,
-} from '#content/course/course.ts'
-import { findFirstScenarioId, listTopicItems } from '#content/course/items.ts'
-import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
-import { recordingCatalog } from '#content/recording-catalog.ts'
-import { getTopLevelPages, type SitePage } from './top-level-pages.ts'
+} from '#protocols/catalog/syllabus/course.ts'
+import { findFirstScenarioId, listTopicItems } from '#protocols/catalog/syllabus/items.ts'
+import { getEssaySummary } from '#course/essays/book/summaries.ts'
+import { recordingCatalog } from '#protocols/catalog/recording-catalog.ts'
+import { getTopLevelPages, type SitePage } from '#visualizer/base/ui/components/top-level-pages.ts'
 
 const createPage = (kind: SitePage['kind'], path: string, title: string, text: string, picture?: string): SitePage => ({
   kind,

@@ -9,7 +9,7 @@ export type UniversityCourse = (typeof universityCourses)[number]
 interface CourseSchedule {
   readonly per: 'week' | 'lecture'
   readonly source: { readonly title: string; readonly url: string }
-  /** The weeks or lectures, each with the ids of its topics in `content/course`. */
+  /** The weeks or lectures, each with the ids of its topics in `protocols/catalog/syllabus`. */
   readonly steps: readonly { readonly subject: string; readonly topics: readonly string[] }[]
 }
 

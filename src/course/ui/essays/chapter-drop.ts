@@ -2,7 +2,7 @@
 export function listenForChapterDrops(): void {
   const openFile = async (file: File | undefined) => {
     if (!file) return
-    const { isRecordingFile, openRecordingInSimulator } = await import('#features/algorithms/recordings/handover.ts')
+    const { isRecordingFile, openRecordingInSimulator } = await import('#real-systems/ui/recordings/handover.ts')
     if (await isRecordingFile(file)) return openRecordingInSimulator(file)
     const { openChapterFile } = await import('./custom-chapter.ts')
     const problem = await openChapterFile(file)

@@ -1,5 +1,5 @@
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 /** A user's own chapter, saved in session storage. `?essay=own` shows it, even after a reload. */
 export interface CustomChapter {

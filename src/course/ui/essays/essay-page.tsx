@@ -1,11 +1,11 @@
 import { useEffect, useRef, type ReactNode } from 'react'
-import { EssayError } from '#view-model/essay/error.ts'
-import type { Essay } from '#view-model/essay/ast.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { yieldToBrowser } from '#ui/state/scheduling/time-slicing.ts'
-import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import { revealLinkedText } from '#ui/browser/linked-text.ts'
-import { useApplyTheme } from '#ui/state/theme.ts'
+import { EssayError } from '#course/essays/error.ts'
+import type { Essay } from '#course/essays/ast.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { yieldToBrowser } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { readInlinedAsset } from '#visualizer/base/ui/browser/inlined-asset.ts'
+import { revealLinkedText } from '#visualizer/base/ui/browser/linked-text.ts'
+import { useApplyTheme } from '#visualizer/player/ui/state/theme.ts'
 import { getFigureSimulatorUrl } from './simulator-url.ts'
 import { setUpEssayPage } from './page-setup.ts'
 import { hydrateFigures } from './interactive/hydration.ts'
@@ -13,10 +13,10 @@ import { loadFigureData } from './figure-loader.ts'
 import type { FigureData, ParsedChapter } from './figure-data.ts'
 import { EssayArticle, EssayHeader } from './components/EssayArticle.tsx'
 import { EssayLayout, ChapterFileInput } from './components/EssayLayout.tsx'
-import { trackReading } from '#features/course/path/reading.ts'
+import { trackReading } from '#course/ui/path/reading.ts'
 import { listenForChapterDrops } from './chapter-drop.ts'
 import { loadCustomChapter } from './custom-chapter.ts'
-import { runLongTask, isAbortError } from '#ui/state/scheduling/long-task.ts'
+import { runLongTask, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 
 /** Renders an essay that has no static page: a custom chapter, or any essay in the single-file build. */
 export async function loadEssayPage(chapterId: string | undefined): Promise<ReactNode> {
@@ -38,7 +38,7 @@ async function loadCustomPage(): Promise<ReactNode> {
     )
   const errorPage = (reason: string) => renderPrompt(custom.file, 'Cannot open this chapter', reason)
   if (custom.markdown === null) return errorPage('The file is too large for a chapter. Shorten it and try again.')
-  const { compileEssay } = await import('#view-model/essay/compiler.ts')
+  const { compileEssay } = await import('#course/essays/compiler.ts')
   const { markdown } = custom
   try {
     const essay = await runLongTask('Running the simulations for the figures', (signal) =>

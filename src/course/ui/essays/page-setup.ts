@@ -1,4 +1,4 @@
-import { letterShortcutsOffFlag } from '#ui/browser/letter-shortcuts-flag.ts'
+import { letterShortcutsOffFlag } from '#visualizer/base/ui/browser/letter-shortcuts-flag.ts'
 
 /** Makes `/` open the search. */
 export function setUpEssayPage(): void {

@@ -1,10 +1,10 @@
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { chapters, getEssayPath } from '#content/course/course.ts'
-import { toChapterId } from '#view-model/essay/book/essay-ids.ts'
-import { hasOnlyKnownScenarioText } from '#runtime/link/share-link.ts'
-import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { chapters, getEssayPath } from '#protocols/catalog/syllabus/course.ts'
+import { toChapterId } from '#course/essays/book/essay-ids.ts'
+import { hasOnlyKnownScenarioText } from '#visualizer/share/link/share-link.ts'
+import { readInlinedAsset } from '#visualizer/base/ui/browser/inlined-asset.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
 import type { FigureData, ParsedChapter } from './figure-data.ts'
 
 /** Returns true if a scenario opened from a link has only trusted text, from the site's scenarios or essays. */

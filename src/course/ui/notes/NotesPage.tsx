@@ -1,9 +1,15 @@
 import { Link } from 'wouter'
-import { chapters, getChapterNumber, getChapterPath, getHandoutPath, getNotesPath } from '#content/course/course.ts'
-import type { Chapter, Topic } from '#content/course/definition.ts'
-import { SiteLayout } from '#ui/components/SiteLayout.tsx'
-import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
-import { WorksheetLinks } from '#features/course/path/WorksheetLinks.tsx'
+import {
+  chapters,
+  getChapterNumber,
+  getChapterPath,
+  getHandoutPath,
+  getNotesPath,
+} from '#protocols/catalog/syllabus/course.ts'
+import type { Chapter, Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { SiteLayout } from '#visualizer/base/ui/components/SiteLayout.tsx'
+import { ContinueLink } from '#course/ui/path/ContinueLink.tsx'
+import { WorksheetLinks } from '#course/ui/path/WorksheetLinks.tsx'
 
 /** The page of one topic's notes, or without `topic`, the handout with those of a whole chapter. */
 export interface NotesRoute {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, type ComponentProps, type ReactNode } from 'react'
-import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
-import { useApplyTheme } from '#ui/state/theme.ts'
+import { readInlinedAsset } from '#visualizer/base/ui/browser/inlined-asset.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { useApplyTheme } from '#visualizer/player/ui/state/theme.ts'
 import { NotesPage, notesRoutes, type NotesBodies } from './NotesPage.tsx'
 import { setUpNotesPage } from './page-setup.ts'
 

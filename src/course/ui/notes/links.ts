@@ -1,13 +1,13 @@
-import { getNotesPath, topics } from '#content/course/course.ts'
-import { parseRunTarget } from '#content/run-target.ts'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { loadScenario, toScenarioId } from '#content/scenario-registry.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getNotesPath, topics } from '#protocols/catalog/syllabus/course.ts'
+import { parseRunTarget } from '#protocols/catalog/run-target.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario, toScenarioId } from '#protocols/catalog/scenario-registry.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { worksheetKindIds } from '#practice/cases/kind-ids.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
 
-/** Resolves the link targets of `src/content/notes/README.md`. Each function throws if its target does not exist. */
+/** Resolves the link targets of `src/course/notes/text/README.md`. Each function throws if its target does not exist. */
 
 /** Returns the run that a `scenario:` or `sandbox:` target names, and the page that opens it. */
 export async function resolveRun(target: string): Promise<{ scenario: Scenario; page: string }> {

@@ -1,8 +1,8 @@
 import '@fontsource-variable/atkinson-hyperlegible-next'
 import '@fontsource-variable/atkinson-hyperlegible-mono'
-import '#ui/theme.css'
-import { skipToContent } from '#ui/browser/focus.ts'
-import { registerServiceWorker } from '#ui/browser/service-worker.ts'
+import '#visualizer/base/ui/theme.css'
+import { skipToContent } from '#visualizer/base/ui/browser/focus.ts'
+import { registerServiceWorker } from '#visualizer/base/ui/browser/service-worker.ts'
 import { setUpNotesPage } from './page-setup.ts'
 
 /** Entry point of the static pages of the notes. Loads neither React nor the simulator. */

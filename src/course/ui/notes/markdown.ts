@@ -1,6 +1,6 @@
 import { Marked, type MarkedToken, type Token, type TokenizerAndRendererExtension, type Tokens } from 'marked'
 import temml from 'temml'
-import { getCost, loadDeclarations } from '#view-model/notes/declarations.ts'
+import { getCost, loadDeclarations } from '#course/notes/declarations.ts'
 import { resolveLink } from './links.ts'
 
 /** Renders the prose of the notes, with formulas as MathML. */

@@ -2,9 +2,9 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { topics } from '#content/course/course.ts'
-import { parseNotes } from '#view-model/notes/parser.ts'
-import { loadNotes, notesIds } from '#view-model/notes/sources.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { parseNotes } from '#course/notes/parser.ts'
+import { loadNotes, notesIds } from '#course/notes/sources.ts'
 import { renderBlocksWithoutImages, renderNotes } from './renderer.tsx'
 
 Object.assign(document, { fonts: { ready: Promise.resolve() } })
@@ -22,11 +22,11 @@ test.each(selected ? [selected] : notesIds)(
   'the notes on %s are valid, and their figure draws something',
   async (id) => {
     const notes = await loadNotes(id)
-    if (!notes) throw new Error(`There is no file src/content/notes/${id}.md.`)
+    if (!notes) throw new Error(`There is no file src/course/notes/text/${id}.md.`)
     const page = toElement(await renderNotes(id, notes))
     for (const image of page.querySelectorAll('.notes-figure [data-for]')) {
       const { length } = image.querySelectorAll('circle, rect, path, line, polyline')
-      expect(length, `src/content/notes/${id}.md:${notes.figure.line}: the figure is empty`).toBeGreaterThan(3)
+      expect(length, `src/course/notes/text/${id}.md:${notes.figure.line}: the figure is empty`).toBeGreaterThan(3)
       expect(image.textContent, 'a schedule shows all of its steps').not.toMatch(/\(last \d+ steps/)
     }
     for (const slug of topics.find((topic) => topic.id === id)?.experiment ?? [])
@@ -74,7 +74,7 @@ describe.skipIf(selected)('the guarantees', () => {
 })
 
 describe.skipIf(selected)('an error names the file and the line', () => {
-  const valid = readFileSync('src/content/notes/leader-election.md', 'utf8')
+  const valid = readFileSync('src/course/notes/text/leader-election.md', 'utf8')
   const render = async (markdown: string) => renderNotes('test', parseNotes('test', markdown))
 
   test.each([
@@ -100,7 +100,7 @@ describe.skipIf(selected)('an error names the file and the line', () => {
   ])('%j → %j', async (before, after, problem) => {
     const line = valid.slice(0, valid.indexOf(before)).split('\n').length
     await expect(render(valid.replace(before, () => after))).rejects.toThrow(
-      new RegExp(`^src/content/notes/test.md:${line}: .*${problem}`, 's'),
+      new RegExp(`^src/course/notes/text/test.md:${line}: .*${problem}`, 's'),
     )
   })
 })

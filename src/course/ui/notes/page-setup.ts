@@ -1,10 +1,10 @@
-import '#ui/stage/stage.css'
-import '#features/practice/figure/case-figure.css'
-import '#features/simulator/state-table/log-figure.css'
+import '#visualizer/drawing/ui/stage/stage.css'
+import '#practice/ui/figure/case-figure.css'
+import '#visualizer/panels/ui/state-table/log-figure.css'
 import './notes.css'
-import { revealLinkedText } from '#ui/browser/linked-text.ts'
-import { setUpEssayPage } from '#features/course/essays/page-setup.ts'
-import { trackReading } from '#features/course/path/reading.ts'
+import { revealLinkedText } from '#visualizer/base/ui/browser/linked-text.ts'
+import { setUpEssayPage } from '#course/ui/essays/page-setup.ts'
+import { trackReading } from '#course/ui/path/reading.ts'
 
 /** Adds the behavior to a rendered `NotesPage`. */
 export function setUpNotesPage(): void {

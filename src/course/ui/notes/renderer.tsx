@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { algorithmCatalog, findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
-import { topics } from '#content/course/course.ts'
-import { listTopicItems } from '#content/course/items.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
-import { describeCosts, loadDeclarations } from '#view-model/notes/declarations.ts'
+import { algorithmCatalog, findAlgorithm, getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { listTopicItems } from '#protocols/catalog/syllabus/items.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { describeCosts, loadDeclarations } from '#course/notes/declarations.ts'
 import {
   countLineBreaks,
   MODEL_HEADING,
@@ -12,7 +12,7 @@ import {
   type GuaranteeGroup,
   type Notes,
   type NotesBlock,
-} from '#view-model/notes/parser.ts'
+} from '#course/notes/parser.ts'
 import { drawFigure } from './figures.tsx'
 import { resolveLink } from './links.ts'
 import { MarkdownError, renderMarkdown } from './markdown.ts'

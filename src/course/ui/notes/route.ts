@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { chapters, getHandoutPath, getNotesPath, topics } from '#content/course/course.ts'
-import { isSingleFileBuild, readPagePath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
+import { chapters, getHandoutPath, getNotesPath, topics } from '#protocols/catalog/syllabus/course.ts'
+import { isSingleFileBuild, readPagePath, toHrefWithSiteParams } from '#visualizer/base/ui/browser/page-url.ts'
 
 /**
  * Renders the notes that the path names. If they have a static page, redirects to it and returns `null`. Returns

@@ -1,8 +1,8 @@
 import { useEffect, type ReactNode } from 'react'
 import { Link } from 'wouter'
-import { Icon } from '#ui/components/Icon.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { actionLabels, findStep, getNextStep, isScenarioStep, type Step } from './steps.ts'
-import { readStoredPath, savePosition } from './storage.ts'
+import { readStoredPath, savePosition } from '#visualizer/lessons/ui/finished-steps.ts'
 
 type ContinueVariant = keyof typeof styles
 

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import { getWorksheetPath } from '#content/course/course.ts'
-import type { Topic } from '#content/course/definition.ts'
+import { getWorksheetPath } from '#protocols/catalog/syllabus/course.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
 import { worksheetKindIds, worksheetKindTitles } from '#practice/cases/kind-ids.ts'
 
 /** Links to the worksheets in which a student can solve an exercise on `topic`. */

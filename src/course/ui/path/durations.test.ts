@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { topics } from '#content/course/course.ts'
-import { estimatePlaybackSeconds, typicalMinutes } from '#content/course/durations.ts'
-import { toScenarioId } from '#content/scenario-registry.ts'
-import { sum } from '#lib/lists.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { estimatePlaybackSeconds, typicalMinutes } from '#protocols/catalog/syllabus/durations.ts'
+import { toScenarioId } from '#protocols/catalog/scenario-registry.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { findStep } from './steps.ts'
 
 async function measurePlayback(name: string, variant?: string) {
@@ -30,7 +30,7 @@ test.each(['message-loss-and-sequence-numbers', 'raft-commit-rule', 'ntp'])(
 
 test('the duration of notes assumes 70 to 140 words per minute', () => {
   for (const { id } of topics) {
-    const text = readFileSync(`src/content/notes/${id}.md`, 'utf8')
+    const text = readFileSync(`src/course/notes/text/${id}.md`, 'utf8')
     const wordsPerMinute = text.split(/\s+/).length / typicalMinutes.notes
     expect(wordsPerMinute, id).toBeGreaterThan(70)
     expect(wordsPerMinute, id).toBeLessThan(140)

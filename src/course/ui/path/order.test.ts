@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { toScenarioId } from '#content/scenario-registry.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { toScenarioId } from '#protocols/catalog/scenario-registry.ts'
 import { isScenarioStep, requiredSteps, type Step } from './steps.ts'
 
 /** Returns the ids of the scenarios in a reading's figures and links. */
 function listShownScenarios({ topic, chapter }: Step): readonly string[] {
   const file = topic ? `notes/${topic.id}` : `essays/${chapter?.id}`
-  const text = readFileSync(`src/content/${file}.md`, 'utf8')
+  const text = readFileSync(`src/protocols/catalog/${file}.md`, 'utf8')
   const matches = text.matchAll(/scenario[:=] ?(?:scenarios\/)?([\w-]+)/g)
   return Array.from(matches, ([, name = '']) => toScenarioId(name))
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { resolvePosition } from './position.ts'
 import { findCurrentStep, requiredSteps } from './steps.ts'
-import { parseStoredPath, readStoredPath, recordStepDone, savePosition } from './storage.ts'
+import { parseStoredPath, readStoredPath, recordStepDone, savePosition } from '#visualizer/lessons/ui/finished-steps.ts'
 
 /** Returns where a student resumes for whom version 1.0 stored a position and the finished steps. */
 function resume(list: readonly string[], steps = requiredSteps): string {

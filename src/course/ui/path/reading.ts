@@ -1,5 +1,5 @@
-import { readPagePath } from '#ui/browser/page-url.ts'
-import { recordStepDone, savePosition } from './storage.ts'
+import { readPagePath } from '#visualizer/base/ui/browser/page-url.ts'
+import { recordStepDone, savePosition } from '#visualizer/lessons/ui/finished-steps.ts'
 
 /** Makes the open essay or notes the student's position, and ticks them when the student reaches their `ContinueLink`. */
 export function trackReading(): void {

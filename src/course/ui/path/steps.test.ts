@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { topics } from '#content/course/course.ts'
-import { FIRST_STEP_PATH } from './first-step.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { topics } from '#protocols/catalog/syllabus/course.ts'
+import { FIRST_STEP_PATH } from '#protocols/catalog/syllabus/first-step.ts'
 import { allSteps, findCurrentStep, findStep, getNextStep, isRunStep, requiredSteps, type Step } from './steps.ts'
 
 const stepArbitrary = fc.constantFrom(...requiredSteps)

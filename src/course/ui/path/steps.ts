@@ -1,14 +1,20 @@
 /** The course as one list of steps. A step is identified by the path of its page. */
-import { findBorrower, toItemId } from '#content/course/items.ts'
-import { findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
-import { chapters, getChapterNumber, getEssayPath, getNotesPath, getTopicPracticePath } from '#content/course/course.ts'
-import type { Chapter, Topic } from '#content/course/definition.ts'
-import { estimatePracticeMinutes, typicalMinutes } from '#content/course/durations.ts'
-import { challengeOutlines, scenarioOutlines } from '#content/outlines.ts'
-import { recordingCatalog } from '#content/recording-catalog.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
-import { getEssaySummary } from '#view-model/essay/book/summaries.ts'
-import { FIRST_STEP_PATH } from './first-step.ts'
+import { findBorrower, toItemId } from '#protocols/catalog/syllabus/items.ts'
+import { findAlgorithm, getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
+import {
+  chapters,
+  getChapterNumber,
+  getEssayPath,
+  getNotesPath,
+  getTopicPracticePath,
+} from '#protocols/catalog/syllabus/course.ts'
+import type { Chapter, Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { estimatePracticeMinutes, typicalMinutes } from '#protocols/catalog/syllabus/durations.ts'
+import { challengeOutlines, scenarioOutlines } from '#course/outlines.ts'
+import { recordingCatalog } from '#protocols/catalog/recording-catalog.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
+import { getEssaySummary } from '#course/essays/book/summaries.ts'
+import { FIRST_STEP_PATH } from '#protocols/catalog/syllabus/first-step.ts'
 import { getSandboxLabel, shortenTitle } from './labels.ts'
 
 export interface Step {
@@ -51,7 +57,7 @@ const examStep: Step = {
 }
 
 function throwUnknown(kind: string, id: string): never {
-  throw new Error(`src/content/course names the ${kind} “${id}”, which does not exist.`)
+  throw new Error(`src/protocols/catalog/syllabus names the ${kind} “${id}”, which does not exist.`)
 }
 
 const runs = [

@@ -1,11 +1,11 @@
 import { useEffect, type ComponentProps } from 'react'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { findNextLessonPhase, getLessonPhase, persistLessonPhase } from '#features/course/lesson/phases.ts'
-import { useLearnerProgress } from '#features/course/lesson/progress.ts'
-import { useIsLearnerGoalShown } from '#features/course/lesson/store.ts'
-import { ContinueButton, ContinueLink } from '#features/course/path/ContinueLink.tsx'
-import { findCurrentStep, isScenarioStep, requiredSteps } from '#features/course/path/steps.ts'
-import { useRunStep } from '#features/course/path/useRunStep.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { findNextLessonPhase, getLessonPhase, persistLessonPhase } from '#visualizer/lessons/ui/lesson/phases.ts'
+import { useLearnerProgress } from '#visualizer/lessons/ui/lesson/progress.ts'
+import { useIsLearnerGoalShown } from '#visualizer/lessons/ui/lesson/store.ts'
+import { ContinueButton, ContinueLink } from '#course/ui/path/ContinueLink.tsx'
+import { findCurrentStep, isScenarioStep, requiredSteps } from '#course/ui/path/steps.ts'
+import { useRunStep } from '#course/ui/path/useRunStep.ts'
 import { useCourseProgress } from './course-progress.ts'
 
 type LinkProps = ComponentProps<typeof ContinueLink>

@@ -1,14 +1,19 @@
 import { useSyncExternalStore } from 'react'
-import { getEssayPath } from '#content/course/course.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
-import { readLastVisitedScenario } from '#ui/state/navigation.ts'
-import { toChapterId } from '#view-model/essay/book/essay-ids.ts'
-import { useStoredPrograms } from '#features/challenges/editor/programs/storage.ts'
-import { resetLearnerProgress, useLearnerProgress } from '#features/course/lesson/progress.ts'
-import { resolvePosition } from '#features/course/path/position.ts'
-import { allSteps, isScenarioStep, type CourseProgress, type Step } from '#features/course/path/steps.ts'
-import { parseStoredPath, readPathText, resetStoredPath, subscribeToPath } from '#features/course/path/storage.ts'
+import { getEssayPath } from '#protocols/catalog/syllabus/course.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
+import { readLastVisitedScenario } from '#visualizer/player/ui/state/navigation.ts'
+import { toChapterId } from '#course/essays/book/essay-ids.ts'
+import { useStoredPrograms } from '#challenges/ui/editor/programs/storage.ts'
+import { resetLearnerProgress, useLearnerProgress } from '#visualizer/lessons/ui/lesson/progress.ts'
+import { resolvePosition } from '#course/ui/path/position.ts'
+import { allSteps, isScenarioStep, type CourseProgress, type Step } from '#course/ui/path/steps.ts'
+import {
+  parseStoredPath,
+  readPathText,
+  resetStoredPath,
+  subscribeToPath,
+} from '#visualizer/lessons/ui/finished-steps.ts'
 
 /** Returns the student's position and the steps that they have finished. */
 export function useCourseProgress(): CourseProgress {

@@ -1,21 +1,21 @@
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, useEffect } from 'react'
 import { flushSync } from 'react-dom'
-import { readPagePath } from '#ui/browser/page-url.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { navigate } from '#ui/state/navigation.ts'
-import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '#ui/state/search.ts'
-import { searchNames } from '#features/course/catalog/search/loader.ts'
+import { readPagePath } from '#visualizer/base/ui/browser/page-url.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { SEARCH_FIELD_ID, takeBufferedSearchKeys } from '#visualizer/player/ui/state/search.ts'
+import { searchNames } from '#course/ui/catalog/search/loader.ts'
 import {
   groupSearchHits,
   matchesSearchQuery,
   searchSite,
   type SiteSearchHit,
-} from '#features/course/catalog/search/search.ts'
-import { splitAtGlossaryTerms } from '#features/course/lesson/glossary/terms.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { glossary } from '#features/course/lesson/glossary/glossary.ts'
+} from '#course/ui/catalog/search/search.ts'
+import { splitAtGlossaryTerms } from '#visualizer/lessons/ui/lesson/glossary/terms.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { glossary } from '#visualizer/lessons/ui/lesson/glossary/glossary.ts'
 import { ResultRow, type SearchResultItem } from './ResultRow.tsx'
 import { useSiteIndex, type SiteIndexState } from './useSiteIndex.ts'
 

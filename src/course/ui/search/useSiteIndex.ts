@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { loadSiteIndex } from '#features/course/catalog/search/loader.ts'
-import type { SiteIndex } from '#features/course/catalog/search/site-index.ts'
+import { loadSiteIndex } from '#course/ui/catalog/search/loader.ts'
+import type { SiteIndex } from '#course/ui/catalog/search/site-index.ts'
 
 export type SiteIndexState = SiteIndex | 'loading' | 'failed'
 

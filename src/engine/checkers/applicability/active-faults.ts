@@ -1,5 +1,9 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention, type InterventionOf } from '#core/engine/faults/interventions.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import {
+  getInterventionTraits,
+  type Intervention,
+  type InterventionOf,
+} from '#engine/simulator/faults/interventions.ts'
 import { getInterventionTarget } from '../learner-edits.ts'
 
 /**

@@ -1,6 +1,6 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Config, Micros, NodeId, Protocol } from '#core/engine/protocol.ts'
-import type { SystemAssumptions } from '#core/engine/protocol/system-model.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Config, Micros, NodeId, Protocol } from '#engine/simulator/protocol.ts'
+import type { SystemAssumptions } from '#engine/simulator/protocol/system-model.ts'
 
 /** The part of a run that is judged: the events up to the time `at` and, if it is known, the engine `step`. */
 export interface Horizon {

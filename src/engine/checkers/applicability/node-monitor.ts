@@ -1,8 +1,8 @@
-import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
-import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
+import { formatClockSpeed, isClockSpeed } from '#engine/lib/clock-speed.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { microsToMs, type NodeId } from '#engine/simulator/protocol.ts'
+import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 import { isDown, isTraitor, tolerates, type Horizon, type RunFacts } from './departures.ts'
 

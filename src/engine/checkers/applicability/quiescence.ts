@@ -1,5 +1,5 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
 import type { CheckerInput } from '../checker.ts'
 import { isOpCarriedByMessage } from '../durability/write-durability.ts'
 import type { StoredWritesHistory } from '../reducers/stored-writes.ts'

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { getLivenessIntervals } from './stable-intervals.ts'
 
 /** Compares stable intervals with the engine's state: an interval must never hide an active fault. */

@@ -1,6 +1,6 @@
-import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import { getInterventionTraits, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import { getActiveFaultsAfter, NO_FAULTS, getConnectedServerGroups, addActiveFault } from './active-faults.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'
 

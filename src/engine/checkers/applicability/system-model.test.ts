@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Invariant, Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { scriptedSend, scriptedProtocol, scriptedScenario } from '#core/engine/testing/scripted-protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Invariant, Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scriptedSend, scriptedProtocol, scriptedScenario } from '#engine/simulator/testing/scripted-protocol.ts'
 
 const delivery: Invariant<boolean> = {
   id: 'delivery',

@@ -1,4 +1,4 @@
-import { getCheckabilityReducer, type DataRequirement } from '#core/engine/program/checkability.ts'
+import { getCheckabilityReducer, type DataRequirement } from '#engine/simulator/program/checkability.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 
 /** Returns an undecided finding for a checker that lacks data. `why` states what was found and what is needed. */

@@ -1,5 +1,5 @@
-import type { RunStepReducer } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { RunStepReducer } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
 import type { NodesAcceptingWrites } from '../reducers/split-brain-writers.ts'
 import {

@@ -1,7 +1,11 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import type { NodeId, RunStepReducer } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { getDurabilityStatus, durabilityLabels as labels, type DurabilityStatus } from '#lib/durability-status.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { NodeId, RunStepReducer } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import {
+  getDurabilityStatus,
+  durabilityLabels as labels,
+  type DurabilityStatus,
+} from '#engine/lib/durability-status.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 import {
   listStoredWriteChanges,

@@ -1,7 +1,7 @@
-import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '#core/engine/protocol.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { DurabilityStatus } from '#lib/durability-status.ts'
+import type { RunStepReducer, Micros, NodeId, NodeState, Op } from '#engine/simulator/protocol.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { DurabilityStatus } from '#engine/lib/durability-status.ts'
 import type { CheckerInput } from '../checker.ts'
 import {
   findLatestDiscardByWrite,

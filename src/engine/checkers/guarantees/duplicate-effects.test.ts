@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RunStepReducer, HandledNodeEvent } from '#core/engine/protocol.ts'
+import type { RunStepReducer, HandledNodeEvent } from '#engine/simulator/protocol.ts'
 import { fakeReplicaEntry, fakeServerNodeState, FakeRun, fakeProtocol } from '../testing/fake-run.ts'
 
 const CHECK = 'no-duplicate-effects'

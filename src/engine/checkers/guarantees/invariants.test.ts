@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Invariant } from '#core/engine/protocol.ts'
+import type { Invariant } from '#engine/simulator/protocol.ts'
 import { FakeRun, fakeProtocol } from '../testing/fake-run.ts'
 
 /** An invariant that every event violates, each time with a different message. */

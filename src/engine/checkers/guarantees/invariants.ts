@@ -1,5 +1,5 @@
-import type { InvariantViolation } from '#core/engine/protocol.ts'
-import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
+import type { InvariantViolation } from '#engine/simulator/protocol.ts'
+import { appliesWithSettings, type SettingDependent } from '#engine/simulator/protocol/settings.ts'
 import type { Checker, CheckerFinding, CheckerInput } from '../checker.ts'
 import type { CheckerReducers } from '../checker-reducers.ts'
 import type { InvariantMonitorState } from '../reducers/invariant-monitor.ts'

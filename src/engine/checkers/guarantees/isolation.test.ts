@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ReplicaEntry, Value } from '#core/engine/protocol.ts'
+import type { ReplicaEntry, Value } from '#engine/simulator/protocol.ts'
 import { FakeRun, fakeProtocol } from '../testing/fake-run.ts'
 
 // Hand-built schedules from the Hermitage test suite. Rows 1 and 2 start with the values 10 and 20.

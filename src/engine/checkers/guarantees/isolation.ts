@@ -1,5 +1,5 @@
-import { capitalize } from '#lib/format-text.ts'
-import type { RunStepReducer, Protocol } from '#core/engine/protocol.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
+import type { RunStepReducer, Protocol } from '#engine/simulator/protocol.ts'
 import type { Checker, CheckerInput, CheckerFinding } from '../checker.ts'
 import type { InstalledVersionsByKey } from '../reducers/version-order.ts'
 import { runToOperationHistory } from '../history/run-history.ts'

@@ -1,8 +1,8 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { HistoryCall } from '../history/history.ts'
 import {
   createBruteForceModelSpec,

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import type { NodeId, RunStepReducer, ViolationHalf } from '#core/engine/protocol.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import type { NodeId, RunStepReducer, ViolationHalf } from '#engine/simulator/protocol.ts'
 import type { Checker, CheckerInput } from '../checker.ts'
 import type { SplitBrainConflict, NodesAcceptingWrites } from '../reducers/split-brain-writers.ts'
 import { formatMicrosAsMs } from '../verdict-text.ts'

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, HistoryOpKind, CallTimeSpan, OperationHistory } from './history.ts'
 import { getCasArgs } from '../linearizability/problem.ts'
 import { toJsonWithEdn, getEdnLiteralText } from './edn-literals.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from './history.ts'
 import { checkHistory } from './check.ts'
 

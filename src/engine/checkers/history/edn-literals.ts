@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 
 /**
  * Encodes values from EDN (Clojure's data format) that JSON lacks, such as keywords, sets and big integers. Each

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { describeHistoryCall, describeReadCall, formatWriteVerbPhrase } from './call-text.ts'
 import type { HistoryCall, OperationHistory } from './history.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from './result.ts'

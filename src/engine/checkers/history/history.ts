@@ -1,6 +1,6 @@
-import { groupBy } from '#lib/lists.ts'
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
 
 /** A history of client operations as plain data, recorded by a simulation or imported from a file such as Jepsen's. */
 export interface OperationHistory {

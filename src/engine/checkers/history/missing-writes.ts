@@ -2,7 +2,7 @@
  * An excerpt lacks the writes that began and ended before it. One of them may have overwritten a write that was still
  * open, and one that timed out may take effect at any later time.
  */
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { getCasArgs, getMultiRegisterOps, isRejectedCasOrLockCall, valueAsList } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from './edn-literals.ts'
 import { isSetOrMultiset, type HistoryCall, type HistoryModelName, type OperationHistory } from './history.ts'

@@ -1,6 +1,6 @@
-import type { Protocol, Value } from '#core/engine/protocol.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { Protocol, Value } from '#engine/simulator/protocol.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import {
   hasRepeatedAdd,
   type HistoryCall,

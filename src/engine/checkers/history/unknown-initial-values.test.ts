@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { checkHistory } from './check.ts'
 import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from './history.ts'
 import { satisfiesIsolationLevel, checkIsolation } from '../isolation/check.ts'

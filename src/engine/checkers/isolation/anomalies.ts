@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { IsolationLevel } from './levels.ts'
 
 /** Transaction anomalies: Adya's phenomena (PhD thesis 1999; ICDE 2000), named as in Elle (VLDB 2020). */

@@ -1,7 +1,7 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
 import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
 import { hasSerialOrder } from './testing/brute-force.ts'

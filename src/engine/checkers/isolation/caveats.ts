@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import type { IsolationAnomaly } from './anomalies.ts'
 import { valueAsList } from '../linearizability/problem.ts'
 import { getListReadOutput } from './versions/list-order.ts'

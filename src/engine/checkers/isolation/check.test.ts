@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { OperationHistory } from '../history/history.ts'
 import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
 import {

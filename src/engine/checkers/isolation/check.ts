@@ -1,5 +1,5 @@
-import { capitalize, countWithNoun } from '#lib/format-text.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { capitalize, countWithNoun } from '#engine/lib/format-text.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { OperationHistory } from '../history/history.ts'
 import { sortBySeverity, getViolatedLevels, type IsolationAnomaly } from './anomalies.ts'
 import {

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import { getListReadOutput, type ObservedListElement } from './versions/list-order.ts'
 import { getTxnEndTimeOrZero } from './versions/unaborted-writes.ts'

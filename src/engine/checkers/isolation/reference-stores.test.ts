@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { satisfiesIsolationLevel, checkIsolation } from './check.ts'
-import type { RowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import type { RowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 import { runOnReferenceStore, storeLevels, type ReferenceStoreWorkload } from './testing/reference-stores.ts'
 
 const rowRequest = fc.record({ isRead: fc.boolean(), key: fc.constantFrom('x', 'y', 'z') })

@@ -1,6 +1,6 @@
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
-import { matchesRowPredicate, parseRowPredicate, type RowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import { matchesRowPredicate, parseRowPredicate, type RowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 
 export interface Txn {
   readonly index: number

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { formatDifferingValues } from '../history/call-text.ts'
 import { optionalAnomalyTime, type IsolationAnomaly } from './anomalies.ts'
 import type { ListVersionOrder } from './versions/list-order.ts'

@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { checkObjectLinearizability } from './check.ts'
 import type { LinearizabilityResult } from './result.ts'

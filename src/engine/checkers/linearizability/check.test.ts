@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryModelName, HistoryOpKind } from '../history/history.ts'
 import { buildTestCall } from '../testing/history-builder.ts'
 import { checkObjectLinearizability, checkLinearizability } from './check.ts'

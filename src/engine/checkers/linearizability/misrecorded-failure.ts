@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
 import { toJsonWithEdn } from '../history/edn-literals.ts'
 import { describeCallResponse, describeCallWithoutKey, describeCompletionTime } from '../history/call-text.ts'

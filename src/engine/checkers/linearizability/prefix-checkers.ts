@@ -1,4 +1,4 @@
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { mapReadsToVersions } from './zones/read-versions.ts'
 import { buildSetClusters } from './zones/set-clusters.ts'
 import { buildVersionClusters } from './zones/version-clusters.ts'

@@ -1,4 +1,4 @@
-import { partitionPoint, groupBy } from '#lib/lists.ts'
+import { partitionPoint, groupBy } from '#engine/lib/lists.ts'
 import type { HistoryCall } from '../history/history.ts'
 import { valueAsList } from './problem.ts'
 import type { PrefixResult, PrefixChecker, LinearizabilityProblem } from './problem.ts'

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 
 /** Assigns consecutive integer ids to values. Equal values get the same id. */
 export class ValueInterner {

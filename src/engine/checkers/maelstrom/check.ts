@@ -1,5 +1,5 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import {
   groupCallsByKey,
   type HistoryCall,

@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import type { HistoryCall, HistoryInitialValue } from '../history/history.ts'
 import { isReadCall, valueAsNumber } from '../linearizability/problem.ts'
 import { describeCallResponse } from '../history/call-text.ts'

@@ -1,5 +1,5 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, HistoryInitialValue } from '../history/history.ts'
 import { findDuplicateElement, valueAsList, isReadCall } from '../linearizability/problem.ts'
 import { toJsonWithEdn } from '../history/edn-literals.ts'

@@ -1,4 +1,4 @@
-import type { ReplicaEntry, RunStepReducer, Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { ReplicaEntry, RunStepReducer, Micros, NodeId, NodeState, Protocol } from '#engine/simulator/protocol.ts'
 import { getEntriesUnlessDown, type StoredWritesDiffFn } from './stored-writes-diff.ts'
 
 export interface DuplicateExecutionState {

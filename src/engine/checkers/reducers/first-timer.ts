@@ -1,4 +1,4 @@
-import type { Micros, Protocol, RunStepReducer } from '#core/engine/protocol.ts'
+import type { Micros, Protocol, RunStepReducer } from '#engine/simulator/protocol.ts'
 
 const firstTimerReducer: RunStepReducer<Micros> = {
   id: 'checks/first-timer',

@@ -1,5 +1,5 @@
-import type { InvariantViolation, RunStepReducer, Invariant, Micros } from '#core/engine/protocol.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
+import type { InvariantViolation, RunStepReducer, Invariant, Micros } from '#engine/simulator/protocol.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
 
 interface DetectedViolation extends InvariantViolation {
   readonly at: Micros

@@ -1,4 +1,4 @@
-import type { RunStepReducer, Micros } from '#core/engine/protocol.ts'
+import type { RunStepReducer, Micros } from '#engine/simulator/protocol.ts'
 
 export const lastServerMessageReducer: RunStepReducer<{
   readonly servers: readonly string[]

@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Micros, NodeId, Protocol, RunStepReducer } from '#core/engine/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Micros, NodeId, Protocol, RunStepReducer } from '#engine/simulator/protocol.ts'
 
 interface SimultaneousFailures {
   readonly servers: readonly NodeId[]

@@ -1,5 +1,5 @@
-import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
-import { skipAllStepsFilter } from '#core/engine/run/reducer-filters.ts'
+import type { RunStepReducer, Micros, NodeId, NodeState, Protocol } from '#engine/simulator/protocol.ts'
+import { skipAllStepsFilter } from '#engine/simulator/run/reducer-filters.ts'
 
 export interface NodesAcceptingWrites {
   /** The running correct nodes that currently accept writes, in the order in which they started to. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ReplicaEntryStatus, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { ReplicaEntryStatus, NodeState, Protocol } from '#engine/simulator/protocol.ts'
 import { subtractReplicaEntries, createStoredWritesDiffer } from './stored-writes-diff.ts'
 import {
   fakeReplicaEntry,

@@ -1,4 +1,4 @@
-import type { ReplicaChange, ReplicaEntry, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { ReplicaChange, ReplicaEntry, NodeId, NodeState, Protocol } from '#engine/simulator/protocol.ts'
 
 /** How one simulation step changed the writes that a node stores. A node that is down counts as empty. */
 interface StoredWritesStepDiff {

@@ -1,4 +1,4 @@
-import type { ReplicaEntry, RunStepReducer, HandledNodeEvent, Micros, NodeState } from '#core/engine/protocol.ts'
+import type { ReplicaEntry, RunStepReducer, HandledNodeEvent, Micros, NodeState } from '#engine/simulator/protocol.ts'
 import { subtractReplicaEntries, type StoredWritesDiffFn } from './stored-writes-diff.ts'
 
 type AddedCopy = Required<Pick<ReplicaEntry, 'op' | 'key'>>

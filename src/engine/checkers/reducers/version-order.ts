@@ -1,4 +1,4 @@
-import type { ReplicaEntry, RunStepReducer, Protocol } from '#core/engine/protocol.ts'
+import type { ReplicaEntry, RunStepReducer, Protocol } from '#engine/simulator/protocol.ts'
 import type { StoredWritesDiffFn } from './stored-writes-diff.ts'
 
 export interface InstalledVersionsByKey {

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { describeReadCall, describeHistoryCall, formatCallClient, abbreviateValue } from '../history/call-text.ts'
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
 import type { ConsistencyViolation, ConsistencyResult } from '../history/result.ts'

@@ -1,10 +1,10 @@
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { getClientSessionId } from '../history/call-text.ts'
 import { addReadsFromEdges, addNoInterveningWriteEdges } from './reads-from-edges.ts'
 import { PrecedenceGraph } from './precedence-graph.ts'
 import { buildReadsFrom, type ReadsFromRelation } from './reads-from.ts'
 import type { SequentialCall, SequentialProblem, KeyHistory } from './problem.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { getWrittenValue } from '../sessions/per-key-history.ts'
 import { getReadElements, isCollectionRead } from '../sessions/collection-reads.ts'
 

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { groupCallsByKey, type HistoryCall, type OperationHistory, type HistoryModelName } from '../history/history.ts'
 import { createSequentialModel } from '../linearizability/models/registry.ts'
 import { NO_EFFECT_MODEL_OP_ID, type SequentialModel } from '../linearizability/models/sequential-model.ts'

@@ -3,7 +3,7 @@ import { getReadElements, isCollectionRead } from '../sessions/collection-reads.
 import type { PrecedenceGraph } from './precedence-graph.ts'
 import type { ReadsFromRelation } from './reads-from.ts'
 import type { SequentialCall } from './problem.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 
 export interface ReadsFromPairs {
   readonly writes: ReadsFromRelation['writes']

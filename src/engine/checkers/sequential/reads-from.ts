@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../history/history.ts'
 import { isReadCall } from '../linearizability/problem.ts'
 import { getWrittenValue } from '../sessions/per-key-history.ts'

@@ -1,5 +1,5 @@
-import type { Value } from '#core/engine/protocol.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { HistoryCall } from '../history/history.ts'
 import type { PerKeyHistory } from './per-key-history.ts'
 import { isSameScalarOrList } from '../linearizability/problem.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { HistoryCall, OperationHistory } from '../history/history.ts'
 import { getClientSessionId } from '../history/call-text.ts'
 import { findEarliestViolation, type ConsistencyViolation, type ConsistencyResult } from '../history/result.ts'

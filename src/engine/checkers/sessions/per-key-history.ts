@@ -1,5 +1,5 @@
-import type { Value } from '#core/engine/protocol.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { isSetOrMultiset, groupCallsByKey } from '../history/history.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 import { getCasArgs, canNullReadMatchAny, isReadCall, isRejectedCasOrLockCall } from '../linearizability/problem.ts'

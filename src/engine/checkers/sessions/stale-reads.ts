@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { getClientSessionId } from '../history/call-text.ts'
 import type { HistoryCall } from '../history/history.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { isSetOrMultiset, type HistoryCall } from '../history/history.ts'
 import type { ConsistencyViolation } from '../history/result.ts'
 import { getWrittenValue, type PerKeyHistory } from './per-key-history.ts'

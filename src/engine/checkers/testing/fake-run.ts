@@ -7,12 +7,12 @@ import type {
   OpOutcome,
   Protocol,
   Value,
-} from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { StatechartLeaf } from '#core/engine/statechart/compiler.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+} from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { StatechartLeaf } from '#engine/simulator/statechart/compiler.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import { findingToVerdict, type CheckerInput } from '../checker.ts'
 import { createCheckersAndMetrics, type CheckersAndMetrics } from '../registry.ts'
 import { createCheckerReducers, type CheckerReducers } from '../checker-reducers.ts'

@@ -1,4 +1,4 @@
-import { msToMicros, type Value } from '#core/engine/protocol.ts'
+import { msToMicros, type Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../history/history.ts'
 
 export type TestCallSpec = Pick<HistoryCall, 'process' | 'kind' | 'key' | 'input' | 'output' | 'outcome'>

@@ -1,6 +1,6 @@
 // What a module imports from 'faultline'. It only records the declarations. The host builds the protocol from them.
-import { listWaitingServers, testServers } from '#core/protocol-kit/server-conditions.ts'
-import { defineSpec, message } from '#core/protocol-kit/spec.ts'
+import { listWaitingServers, testServers } from '#engine/protocol-kit/server-conditions.ts'
+import { defineSpec, message } from '#engine/protocol-kit/spec.ts'
 import { INPUT, output, read } from './channel.js'
 import { freezeConstant, freezeTopLevel } from './constants.js'
 import { machines, setupMachine, TrackedNode } from './nodes.js'

@@ -2,19 +2,19 @@
 // oxlint-disable-next-line no-unassigned-import
 import './console.js'
 import * as xstate from 'xstate'
-import { isActorRef } from '#core/engine/protocol/field-text.ts'
-import { trustPlainData } from '#core/protocol-kit/strict/plain-data.ts'
-import { describeChart, findExportedMachine, toRoles } from '#core/protocol-kit/xstate/chart.ts'
+import { isActorRef } from '#engine/simulator/protocol/field-text.ts'
+import { trustPlainData } from '#engine/protocol-kit/strict/plain-data.ts'
+import { describeChart, findExportedMachine, toRoles } from '#engine/protocol-kit/xstate/chart.ts'
 import {
   checkContext,
   forbid,
   listForbiddenGlobals,
   NO_CHILD_ACTORS,
   NO_PROMISES,
-} from '#core/protocol-kit/xstate/mistakes.ts'
-import { withServers } from '#core/protocol-kit/xstate/server.ts'
-import { createRunner, getNodeRef, now, random } from '#core/protocol-kit/xstate/step.ts'
-import { findClosestMatch } from '#lib/closest-match.ts'
+} from '#engine/protocol-kit/xstate/mistakes.ts'
+import { withServers } from '#engine/protocol-kit/xstate/server.ts'
+import { createRunner, getNodeRef, now, random } from '#engine/protocol-kit/xstate/step.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
 import { channel, INPUT, output, read } from './channel.js'
 import { finishModule, library, moduleCalls, wrapFunction } from './library.js'
 import { main as startGuest } from './main.js'

@@ -1,5 +1,5 @@
 // Runs the field initializers and the methods of a user's classes. The statecharts run in the host.
-import { bootNode, callAction, callGuard, getMethods, ProtocolNode } from '#core/protocol-kit/node.ts'
+import { bootNode, callAction, callGuard, getMethods, ProtocolNode } from '#engine/protocol-kit/node.ts'
 import { channel, INPUT, output, outputs, read } from './channel.js'
 
 export const machines = []

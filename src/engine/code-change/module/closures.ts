@@ -1,6 +1,6 @@
 /** A closure that the top level creates can hide state, which every call would silently reset. */
 import type { AnyNode, VariableDeclaration } from 'acorn'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { listBoundNames, listChildren, toName } from './outline.ts'
 
 /** A node of the syntax tree, and the number of functions around it. */

@@ -1,12 +1,16 @@
 /** The data that a module declares, and that its functions return. The engine and the page rely on these limits. */
 import * as v from 'valibot'
-import { isFaultKind } from '#core/engine/faults/interventions.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { boundedListSchema, boundedTextSchema, integerRangeSchema } from '#core/engine/scenario/schema-primitives.ts'
-import { numberRangeSchema, shortListSchema, textSchema as text } from '#core/engine/scenario/schema-primitives.ts'
-import { KNOWN_SETTING_KINDS } from '#core/protocol-kit/strict/setting-kinds.ts'
-import { truncate } from '#lib/truncate.ts'
+import { isFaultKind } from '#engine/simulator/faults/interventions.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import {
+  boundedListSchema,
+  boundedTextSchema,
+  integerRangeSchema,
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import { numberRangeSchema, shortListSchema, textSchema as text } from '#engine/simulator/scenario/schema-primitives.ts'
+import { KNOWN_SETTING_KINDS } from '#engine/protocol-kit/strict/setting-kinds.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 import { clientValue, flag, list, name, number, object, oneOf, shape } from '../schemas.ts'
 
 const { shortListItems, paragraphChars, headlessNodes } = untrustedInputLimits

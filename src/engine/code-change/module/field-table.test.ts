@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { NodeState } from '#core/engine/protocol.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
 import { buildFieldTable } from './field-table.ts'
 
 const toServer = (id: string, context: object, path = 'idle') =>

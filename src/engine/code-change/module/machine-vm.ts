@@ -1,5 +1,5 @@
 /** QuickJS with XState in it. Import this module lazily: only a module with an ordinary machine needs it. */
-import { loadQuickJs } from '#core/interpreter/quickjs/download.ts'
+import { loadQuickJs } from '#engine/interpreter/quickjs/download.ts'
 import { createGuestVm } from '../guest.ts'
 import { script } from '../in-guest/machines-main.js?quickjs'
 

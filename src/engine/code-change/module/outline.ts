@@ -1,5 +1,5 @@
 import type { AnyNode, Program } from 'acorn'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 
 /** A node of the syntax tree. `path` has the names of the classes, constants and properties that lead to it. */
 interface Place {

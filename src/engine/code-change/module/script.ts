@@ -1,7 +1,7 @@
 /** Turns a module into a script for QuickJS. Every statement stays on its line. */
 import type { AnyNode, ImportDeclaration, Program } from 'acorn'
-import { NO_PROMISES } from '#core/protocol-kit/xstate/mistakes.ts'
-import { findClosestMatch } from '#lib/closest-match.ts'
+import { NO_PROMISES } from '#engine/protocol-kit/xstate/mistakes.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
 import { CodeChangeError } from '../error.ts'
 import { refuse } from '../parts.ts'
 import { watchClosures } from './closures.ts'

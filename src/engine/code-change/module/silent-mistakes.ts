@@ -1,6 +1,6 @@
 /** Finds mistakes that would throw no error in a run, and could make a guarantee hold for no reason. */
 import type { AnyNode } from 'acorn'
-import { findClosestMatch } from '#lib/closest-match.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
 import { refuse } from '../parts.ts'
 import { toName, type Outline } from './outline.ts'
 

@@ -1,6 +1,6 @@
 /** A module may be TypeScript. Only such a module, or one with a syntax error, loads Sucrase. */
 import type { AnyNode } from 'acorn'
-import { attempt } from '#lib/attempt.ts'
+import { attempt } from '#engine/lib/attempt.ts'
 import { parseScript } from '../parts.ts'
 import { listChildren } from './outline.ts'
 

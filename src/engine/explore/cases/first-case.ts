@@ -1,8 +1,8 @@
 /** The search of the case that the user has asked about. */
-import { offers } from '#core/engine/capabilities.ts'
-import { budgetNames } from '#core/engine/protocol/exploration.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { budgetNames } from '#engine/simulator/protocol/exploration.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
 import type { Context } from '../context.ts'
 import type { Inquiry } from '../inquiry.ts'
 import { isDecisive, isExplained, type CaseReport, type Evidence } from '../report/evidence.ts'

@@ -1,5 +1,5 @@
-import { includesTimer } from '#core/engine/protocol.ts'
-import type { Bounds, BudgetName } from '#core/engine/protocol/exploration.ts'
+import { includesTimer } from '#engine/simulator/protocol.ts'
+import type { Bounds, BudgetName } from '#engine/simulator/protocol/exploration.ts'
 import { checkGuarantees } from '../search/guarantees.ts'
 import { StateGraph } from '../search/outcomes.ts'
 import { createOpening, type FaultyLinks, type Problem } from './problem.ts'

@@ -1,5 +1,5 @@
-import type { NodeState, Protocol } from '#core/engine/protocol.ts'
-import type { ExplorationSpec } from '#core/engine/protocol/exploration.ts'
+import type { NodeState, Protocol } from '#engine/simulator/protocol.ts'
+import type { ExplorationSpec } from '#engine/simulator/protocol/exploration.ts'
 
 /** The most that one `timeout` in a script can fire a timer. */
 const MAX_TICKS = 100

@@ -2,9 +2,9 @@
  * Follows what a change has done to a run. A flaw often begins with a wrong field, and does harm only when a later step
  * reads it. So the original runs beside a server for as long as their states differ.
  */
-import type { NodeId, Protocol } from '#core/engine/protocol.ts'
-import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
-import type { StatechartSnapshot } from '#core/engine/statechart/compiler.ts'
+import type { NodeId, Protocol } from '#engine/simulator/protocol.ts'
+import type { DispatchedEvent } from '#engine/simulator/run/simulation-state.ts'
+import type { StatechartSnapshot } from '#engine/simulator/statechart/compiler.ts'
 import { compareStep, getOriginalBoot } from '../search/differences.ts'
 
 /** A server has handled an event in another way than the original would have. */

@@ -1,4 +1,4 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 
 /** Picks an item with a chance in proportion to its weight. `fraction` is a random number in [0, 1). */
 export function pickWeighted<Item extends { readonly weight: number }>(items: readonly Item[], fraction: number): Item {

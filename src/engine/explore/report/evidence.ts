@@ -1,4 +1,4 @@
-import type { ProgressReport } from '#runtime/fault-search/progress.ts'
+import type { ProgressReport } from '#engine/fault-search/progress.ts'
 import type { Problem, Request } from '../cases/problem.ts'
 import type { Counterexample, GuaranteeReport } from './guarantee-report.ts'
 

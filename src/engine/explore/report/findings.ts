@@ -1,4 +1,4 @@
-import { uniqueBy } from '#lib/lists.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
 import { violatesGuarantee } from './evidence.ts'
 import type { Blame, CheckName, Counterexample, GuaranteeReport, Unviolated } from './guarantee-report.ts'
 

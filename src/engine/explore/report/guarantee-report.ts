@@ -1,10 +1,10 @@
-import { getMachines } from '#core/engine/plan.ts'
-import { isSelfStepping } from '#core/engine/statechart/compiler.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Invariant, Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
+import { getMachines } from '#engine/simulator/plan.ts'
+import { isSelfStepping } from '#engine/simulator/statechart/compiler.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Invariant, Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
 import {
   describeLiveness,
   listAssumptions,

@@ -1,17 +1,17 @@
-import { findDisclaimer } from '#core/checkers/applicability/disclaimers.ts'
-import type { Checker, CheckerInput } from '#core/checkers/checker.ts'
+import { findDisclaimer } from '#engine/checkers/applicability/disclaimers.ts'
+import type { Checker, CheckerInput } from '#engine/checkers/checker.ts'
 import {
   createCheckerReducers,
   getScenarioCheckerReducers,
   type CheckerReducers,
-} from '#core/checkers/checker-reducers.ts'
-import { createOpKindLookup, opKindObservesState } from '#core/checkers/operation-predicates.ts'
-import { createCheckersAndMetrics } from '#core/checkers/registry.ts'
-import type { ClientOpOutcomeParams, Invariant, NodeId, Op, Protocol } from '#core/engine/protocol.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { buildFinalCheckerInput } from '#runtime/check-input.ts'
+} from '#engine/checkers/checker-reducers.ts'
+import { createOpKindLookup, opKindObservesState } from '#engine/checkers/operation-predicates.ts'
+import { createCheckersAndMetrics } from '#engine/checkers/registry.ts'
+import type { ClientOpOutcomeParams, Invariant, NodeId, Op, Protocol } from '#engine/simulator/protocol.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
+import { buildFinalCheckerInput } from '#engine/run/check-input.ts'
 import { createDurabilityInvariant } from './durability.ts'
 import type { Opening } from '../cases/problem.ts'
 

@@ -1,14 +1,14 @@
 /** Compares the steps of changed code with those of the original. */
-import { getMachines } from '#core/engine/plan.ts'
-import type { EngineEffect, NodeBootInfo, NodeKind, Protocol } from '#core/engine/protocol.ts'
+import { getMachines } from '#engine/simulator/plan.ts'
+import type { EngineEffect, NodeBootInfo, NodeKind, Protocol } from '#engine/simulator/protocol.ts'
 import {
   compileStatechart,
   type CompiledStatechart,
   type StatechartSnapshot,
-} from '#core/engine/statechart/compiler.ts'
-import { attempt } from '#lib/attempt.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+} from '#engine/simulator/statechart/compiler.ts'
+import { attempt } from '#engine/lib/attempt.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 
 type Stepper = CompiledStatechart<unknown>
 type State = StatechartSnapshot<unknown>

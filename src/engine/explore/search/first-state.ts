@@ -1,11 +1,18 @@
-import { createInvariantMonitor } from '#core/checkers/reducers/invariant-monitor.ts'
-import { readMonotonicClock, readWallClock } from '#core/engine/nodes/clock.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { microsToMs, type Config, type Invariant, type Message, type Micros, type Op } from '#core/engine/protocol.ts'
-import type { NodeRuntime, ScheduledEvent } from '#core/engine/run/simulation-state.ts'
-import { Simulation, type SimulationSnapshot } from '#core/engine/simulation.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import { omit } from '#lib/omit.ts'
+import { createInvariantMonitor } from '#engine/checkers/reducers/invariant-monitor.ts'
+import { readMonotonicClock, readWallClock } from '#engine/simulator/nodes/clock.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import {
+  microsToMs,
+  type Config,
+  type Invariant,
+  type Message,
+  type Micros,
+  type Op,
+} from '#engine/simulator/protocol.ts'
+import type { NodeRuntime, ScheduledEvent } from '#engine/simulator/run/simulation-state.ts'
+import { Simulation, type SimulationSnapshot } from '#engine/simulator/simulation.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { getLastingFaults, type LastingFaults } from '../cases/lasting-faults.ts'
 import { VIOLATED } from './monitor.ts'
 import type { NodeData } from './nodes.ts'

@@ -1,4 +1,4 @@
-import type { EngineEffect, Micros, NodeState, Protocol } from '#core/engine/protocol.ts'
+import type { EngineEffect, Micros, NodeState, Protocol } from '#engine/simulator/protocol.ts'
 import type { Interner } from './interner.ts'
 
 /** The search holds the clocks and the random numbers still, so it misses the executions that depend on their values. */

@@ -1,5 +1,5 @@
-import { createOpKindLookup } from '#core/checkers/operation-predicates.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Model, State } from './model.ts'
 import type { LocalState } from './nodes.ts'
 

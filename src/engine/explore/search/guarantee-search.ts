@@ -1,8 +1,8 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import { getInitialServerIds, getPlanLinkParams, getSystemAssumptions } from '#core/engine/plan.ts'
-import type { Invariant } from '#core/engine/protocol.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import { getInitialServerIds, getPlanLinkParams, getSystemAssumptions } from '#engine/simulator/plan.ts'
+import type { Invariant } from '#engine/simulator/protocol.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import type { Check } from './checks.ts'
 import { createNoveltyCounter, Frontier } from './frontier.ts'
 import {

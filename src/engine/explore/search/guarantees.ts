@@ -1,5 +1,5 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { omit } from '#lib/omit.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { listChecks, type Check } from './checks.ts'
 import { createReport, isFinished, mayWaitForever, type GuaranteeReport } from '../report/guarantee-report.ts'
 import { GuaranteeSearch, type GuaranteeOptions, type Order } from './guarantee-search.ts'

@@ -1,4 +1,4 @@
-import type { StatechartLeaf } from '#core/engine/statechart/compiler.ts'
+import type { StatechartLeaf } from '#engine/simulator/statechart/compiler.ts'
 import type { Envelope } from './moves.ts'
 import type { LocalState, Nodes } from './nodes.ts'
 

@@ -1,4 +1,4 @@
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 
 const MAX_SENDS_PER_NODE = 20
 

@@ -1,5 +1,5 @@
-import type { Config, Invariant } from '#core/engine/protocol.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+import type { Config, Invariant } from '#engine/simulator/protocol.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 import { Table, type Interner } from './interner.ts'
 import type { LocalStep, Observation } from './nodes.ts'
 import type { Combination, ServerStates } from './server-states.ts'

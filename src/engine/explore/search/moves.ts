@@ -1,5 +1,5 @@
-import type { Message, NodeId } from '#core/engine/protocol.ts'
-import { budgetNames, type BudgetName } from '#core/engine/protocol/exploration.ts'
+import type { Message, NodeId } from '#engine/simulator/protocol.ts'
+import { budgetNames, type BudgetName } from '#engine/simulator/protocol/exploration.ts'
 
 /** One thing that can happen next. `node` is the index of the node to which it happens. Moves are compared by identity. */
 export type Move = MoveKind & {

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { createScenario } from '#core/engine/scenario/own-protocol.ts'
-import { explore } from '#runtime/library/explore.ts'
+import { createScenario } from '#engine/simulator/scenario/own-protocol.ts'
+import { explore } from '#engine/library/explore.ts'
 import { loadNativeModule } from '#testing/native-module.ts'
-import { loadInquiry } from '../cases/inquiry-loader.ts'
+import { loadInquiry } from '#visualizer/panels/explore/inquiry-loader.ts'
 import { completePlan } from '../plan.ts'
 import { getAnswer } from '../report/answer.ts'
 

@@ -1,11 +1,11 @@
-import { createRunPlan } from '#core/engine/plan.ts'
-import { getProgramCrashes } from '#core/engine/program/user-program.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { getProgramCrashes } from '#engine/simulator/program/user-program.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { loadProgram } from '../loader.ts'
 import { createProgramScenario } from './program-scenario.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
 
 export async function runTestProgram(text: string, overrides: Partial<Scenario> = {}) {
   const protocol = await loadProgram(text)

@@ -1,5 +1,5 @@
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** Creates a scenario that runs the program on one server for one second, unless overridden. */
 export const createProgramScenario = (text: string, overrides: Partial<Scenario> = {}): Scenario => ({

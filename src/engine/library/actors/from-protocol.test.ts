@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { createActor, SimulatedClock } from 'xstate'
-import { defineProtocol } from '#core/protocol-kit/definition.ts'
+import { defineProtocol } from '#engine/protocol-kit/definition.ts'
 import { fromProtocol } from './from-protocol.ts'
-import { ProtocolNode, setup } from '#core/protocol-kit/node.ts'
-import { defineSpec, message, type EventOf } from '#core/protocol-kit/spec.ts'
+import { ProtocolNode, setup } from '#engine/protocol-kit/node.ts'
+import { defineSpec, message, type EventOf } from '#engine/protocol-kit/spec.ts'
 
 /** `protocols.shared.test.ts` runs the built-in protocols. */
 

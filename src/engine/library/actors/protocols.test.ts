@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createActor } from 'xstate'
-import { loadProtocolById } from '#content/protocol-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import { fromProtocol } from './from-protocol.ts'
 import { startCluster } from './testing/test-cluster.ts'
 

@@ -1,4 +1,4 @@
-import type { OwnFinding, ResultContext } from '#core/engine/protocol/results.ts'
+import type { OwnFinding, ResultContext } from '#engine/simulator/protocol/results.ts'
 
 /**
  * Returns the harm that `find` reports, unless the baseline has it as soon, and for all the same nodes. The baseline may

@@ -1,8 +1,8 @@
-import { plural } from '#lib/format-text.ts'
-import { areConnected } from '#core/engine/network/reachability.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { areConnected } from '#engine/simulator/network/reachability.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Context } from './context.ts'
 import { getArrivals, getEvents, type Period } from './messages.ts'
 

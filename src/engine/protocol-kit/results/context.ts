@@ -1,5 +1,5 @@
-import type { Micros, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { OwnFinding, ResultContext, Subject } from '#core/engine/protocol/results.ts'
+import type { Micros, NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import type { OwnFinding, ResultContext, Subject } from '#engine/simulator/protocol/results.ts'
 
 /** Reads the servers and the user's action from the context of a result. */
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { Illustration, MissingMessage, UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { Illustration, MissingMessage, UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
 import { findMissing, type Wait } from './causes.ts'
 import { getRunningServers, type Context } from './context.ts'
 import { getEvents, type Period } from './messages.ts'

@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Context } from './context.ts'
 
 /** Finds the time from which something stays true until the end of the observed time. */

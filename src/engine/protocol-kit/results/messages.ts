@@ -1,6 +1,6 @@
-import type { Message, Micros, NodeId } from '#core/engine/protocol.ts'
-import type { UndeliveredMessage } from '#core/engine/protocol/results.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
+import type { Message, Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
 import type { Context } from './context.ts'
 
 /** Finds messages in a run. */

@@ -1,6 +1,6 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { Finding, ResultKind, Subject } from '#core/engine/protocol/results.ts'
-import type { NoteEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { Finding, ResultKind, Subject } from '#engine/simulator/protocol/results.ts'
+import type { NoteEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 import type { Context } from './context.ts'
 
 /** Selects the notes that the nodes have written since the user's latest action. */

@@ -1,5 +1,5 @@
-import { plural } from '#lib/format-text.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { Context } from './context.ts'
 import { getArrivals, getEvents, type Arrival, type Period } from './messages.ts'
 

@@ -1,5 +1,5 @@
-import type { NoteEvent, TraceEvent } from '#core/engine/trace.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { NoteEvent, TraceEvent } from '#engine/simulator/trace.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import type { Context } from './context.ts'
 
 /** Follows a request's end back through its causes, which tells its notes from those of concurrent requests. */

@@ -1,4 +1,4 @@
-import type * as general from '#core/engine/protocol/results.ts'
+import type * as general from '#engine/simulator/protocol/results.ts'
 import type * as leader from './leader/algorithm.ts'
 
 /** The types that a protocol's `results.ts` declares. Here `N` has no default, so a protocol must pass its `NoteName`. */

@@ -1,5 +1,5 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Sentence, Statement } from '#core/engine/protocol/results.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Sentence, Statement } from '#engine/simulator/protocol/results.ts'
 import { describeLoss } from './causes.ts'
 import type { Context } from './context.ts'
 import { findNextArrival, getCopy, getDropped, type Arrival, type SentMessage } from './messages.ts'

@@ -1,7 +1,7 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Statement } from '#core/engine/protocol/results.ts'
-import { getNoteNames, type ByNote } from '#core/engine/trace.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Statement } from '#engine/simulator/protocol/results.ts'
+import { getNoteNames, type ByNote } from '#engine/simulator/trace.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import { because } from './causes.ts'
 import type { Context } from './context.ts'
 

@@ -1,6 +1,10 @@
-import type { EngineEffect, Message, NodeBootInfo, Protocol } from '#core/engine/protocol.ts'
-import { buildXStateMachine } from '#core/engine/statechart/xstate-machine.ts'
-import type { StatechartAction, StatechartEffect, StatechartEvent } from '#core/engine/statechart/xstate-machine.ts'
+import type { EngineEffect, Message, NodeBootInfo, Protocol } from '#engine/simulator/protocol.ts'
+import { buildXStateMachine } from '#engine/simulator/statechart/xstate-machine.ts'
+import type {
+  StatechartAction,
+  StatechartEffect,
+  StatechartEvent,
+} from '#engine/simulator/statechart/xstate-machine.ts'
 import { callGuard, getMethods, type Machine, type Method } from '../node.ts'
 import { assertKnown, runAt } from './mistakes.ts'
 import { freezeNodeState } from './node-class.ts'

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { ProtocolNode, type Machine } from '../node.ts'
 import { runAt } from './mistakes.ts'
 import { freezePlainData } from './plain-data.ts'

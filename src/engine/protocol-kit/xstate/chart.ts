@@ -1,6 +1,6 @@
 /** Describes a machine as plain data, from which the page draws its statechart. */
 import type { AnyStateMachine } from 'xstate'
-import { truncate } from '#lib/truncate.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 import { assertKnown } from '../strict/mistakes.ts'
 import type { MachineCode, ServerInput } from './code.ts'
 import { NO_CHILD_ACTORS, NO_PROMISES } from './mistakes.ts'

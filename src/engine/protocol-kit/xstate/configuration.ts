@@ -1,5 +1,5 @@
 import { getStateNodes, type AnyStateMachine, type AnyStateNode, type StateValue } from 'xstate'
-import type { StatechartLeaf } from '#core/engine/statechart/compiler.ts'
+import type { StatechartLeaf } from '#engine/simulator/statechart/compiler.ts'
 
 /** The active states of a machine. There is one for each combination of parallel states that a run has reached. */
 export class Configuration implements StatechartLeaf {

@@ -1,8 +1,8 @@
 /** Runs a user's XState machine in this process. `code-change/module/machines.ts` runs one in QuickJS. */
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom } from 'xstate'
-import type { Invariant, NodeRoleDisplay, Protocol, ReplicaEntry } from '#core/engine/protocol.ts'
-import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import type { MessageLabel } from '#core/engine/protocol/visuals.ts'
+import type { Invariant, NodeRoleDisplay, Protocol, ReplicaEntry } from '#engine/simulator/protocol.ts'
+import type { ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import type { MessageLabel } from '#engine/simulator/protocol/visuals.ts'
 import type { ReadsServers } from '../always.ts'
 import { runAt } from '../strict/mistakes.ts'
 import { freezePlainData, isSameData } from '../strict/plain-data.ts'

@@ -1,9 +1,9 @@
 /** A server as the user's guarantees and views see it. */
 import { matchesState } from 'xstate'
 import type { AnyStateMachine, AnyStateNode, SnapshotFrom, StateValue } from 'xstate'
-import type { NodeState } from '#core/engine/protocol.ts'
-import { isMachineContext } from '#core/engine/protocol/fields.ts'
-import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import { isMachineContext } from '#engine/simulator/protocol/fields.ts'
+import { getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
 import { assertKnown } from '../strict/mistakes.ts'
 import { getOwnContext, type Context } from './code.ts'
 import type { ServerContext } from './stepper.ts'

@@ -4,8 +4,8 @@
  */
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate'
 import type { AnyTransitionDefinition, ExecutableActionObject, InspectionEvent, StateValue } from 'xstate'
-import { sampleUniform } from '#core/engine/primitives/random.ts'
-import type { Message, NodeId } from '#core/engine/protocol.ts'
+import { sampleUniform } from '#engine/simulator/primitives/random.ts'
+import type { Message, NodeId } from '#engine/simulator/protocol.ts'
 import { assertKnown } from '../strict/mistakes.ts'
 import { freezePlainData } from '../strict/plain-data.ts'
 import type { Boot, Context, MachineEffect, MachineState, MachineStep, Readers, Send } from './code.ts'

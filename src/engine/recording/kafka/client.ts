@@ -1,4 +1,4 @@
-import type { NodeKind, Op, OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { NodeKind, Op, OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import { createClientKind, MaelstromClient } from '../maelstrom-client.ts'
 import { commitOffsets, kafkaOperations, type MaelstromOperation } from '../maelstrom-workloads.ts'
 import { advanceOffsets, getHighestOffsets, listKeys, type KeyOffsets, type PolledMessages } from './messages.ts'

@@ -1,5 +1,5 @@
-import type { Value } from '#core/engine/protocol.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 
 /** The values of the kafka workload's requests and responses. */
 

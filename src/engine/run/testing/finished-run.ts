@@ -1,4 +1,4 @@
-import type { Run } from '#runtime/run.ts'
+import type { Run } from '#engine/run/run.ts'
 
 export function simulateTestRunToEnd(run: Run): Run {
   run.timeline.advanceTo(run.plan.endsAt)

@@ -1,5 +1,5 @@
-import { groupBy } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getByzantineCapabilities, getByzantineKnowledge, getByzantineStrategies } from './strategies.ts'
 import type { ByzantineKnowledge, ByzantineServerState, ByzantineStep, WithheldMessage } from './types.ts'
 import { createKeyedRng } from '../primitives/keyed-rng.ts'

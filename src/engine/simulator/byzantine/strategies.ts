@@ -6,7 +6,7 @@ import type {
   ForgedMessageFields,
   ForgedFieldValue,
 } from './types.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { whyForgeryRefused } from '../faults/forgery-limits.ts'
 import type { KeyedRng } from '../primitives/keyed-rng.ts'
 import { appliesWithSettings } from '../protocol/settings.ts'

@@ -18,8 +18,8 @@ import {
   isMessageOnLink,
 } from '../network/link-guarantees.ts'
 import { deliverManually } from '../network/manual-delivery.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { omit } from '#lib/omit.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { isMessageDuplicated } from '../network/links.ts'
 import {
   recordMessageLoss,

@@ -4,7 +4,7 @@ import type { KeyedRng } from '../primitives/keyed-rng.ts'
 import type { Intervention } from './interventions.ts'
 import type { NetworkSpec } from '../scenario/schema.ts'
 import type { SystemAssumptions } from '../protocol/system-model.ts'
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 /** The nodes and timers that a randomly generated fault can target. */
 

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getMessageId } from './message-id.ts'
 import type { MutableLinkState } from './link-table.ts'
 import { isLinkCut } from './links.ts'

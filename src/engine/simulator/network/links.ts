@@ -8,7 +8,7 @@ import {
   randomStreamIds,
 } from '../primitives/random.ts'
 import type { RandomKeyPrefixHash } from '../primitives/random.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { NetworkLinkSpec, NetworkSpec, ScenarioNodeSpec } from '../scenario/schema.ts'
 
 /** The configured properties of a directed link, without faults. Delays are in microseconds. */

@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import { omit } from '#lib/omit.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { Intervention } from '../faults/interventions.ts'
 import type { RunPlan } from '../plan.ts'
 import type { Scenario } from '../scenario/schema.ts'

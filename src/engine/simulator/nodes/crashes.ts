@@ -14,7 +14,7 @@ import { hashEventTypeName } from '../statechart/events.ts'
 import { getInitialServerIds, type SimulationPlan } from '../plan.ts'
 import type { NetworkSpec } from '../scenario/schema.ts'
 import { PROGRESS_AT_RECEIVER, recordMessageLoss } from '../network/transmission.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { EngineNoteName } from '../trace.ts'
 import { startNodeTimer } from './timers.ts'
 

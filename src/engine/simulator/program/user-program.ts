@@ -4,8 +4,8 @@ import { ScenarioError } from '../scenario/errors.ts'
 import type { TraceEvent } from '../trace.ts'
 
 /**
- * Types and helpers for user-written protocols. `content/protocol-registry.ts` loads a scenario's program, and
- * `core/interpreter` runs it. Line numbers start at 1.
+ * Types and helpers for user-written protocols. `protocols/catalog/protocol-registry.ts` loads a scenario's program, and
+ * `engine/interpreter` runs it. Line numbers start at 1.
  */
 
 /** The `protocol` id of a scenario that contains a user program. */

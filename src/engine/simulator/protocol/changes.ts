@@ -1,5 +1,5 @@
 /** Says what a step has done to a server, whatever its code is. The predicates have no subject, and give no reasons. */
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { isRecord } from '../scenario/errors.ts'
 import type { NodeState } from './base-types.ts'
 import { formatField, hasParts } from './field-text.ts'

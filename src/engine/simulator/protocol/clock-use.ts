@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { ClockReading } from '../nodes/clock.ts'
 import type { RunPlan } from '../plan.ts'
 import { withSettingChange } from '../scenario/setting-change.ts'

@@ -1,5 +1,5 @@
 /** Formats plain data as short text. */
-import { truncate } from '#lib/truncate.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 import { isRecord } from '../scenario/errors.ts'
 
 /** An XState actor reference is the data `{ id: 'n1', $actor: true }`. It stands for that node. */

@@ -1,5 +1,5 @@
 /** Reads a server's fields without knowing what they mean. */
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { isRecord } from '../scenario/errors.ts'
 import type { NodeState } from './base-types.ts'
 

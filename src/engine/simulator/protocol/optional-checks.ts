@@ -21,7 +21,7 @@ export interface CheckedOpNames {
   readonly read: string
 }
 
-/** An optional checker that a protocol supports. See `core/checkers/optional-checkers.ts`. */
+/** An optional checker that a protocol supports. See `engine/checkers/optional-checkers.ts`. */
 export interface OptionalCheckSpec {
   readonly check: OptionalCheckId
   /** The operations to observe. Default: `write` and `read`. */

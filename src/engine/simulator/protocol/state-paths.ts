@@ -2,7 +2,7 @@
  * A machine with parallel regions is in several atomic states at once. Its `leaf.path` lists their dotted paths, as in
  * `role.leader, monitor.on`. For any other machine, it is one such path.
  */
-import { joinWithAnd, plural } from '#lib/format-text.ts'
+import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
 
 export const splitStatePath = (path: string): readonly string[] => path.split(', ')
 

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { Config, RunStepReducer } from '../protocol.ts'
 
 type Reducer = RunStepReducer<unknown>

@@ -1,8 +1,8 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 import { chunkedListSlice } from '../primitives/chunked-list.ts'
 import { createRunPlan } from '../plan.ts'

@@ -1,6 +1,6 @@
 import { offers } from '../capabilities.ts'
-import { groupBy } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { awaitsMessage } from '../faults/intervention-handlers.ts'
 import { readClock } from '../nodes/clock.ts'
 import { msToMicros, type Micros } from '../protocol.ts'

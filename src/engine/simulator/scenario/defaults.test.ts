@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { parseScenario } from './parser.ts'
 import { createRunPlan } from '../plan.ts'
 import { withFileDefaults } from './defaults.ts'

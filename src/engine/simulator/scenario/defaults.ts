@@ -1,4 +1,4 @@
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { isRecord } from './errors.ts'
 
 const DEFAULT_END_MS = 5000

@@ -1,4 +1,4 @@
-import { truncate } from '#lib/truncate.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 
 /** A validation error in a scenario, intervention or knob, with its path and the found and expected values. */
 export class ScenarioError extends Error {

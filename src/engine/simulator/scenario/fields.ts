@@ -1,5 +1,5 @@
-import { except } from '#lib/lists.ts'
-import { omit } from '#lib/omit.ts'
+import { except } from '#engine/lib/lists.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { listFields, type Scenario } from './schema.ts'
 
 // Each list is a group of the schema minus its exceptions, so it includes a new field by default.

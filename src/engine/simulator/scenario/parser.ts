@@ -4,8 +4,8 @@ import { replaceDisplayNamesWithIds } from './node-names.ts'
 import { invalidValueError, isRecord, formatPropertyPath, ScenarioError, formatValueForError } from './errors.ts'
 import { interventionSchema, type Intervention } from '../faults/interventions.ts'
 import { scenarioSchema, type Scenario, type PausePoint } from './schema.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { omit } from '#lib/omit.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { withoutNarration } from './fields.ts'
 
 /** Validates a scenario without its protocol and replaces display names with ids. Throws a `ScenarioError`. */

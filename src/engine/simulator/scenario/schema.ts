@@ -368,7 +368,7 @@ export const scenarioFields = {
   id: lesson(idSchema),
   title: lesson(textSchema),
   subtitle: lesson(v.optional(textSchema)),
-  /** The title of the chapter that a user's scenario links to. `content/course` places the built-in ones. */
+  /** The title of the chapter that a user's scenario links to. `protocols/catalog/syllabus` places the built-in ones. */
   chapter: lesson(v.optional(textSchema)),
   question: lesson(longTextSchema),
   sources: lesson(
@@ -397,11 +397,11 @@ export const scenarioFields = {
       }),
     ),
   ),
-  /** The parts of a built-in protocol's code that a user has changed. See `core/code-change/change.ts`. */
+  /** The parts of a built-in protocol's code that a user has changed. See `engine/code-change/change.ts`. */
   codeChange: run(v.optional(boundedListSchema(changedPartSchema, MAX_CHANGED_PARTS))),
-  /** The text of a user's module for the library. `protocol` must then be `module`. See `core/code-change/module`. */
+  /** The text of a user's module for the library. `protocol` must then be `module`. See `engine/code-change/module`. */
   module: run(v.optional(boundedTextSchema(untrustedInputLimits.algorithmChars))),
-  /** The output of real processes. `protocol` must then be `recorded`. `core/recording` validates it. */
+  /** The output of real processes. `protocol` must then be `recorded`. `engine/recording` validates it. */
   recording: run(v.optional(uncheckedRecordSchema)),
   /** The file of the custom challenge that this run belongs to. `findChallengeForScenario` validates it. */
   challenge: lesson(v.optional(uncheckedRecordSchema)),

@@ -1,4 +1,4 @@
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { Intervention } from '../faults/interventions.ts'
 import type { Scenario, WorkloadOpSpec } from './schema.ts'
 

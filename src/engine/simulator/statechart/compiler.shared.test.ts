@@ -1,7 +1,7 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import { propertyRuns } from '#testing/property-runs.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 import { compileStatechart } from './compiler.ts'

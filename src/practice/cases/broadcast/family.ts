@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import type { NoteName } from '#content/protocols/broadcast/spec.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import type { NoteName } from '#protocols/broadcast/spec.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { getProcessName, type TimedCase, type TimedFamily, type TimedResult } from '../timing/model.ts'
 

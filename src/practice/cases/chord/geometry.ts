@@ -1,4 +1,4 @@
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import type { FigureLayoutMode, FigurePoint } from '#practice/figure/figure.ts'
 import { measureWidestLabelPt } from '#practice/figure/elements.ts'
 import { getChordRingSize, type ChordCase } from './ring.ts'

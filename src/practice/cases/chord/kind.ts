@@ -1,5 +1,5 @@
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { isSameList } from '#lib/lists.ts'
+import { countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
+import { isSameList } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetCaseKind } from '../case-kind.ts'
 import { drawChordCase } from './draw.ts'
 import { findChordSelection, parseChordCase, serializeChordCase, type ParsedChordCase } from './notation.ts'

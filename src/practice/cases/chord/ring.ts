@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 
 export interface ChordCaseLookup {

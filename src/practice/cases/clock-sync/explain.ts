@@ -1,4 +1,4 @@
-import { joinWithAnd, plural } from '#lib/format-text.ts'
+import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import {
   averageBerkeleyClocks,

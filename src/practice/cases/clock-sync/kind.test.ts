@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { findAgreeingRange } from '#content/protocols/clock-sync/berkeley.ts'
+import { findAgreeingRange } from '#protocols/clock-sync/berkeley.ts'
 import { findFigureDefects } from '#practice/figure/defects.ts'
 import { splitNotationLines } from '../notation.ts'
 import { incrementLastDigit } from './exact-time.ts'

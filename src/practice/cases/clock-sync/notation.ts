@@ -1,4 +1,4 @@
-import { joinWithAnd, plural } from '#lib/format-text.ts'
+import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import { NOTATION_NAME_PATTERN, NotationError, type NotationLine, type NotationSource } from '../notation.ts'
 import { groupLinesByKeyword, readChoice, readSingleValueSetting, type NotationSetting } from '../settings.ts'
 import { computeOffsetAndDelay, getTypedTimes, hasClientTimes, TOLERANCE_RULES, type ClockSyncCase } from './solve.ts'

@@ -1,4 +1,4 @@
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { absExactTime, compareExactTimes, toExactTime, exactTimeToNumber } from './exact-time.ts'
 

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import type { NoteName } from '#content/protocols/election/spec.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import type { NoteName } from '#protocols/election/spec.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { formatMs, formatTime, getDefaultDelayMs, getProcessName, toProcess } from '../timing/model.ts'
 import type { TimedCase, TimedFamily, TimedResult } from '../timing/model.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer } from '../case-kind.ts'
 import { formatHistoryCall } from './calls.ts'
 import { EMPTY_RESULT, findMethod, formatObjectState, hasUnknownResult, runCall, type ObjectState } from './objects.ts'

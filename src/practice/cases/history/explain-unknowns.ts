@@ -1,4 +1,4 @@
-import { capitalize, countWithNoun } from '#lib/format-text.ts'
+import { capitalize, countWithNoun } from '#engine/lib/format-text.ts'
 import type { Figure } from '#practice/figure/figure.ts'
 import type {
   WorksheetAnswer,

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState, TruncatedList } from '../case-kind.ts'
 import type { OrderSearchResult } from '../order-search.ts'
 import { toVerdictAnswer } from '../verdicts.ts'

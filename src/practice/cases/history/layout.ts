@@ -1,4 +1,4 @@
-import { partitionPoint, groupBy } from '#lib/lists.ts'
+import { partitionPoint, groupBy } from '#engine/lib/lists.ts'
 import {
   estimateTextWidthPt,
   PAGE_WIDTH_PT,

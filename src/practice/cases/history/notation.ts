@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { formatSetting } from '../settings.ts'
 import { formatHistoryCall } from './calls.ts'
 import { findMethod, NIL_VALUE, UNKNOWN_RESULT, type HistoryCall } from './objects.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { NotationError, parseNotationLine, splitListItems, stripListBrackets } from '../notation.ts'
 import type { NotationLine, NotationSource } from '../notation.ts'
 import { readConvention } from '../settings.ts'

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest'
-import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 import { solveHistory } from './solve.ts'

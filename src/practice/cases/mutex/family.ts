@@ -1,7 +1,7 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import type { NoteName } from '#content/protocols/mutex/spec.ts'
-import type { ByNote } from '#core/engine/trace.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { NoteName } from '#protocols/mutex/spec.ts'
+import type { ByNote } from '#engine/simulator/trace.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { NotationError } from '../notation.ts'
 import {

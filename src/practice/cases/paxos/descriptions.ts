@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import type { PaxosAcceptor, PaxosStepResult } from './acceptors.ts'
 
 /** Phrases that the answers, the figure and the runs share. */

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '#practice/figure/figure.ts'
 import type { Figure, FigureLayoutMode, FigurePoint, FigureShape, RectShape } from '#practice/figure/figure.ts'
 import { drawParagraphs, type PracticeFigureNote } from '#practice/figure/paragraphs.ts'

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { applyPaxosSteps, compareProposalNumbers, findSupporters, wouldAcceptorAccept } from './acceptors.ts'
 import type { PaxosCase, PaxosOutcome, PaxosRequest, ProposalNumber } from './acceptors.ts'
 import type { PlannedProposal } from './execution-search.ts'

@@ -1,5 +1,5 @@
-import { capitalize, countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { capitalize, countWithNoun, joinWithAnd, plural } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { compareProposalNumbers, formatNumberedProposal, wouldAcceptorAccept } from './acceptors.ts'
 import type { PaxosCase, PaxosRequest, ProposalNumber } from './acceptors.ts'

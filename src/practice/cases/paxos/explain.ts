@@ -1,4 +1,4 @@
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
+import { countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS } from '../case-kind.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import {

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, it } from 'vitest'
-import { omit } from '#lib/omit.ts'
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { createSequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { NotationError, splitNotationLines } from '../notation.ts'
 import { caseKind } from './kind.ts'
 

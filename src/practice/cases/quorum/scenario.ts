@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'
 import { formatQuorumSizes, formatReplicaRange, type QuorumCase } from './model.ts'
 

@@ -1,5 +1,5 @@
-import { joinWithAnd, plural } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { RaftExecutionTerm } from './state-space.ts'
 
 /** Phrases that the explanations of Raft logs share. `names` has the name of the server at each position. */

@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import type {
   WorksheetAction,
   WorksheetControl,

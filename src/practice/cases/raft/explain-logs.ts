@@ -1,4 +1,4 @@
-import { countWithNoun, joinWithAnd, plural } from '#lib/format-text.ts'
+import { countWithNoun, joinWithAnd, plural } from '#engine/lib/format-text.ts'
 import { MAX_LISTED_SOLUTIONS, type WorksheetAnswer, type WorksheetAnswerSection } from '../case-kind.ts'
 import { findOwnDefects, findPairDefects, isValidRaftLog, type RaftLogDefect } from './defects.ts'
 import { describeElectionWin, describeReplication, listServersAt } from './descriptions.ts'

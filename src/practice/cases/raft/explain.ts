@@ -1,5 +1,5 @@
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { getMajoritySize } from '../quorums.ts'
 import { describeElectionWin, describeReplication } from './descriptions.ts'

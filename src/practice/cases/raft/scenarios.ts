@@ -1,5 +1,5 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { getMajoritySize } from '../quorums.ts'
 import { serverIndexToNodeId } from '../servers.ts'
 import { createPracticeScenario } from '../practice-scenario.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetSolution } from '../case-kind.ts'
 import { getMajoritySize } from '../quorums.ts'
 import { findRaftLogDefects, isValidRaftLog, type RaftLogDefect } from './defects.ts'

@@ -1,4 +1,4 @@
-import { isSameList } from '#lib/lists.ts'
+import { isSameList } from '#engine/lib/lists.ts'
 import { NotationError, type NotationLine } from '../notation.ts'
 import { calculate, parseExpression, type Value } from './arithmetic.ts'
 import { formatTxnOrder } from './descriptions.ts'

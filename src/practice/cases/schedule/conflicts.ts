@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { findShortestPath } from '../order-search.ts'
 import { getVersionNumber, type TxnScheduleOperation } from './notation.ts'
 

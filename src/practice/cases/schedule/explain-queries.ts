@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import { MAX_WITNESSES, type WorksheetAnswer, type WorksheetAnswerSection } from '../case-kind.ts'
 import { describeStepLimit, joinAlternatives, MAX_DRAWN_ALTERNATIVES } from '../verdicts.ts'
 import { parseQuery, type ScheduleProperty } from './conditions.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { MAX_VALUE_DIGITS, type Value } from './arithmetic.ts'
 import { describeScheduleStep } from './descriptions.ts'

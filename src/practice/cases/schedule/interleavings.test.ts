@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest'
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { splitNotationLines } from '../notation.ts'
 import { formatInterleaving, interleavingClasses, solveInterleavings } from './interleavings.ts'
 import { lockConventions } from './notation.ts'

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { TruncatedList, WorksheetSolution } from '../case-kind.ts'
 import { createOrderSearchBudget, searchValidOrders, toBitMask, type OrderSearchBudget } from '../order-search.ts'
 import { areOperationsInConflict, isExclusiveAccess, type TxnScheduleStep, type TxnScheduleSteps } from './conflicts.ts'

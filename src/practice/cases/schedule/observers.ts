@@ -1,4 +1,4 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import type { OrderSearchBudget } from '../order-search.ts'
 import type { Value } from './arithmetic.ts'
 import { compileComparison, type Condition, type ScheduleProperty } from './conditions.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { splitNotationLines } from '../notation.ts'
 import { evaluateConstant } from './arithmetic.ts'
 import { formatInterleaving } from './interleavings.ts'

@@ -1,4 +1,4 @@
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { MAX_WITNESSES, type TruncatedList, type WorksheetSolution } from '../case-kind.ts'
 import { searchValidOrders, toBitMask } from '../order-search.ts'
 import { listOrderQueries, parseQuery } from './conditions.ts'

@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { omit } from '#lib/omit.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { formatScheduleOperation, formatTxnName, getScheduleTxns, type TxnScheduleOperation } from './notation.ts'
 import { getCommitOrAbortByTxn, toTxnScheduleSteps, type TxnScheduleSteps } from './conflicts.ts'
 

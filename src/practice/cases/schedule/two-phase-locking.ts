@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { formatScheduleOperation, formatTxnSubscript, getScheduleTxns, type TxnScheduleCase } from './notation.ts'
 import {
   areOperationsInConflict,

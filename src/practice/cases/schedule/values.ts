@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { evaluateConstant, isName, parseExpression, type Expression, type Value } from './arithmetic.ts'
 import { findReadsFrom, getCommitOrAbortByTxn, toTxnScheduleSteps, withoutAbortedTxns } from './conflicts.ts'
 import type { TxnScheduleStep } from './conflicts.ts'

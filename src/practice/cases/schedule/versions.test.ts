@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createSequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { permutations } from '#testing/permutations.ts'
 import { splitNotationLines } from '../notation.ts'
 import { caseEditor } from './editor.ts'

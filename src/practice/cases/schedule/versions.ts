@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer } from '../case-kind.ts'
 import { formatScheduleOperation, getVersionNumber, type TxnScheduleOperation } from './notation.ts'
 

@@ -1,4 +1,4 @@
-import { hashId } from '#core/engine/primitives/random.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
 import {
   MAX_FIGURE_SIZE,
   OMITTED_FIGURE,

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { findReceive, isBroadcast, type DeliveryOrder, type OrderViolation } from './delivery.ts'
 import { listNames } from './lists.ts'

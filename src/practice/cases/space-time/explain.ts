@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection, WorksheetViewState } from '../case-kind.ts'
 import { explainDelivery } from './explain-delivery.ts'
 import { explainInitiator } from './explain-initiator.ts'

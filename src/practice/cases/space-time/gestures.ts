@@ -1,4 +1,4 @@
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { FigureGesture, FigurePoint } from '#practice/figure/figure.ts'
 import type { WorksheetAction, WorksheetDisplayOptions, WorksheetEdit } from '../case-kind.ts'
 import { editNotationLines, NotationError, splitNotationLines } from '../notation.ts'

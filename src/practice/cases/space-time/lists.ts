@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { formatDiagramMessage, type DiagramMessage, type SpaceTimeCase } from './model.ts'
 
 /** Lists in an answer. They are complete for any diagram that fits on a page. `solve --json` never shortens one. */

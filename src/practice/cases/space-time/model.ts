@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 
 /** A space-time diagram as it is written, and the graph of its events. Each `line` is a line number in the text. */
 

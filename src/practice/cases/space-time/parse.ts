@@ -1,5 +1,5 @@
-import { partitionPoint } from '#lib/lists.ts'
-import { splitOneLineDiagram } from '#lib/one-line-diagram.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
+import { splitOneLineDiagram } from '#engine/lib/one-line-diagram.ts'
 import {
   NOTATION_NAME_PATTERN,
   NotationError,

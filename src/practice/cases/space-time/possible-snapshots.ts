@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { MAX_LISTED_SOLUTIONS, type TruncatedList } from '../case-kind.ts'
 import { countCutEventsPerProcess, findCrossingMessages, getEventGraph, type SpaceTimeCase } from './model.ts'
 import type { DiagramMessage } from './model.ts'

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { WorksheetViewState } from '../case-kind.ts'
 import {
   countCutEventsPerProcess,

@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { countCutEventsPerProcess, type SpaceTimeCase, type ParsedDiagramProcess } from './model.ts'
 
 function printProcess({ name, events, checkpoints }: ParsedDiagramProcess): string {

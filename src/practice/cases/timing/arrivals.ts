@@ -1,5 +1,5 @@
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { getDefaultDelayMs, getUnitMs, type Arrival, type TimedCase } from './model.ts'
 import type { RunMessage, TimedRun } from './run.ts'
 

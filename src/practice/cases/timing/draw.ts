@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { drawFigureLabel, type FigureLabelStyle, measureWidestLabelPt } from '#practice/figure/elements.ts'
 import { estimateTextWidthPt, PAGE_WIDTH_PT, PHONE_WIDTH_PT } from '#practice/figure/figure.ts'
 import type { Figure, FigurePoint, FigureShape, FigureTone } from '#practice/figure/figure.ts'

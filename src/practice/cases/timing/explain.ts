@@ -1,5 +1,5 @@
-import { countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { WorksheetAnswer, WorksheetAnswerSection } from '../case-kind.ts'
 import { formatMessage, formatMs, getDefaultDelayMs, getProcessName } from './model.ts'
 import type { TimedCase, TimedFamily, TimedMessage, TimedSettings, TimedSolution } from './model.ts'

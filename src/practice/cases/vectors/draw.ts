@@ -1,4 +1,4 @@
-import { groupBy, sum } from '#lib/lists.ts'
+import { groupBy, sum } from '#engine/lib/lists.ts'
 import { drawFigureLabel, drawRuledTable, measureWidestLabelPt } from '#practice/figure/elements.ts'
 import type { Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
 import type { NamedVector, VectorsCase } from './notation.ts'

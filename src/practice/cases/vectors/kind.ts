@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import type { WorksheetAnswer, WorksheetCaseKind } from '../case-kind.ts'
 import { drawVectors } from './draw.ts'
 import { formatVector, parseVectors, serializeVectors, type NamedVector, type VectorsCase } from './notation.ts'

@@ -5,9 +5,9 @@ import { worksheetKindIds, worksheetKindTitles } from '#practice/cases/kind-ids.
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
 import { NotationError } from '#practice/cases/notation.ts'
 import { figureToSvg, figureToTikz } from '#practice/figure/export.ts'
-import { parseArguments, parseEnumOption } from '../shared/arguments.ts'
-import { UsageError, type ExitStatus } from '../shared/command.ts'
-import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
+import { parseArguments, parseEnumOption } from '#visualizer/cli/shared/arguments.ts'
+import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { printError, printEscapedLines, printEscapedText } from '#visualizer/cli/shared/output.ts'
 
 const usage = `Solves a case and prints every answer with its reason.
 

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { iterateSubsets } from '#practice/cases/quorums.ts'
 import {
   toAcceptorTableRow,
@@ -13,7 +13,7 @@ import { serializePaxosCase } from '#practice/cases/paxos/notation.ts'
 import { toProposalScenario } from '#practice/cases/paxos/scenario.ts'
 import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import { getSingleValueAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { createOptionField, scoreVerdictWithReason } from '../marking-scheme.ts'
 import type { QuestionType } from '../question-type.ts'
 import { drawChoiceButtons } from './choice-buttons.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { getMajoritySize } from '#practice/cases/quorums.ts'
 import { drawRaftLogGrid, drawLogNotes, layOutRaftLogGrid } from '#practice/cases/raft/draw.ts'
 import { explainElectability } from '#practice/cases/raft/explain.ts'

@@ -14,7 +14,7 @@ import { toElectionScenario, toOverwriteScenario } from '#practice/cases/raft/sc
 import { findFirstOverwrite, getElectableServers } from '#practice/cases/raft/solve.ts'
 import { estimateTextWidthPt, type FigureShape, type RectShape } from '#practice/figure/figure.ts'
 import { getNumbersAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { createOptionField, scoreField } from '../marking-scheme.ts'
 import type { AnswerField, QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 import { generateReachableLogs, describeRaftCluster, createSingleTermLog, logsToRaftCase } from './random-raft-logs.ts'

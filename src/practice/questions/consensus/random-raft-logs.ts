@@ -2,7 +2,7 @@ import { compareLogRecency, hasLogPrefix, type RaftLogTerms } from '#practice/ca
 import { getMajoritySize } from '#practice/cases/quorums.ts'
 import type { QuestionSize } from '../question-type.ts'
 import type { RaftCase } from '#practice/cases/raft/notation.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 
 export const describeRaftCluster = ({ servers }: RaftCase): string =>
   `A Raft cluster has ${servers.length} servers, which have just restarted with these logs. Each box is an entry and shows its term.`

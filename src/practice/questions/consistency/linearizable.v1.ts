@@ -1,5 +1,5 @@
-import { isSameList } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { isSameList } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { explainLinearizability } from '#practice/cases/history/explain.ts'
 import { getOperationNames, serializeHistoryCase, type HistoryCase } from '#practice/cases/history/notation.ts'
 import { solveHistory } from '#practice/cases/history/solve.ts'

@@ -1,4 +1,4 @@
-import { isSameList } from '#lib/lists.ts'
+import { isSameList } from '#engine/lib/lists.ts'
 import {
   drawHistoryGridLine,
   drawHistoryOperations,

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { runScenarioWithChecks } from '#testing/protocols/checked-run.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { permutations } from '#testing/permutations.ts'
 import { layOutHistory } from '#practice/cases/history/layout.ts'
 import { getOperationNames, type HistoryCase } from '#practice/cases/history/notation.ts'

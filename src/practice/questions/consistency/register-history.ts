@@ -7,7 +7,7 @@ import {
 import { findLegalOrders } from '#practice/cases/history/solve.ts'
 import { drawFigureLabel } from '#practice/figure/elements.ts'
 import type { Figure } from '#practice/figure/figure.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { AnswerField, QuestionSize } from '../question-type.ts'
 
 /** Histories of one register, for the questions about linearizability and sequential consistency. */

@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { spreadLinearizationPoints } from '#practice/cases/history/draw.ts'
 import { NIL_VALUE, type HistoryCase, type HistoryOperation } from '#practice/cases/history/notation.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'

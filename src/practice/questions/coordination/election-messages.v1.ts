@@ -1,9 +1,9 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import type { CircleShape, Figure, FigurePoint, FigureShape } from '#practice/figure/figure.ts'
 import { drawFigureLabel, drawNodeOutline } from '#practice/figure/elements.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
-import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 import { addNumberInputs, gradeEachField, toNumberAnswer } from '../number-fields.ts'
 import type { AnswerField, Misconception, QuestionSize, QuestionType } from '../question-type.ts'
 

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { formatQuorumSizes, type QuorumCase } from '#practice/cases/quorum/model.ts'
 import { getDirectQuorumKnobs } from '#practice/cases/quorum/scenario.ts'
 import { iterateSubsets } from '#practice/cases/quorums.ts'

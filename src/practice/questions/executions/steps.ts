@@ -2,9 +2,9 @@
  * An execution is a list of steps without times. `n1 n2 prepare 2` delivers the second Prepare that n1 has sent to n2,
  * and `n1 election` fires n1's election timer. Answers are stored and handed in as such lists, so the format is fixed.
  */
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { MessageId, TraceEvent } from '#core/engine/trace.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { MessageId, TraceEvent } from '#engine/simulator/trace.ts'
 
 export type Step = string
 

@@ -1,5 +1,5 @@
-import type { NodeId, NodeState, Value } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { NodeId, NodeState, Value } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import { toIntervention, type Step } from './steps.ts'
 

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Figure, FigureLayoutMode } from '#practice/figure/figure.ts'
 import { gradeAllOrNothing } from '../answers.ts'
 import { scoreVerdictWithReason } from '../marking-scheme.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { formatVectorTimestamp, type DiagramEvent } from '#practice/cases/space-time/model.ts'
 import { drawSpaceTimeDiagram } from '#practice/cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '#practice/cases/space-time/grid.ts'
@@ -8,7 +8,7 @@ import {
   scheduleDiagramMessages,
 } from '#practice/cases/space-time/scenario.ts'
 import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { QuestionAnswer, QuestionSize, QuestionType } from '../question-type.ts'
 import { readDiagramQuestion, type DiagramQuestion } from './diagram-question.ts'
 import {

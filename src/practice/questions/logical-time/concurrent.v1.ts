@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { formatEventPath, type DiagramEvent } from '#practice/cases/space-time/model.ts'
 import { drawSpaceTimeDiagram } from '#practice/cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '#practice/cases/space-time/grid.ts'

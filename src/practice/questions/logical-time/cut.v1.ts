@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { findCrossingMessages, getCutFrontier, isEventInsideCut } from '#practice/cases/space-time/model.ts'
 import { explainCutConsistency } from '#practice/cases/space-time/explain.ts'
 import { createSpaceTimeGrid, getDiagramCutColumns } from '#practice/cases/space-time/grid.ts'

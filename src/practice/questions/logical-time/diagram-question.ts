@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { splitNotationLines } from '#practice/cases/notation.ts'
 import { formatDiagramMessage, getEventGraph, type DiagramMessage } from '#practice/cases/space-time/model.ts'
 import { drawSpaceTimeDiagram, type DiagramCutLine } from '#practice/cases/space-time/draw-diagram.ts'

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import {
   getTransferAmount,
   isEventInsideCut,
@@ -10,7 +10,7 @@ import { explainChannelState } from '#practice/cases/space-time/explain.ts'
 import { createSpaceTimeGrid } from '#practice/cases/space-time/grid.ts'
 import { getDiagramEventTimeMs, toSnapshotScenario } from '#practice/cases/space-time/scenario.ts'
 import { createAnswerToggleHandler, getListAnswer, gradeAllOrNothing } from '../answers.ts'
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { QuestionType } from '../question-type.ts'
 import {
   createMessageSetField,

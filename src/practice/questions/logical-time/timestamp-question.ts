@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import { isSameList, sum } from '#lib/lists.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { isSameList, sum } from '#engine/lib/lists.ts'
 import { formatVectorTimestamp, type DiagramEvent } from '#practice/cases/space-time/model.ts'
 import { drawSpaceTimeDiagram, toRectShape } from '#practice/cases/space-time/draw-diagram.ts'
 import { createSpaceTimeGrid } from '#practice/cases/space-time/grid.ts'

@@ -1,4 +1,4 @@
-import { capitalize, joinWithAnd } from '#lib/format-text.ts'
+import { capitalize, joinWithAnd } from '#engine/lib/format-text.ts'
 import { getDirectQuorumKnobs } from '#practice/cases/quorum/scenario.ts'
 import { createPracticeScenario } from '#practice/cases/practice-scenario.ts'
 import type { FigureLayoutMode, FigureShape } from '#practice/figure/figure.ts'

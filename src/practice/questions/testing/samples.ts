@@ -1,4 +1,4 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { generateQuestion, type QuestionAnswer, type QuestionType } from '../question-type.ts'
 
 export const questionSizes = ['short', 'exam'] as const

@@ -1,6 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { readPagePath } from '#ui/browser/page-url.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { readPagePath } from '#visualizer/base/ui/browser/page-url.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 
 /**
  * Returns a function that plays a generated scenario in the simulator. The title bar links back to the current page and

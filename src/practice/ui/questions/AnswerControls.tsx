@@ -1,6 +1,6 @@
 import { getListAnswer, getSingleValueAnswer, toggleAnswerOption } from '#practice/questions/answers.ts'
 import type { AnswerField, QuestionAnswer } from '#practice/questions/question-type.ts'
-import { Prose } from '#ui/components/Prose.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 
 interface AnswerControlProps {
   readonly field: AnswerField

@@ -4,10 +4,10 @@ import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
 import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import { describeUnreadableField } from '#practice/questions/answers.ts'
 import type { QuestionAnswer, QuestionFeedback, QuestionType } from '#practice/questions/question-type.ts'
-import { InteractiveFigure } from '#features/practice/figure/InteractiveFigure.tsx'
+import { InteractiveFigure } from '#practice/ui/figure/InteractiveFigure.tsx'
 import { AnswerControl, AnswerInput } from './AnswerControls.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
 import type { ExecutionControlProps } from './execution/ExecutionControl.tsx'
 
 const ExecutionControl = lazyComponent<'ExecutionControl', ExecutionControlProps>(

@@ -2,8 +2,8 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
 
 export interface QuestionViewProps {
   readonly question: PosedQuestion

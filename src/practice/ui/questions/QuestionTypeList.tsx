@@ -1,8 +1,8 @@
 import { Link } from 'wouter'
-import type { Topic } from '#content/course/definition.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
 import { getQuestionTypeMastery } from '#practice/progress/mastery.ts'
 import { getQuestionTypePath, getTopicEntries } from '#practice/questions/catalog.ts'
-import { Icon } from '#ui/components/Icon.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { usePracticeProgress } from './useQuestionTypes.ts'
 
 /** Links to the generated question types of a topic, each with the student's progress, if there is any. */

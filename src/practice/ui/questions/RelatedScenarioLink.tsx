@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import { scenarioCards } from '#content/scenario-cards.ts'
-import { getScenarioPath, toScenarioId } from '#content/scenario-registry.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
+import { getScenarioPath, toScenarioId } from '#protocols/catalog/scenario-registry.ts'
 import type { QuestionEntry } from '#practice/questions/catalog.ts'
 
 export const RelatedScenarioLink = ({ entry: { scenario, variant } }: { entry: QuestionEntry }) =>

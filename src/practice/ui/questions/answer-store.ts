@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import { getQuestionUrlPath, MAX_QUESTION_SEED } from '#practice/questions/url.ts'
 import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { createSequentialRng, type SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createSequentialRng, type SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'
-import { navigate } from '#ui/state/navigation.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 
 interface QuestionAnswerState {
   readonly answer: QuestionAnswer

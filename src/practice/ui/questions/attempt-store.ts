@@ -7,8 +7,8 @@ import {
   type QuestionAttempt,
 } from '#practice/progress/attempt-log.ts'
 import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 const KEY = 'faultline.practice'
 const DAY_MS = 86_400_000

@@ -1,6 +1,6 @@
 /** Builds the printed sheets and keys without React, so that a large class takes many short steps. */
-import { countWithNoun } from '#lib/format-text.ts'
-import { sum } from '#lib/lists.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { formatFieldLabel, formatQuestionAnswer, getAllCorrectAnswers } from '#practice/assignments/answer-text.ts'
 import type { AssignedQuestion } from '#practice/assignments/question-sheets.ts'
 import { drawSolvedFigure, listFieldsOutsideFigure, packPages } from '#practice/assignments/sheet-layout.ts'
@@ -8,7 +8,7 @@ import type { Figure } from '#practice/figure/figure.ts'
 import { figureToSvg } from '#practice/figure/export.ts'
 import { getQuestionUrlPath } from '#practice/questions/url.ts'
 import type { AnswerField } from '#practice/questions/question-type.ts'
-import { toSharedPageUrl } from '#features/practice/figure/page-link.ts'
+import { toSharedPageUrl } from '#practice/ui/figure/page-link.ts'
 
 function createElement<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { create } from 'zustand'
-import type { Topic } from '#content/course/definition.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
 import { isAuthoredType } from '#practice/questions/catalog.ts'
 import {
   getLatestQuestionVersion,
@@ -11,7 +11,7 @@ import {
   type QuestionForm,
   type RecallEdition,
 } from '#practice/questions/question-registry.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
 import { useAttemptLog } from './attempt-store.ts'
 
 interface TypeRequest {

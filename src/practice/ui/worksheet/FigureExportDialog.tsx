@@ -3,11 +3,11 @@ import type { WorksheetSolution, WorksheetViewState } from '#practice/cases/case
 import type { EditableWorksheetCase } from '#practice/cases/editor-registry.ts'
 import { drawWithinLimit } from '#practice/cases/figure-limit.ts'
 import { figureToSvg, figureToTikz } from '#practice/figure/export.ts'
-import { copyToClipboard } from '#ui/browser/clipboard.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
-import { RadioGroup } from '#ui/components/Select.tsx'
+import { copyToClipboard } from '#visualizer/base/ui/browser/clipboard.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FullPageDialog } from '#visualizer/base/ui/components/FullPageDialog.tsx'
+import { RadioGroup } from '#visualizer/base/ui/components/Select.tsx'
 import { resetWorksheetView } from './store.ts'
 
 interface FigureExportDialogProps {

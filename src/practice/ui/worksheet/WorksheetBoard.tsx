@@ -4,7 +4,7 @@ import { parseWorksheetCase, type EditableWorksheetCase } from '#practice/cases/
 import { drawWithinLimit } from '#practice/cases/figure-limit.ts'
 import { worksheetKindTitles } from '#practice/cases/kind-ids.ts'
 import type { Figure, FigureLayoutMode } from '#practice/figure/figure.ts'
-import { InteractiveFigure } from '#features/practice/figure/InteractiveFigure.tsx'
+import { InteractiveFigure } from '#practice/ui/figure/InteractiveFigure.tsx'
 import { CaseButtons } from './CaseButtons.tsx'
 import { WorksheetAnswerView, AnswerList, WorksheetSolverNotice } from './AnswerList.tsx'
 import { WorksheetToolbar, SelectionControls } from './WorksheetToolbar.tsx'

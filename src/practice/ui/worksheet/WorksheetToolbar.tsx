@@ -1,8 +1,8 @@
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { WorksheetAction, WorksheetControl } from '#practice/cases/case-kind.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon, type IconName } from '#ui/components/Icon.tsx'
-import { Checkbox } from '#ui/components/Select.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon, type IconName } from '#visualizer/base/ui/components/Icon.tsx'
+import { Checkbox } from '#visualizer/base/ui/components/Select.tsx'
 import { redoWorksheetEdit, undoWorksheetEdit, useWorksheet } from './store.ts'
 
 /** A choice whose labels are no longer than this in total is a row of buttons. */

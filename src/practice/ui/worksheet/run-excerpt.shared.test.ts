@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { loadWorksheetCase } from '#practice/cases/kind-registry.ts'
-import { buildTestTimeline } from '#view-model/scene/testing/diagram-fixtures.ts'
+import { buildTestTimeline } from '#visualizer/scene/testing/diagram-fixtures.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 import { MAX_EXCERPT_EVENTS, serializeExcerpt, getRunDiagramEvents } from './run-excerpt.ts'

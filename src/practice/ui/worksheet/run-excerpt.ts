@@ -1,9 +1,9 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { groupBy } from '#lib/lists.ts'
-import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
-import { formatMessageLabel, getMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { formatTime, getNodeName } from '#visualizer/scene/text/format.ts'
+import { formatMessageLabel, getMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
 
 type Send = TraceEventOf<'send'>
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { WorksheetSolution } from '#practice/cases/case-kind.ts'
-import { runInWorker } from '#ui/browser/workers.ts'
+import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 
 interface Outcome {
   readonly text: string | undefined

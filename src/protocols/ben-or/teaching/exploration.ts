@@ -1,6 +1,6 @@
 import { getNotesEmittedInStep, type ExplorationSpec, type OutcomeInput } from '#kit'
-import { isUnneeded, type Bit, type Config, type Message, type NoteName, type State } from './server.ts'
-import { findValency, guaranteesAgreement } from './valency.ts'
+import { isUnneeded, type Bit, type Config, type Message, type NoteName, type State } from '../server.ts'
+import { findValency, guaranteesAgreement } from '../valency.ts'
 
 interface History {
   /** The values that some node has decided, even if it has crashed since. */

@@ -8,14 +8,14 @@ import {
   type FigureInput,
   type NodeState,
 } from '#kit'
-import type { Bit, Config, State } from './server.ts'
+import type { Bit, Config, State } from '../server.ts'
 import {
   bivalentRoundsMetric,
   listNextDecisions,
   ROUNDS_TO_WIN,
   summarizeValency,
   type BivalentRoundCount,
-} from './valency.ts'
+} from '../valency.ts'
 
 const REASONS = {
   crash: 'Rounds after a crash do not count.',

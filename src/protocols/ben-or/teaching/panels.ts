@@ -15,8 +15,8 @@ import {
   type MessageEvent,
   type NoteName,
   type State,
-} from './server.ts'
-import { getDeliveryHint } from './valency.ts'
+} from '../server.ts'
+import { getDeliveryHint } from '../valency.ts'
 
 const listing = `
 # Phase 1 of round r

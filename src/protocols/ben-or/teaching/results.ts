@@ -17,7 +17,7 @@ import {
   type Wait,
   type Wording,
 } from '#kit'
-import { getPhaseMessages, getQuorumSize, type Config, type NoteName, type State } from './server.ts'
+import { getPhaseMessages, getQuorumSize, type Config, type NoteName, type State } from '../server.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Node = NodeState<State>

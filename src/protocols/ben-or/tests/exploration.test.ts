@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProblem, loadSandboxCase, type ProblemRequest } from '#runtime/explore/cases/loader.ts'
-import { StateGraph } from '#runtime/explore/search/outcomes.ts'
-import type { Problem } from '#runtime/explore/cases/problem.ts'
-import type { Witness } from '#runtime/explore/report/witness.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { exploration } from './exploration.ts'
-import { summarizeValency } from './valency.ts'
+import { loadProblem, loadSandboxCase, type ProblemRequest } from '#visualizer/panels/explore/loader.ts'
+import { StateGraph } from '#engine/explore/search/outcomes.ts'
+import type { Problem } from '#engine/explore/cases/problem.ts'
+import type { Witness } from '#engine/explore/report/witness.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { exploration } from '../teaching/exploration.ts'
+import { summarizeValency } from '../valency.ts'
 
 const problem = (await loadProblem((await loadSandboxCase('flp')) as ProblemRequest)) as Problem
 

@@ -1,14 +1,11 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import {
-  expectViolationWithoutRule,
-  defineRuleNecessityTests,
-} from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import type { State } from './server.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule, defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import type { State } from '../server.ts'
 
 // The faults come within 100 ms, because most runs have decided soon after that.
 const withCoins = (...coins: readonly string[]): FaultTestOptions => ({

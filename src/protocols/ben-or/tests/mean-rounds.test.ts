@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { scenario as randomized } from './scenarios/randomized-consensus.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { seedsUpTo } from '#content/protocols/testing/scenario-runners.ts'
-import { protocol } from './protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { scenario as randomized } from '../teaching/scenarios/randomized-consensus.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { seedsUpTo } from '#testing/protocols/scenario-runners.ts'
+import { protocol } from '../protocol.ts'
 
 const { network: bivalentScheduleNetwork = {} } = randomized
 

@@ -1,16 +1,16 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { compileStatechart, type StatechartSnapshot } from '#core/engine/statechart/compiler.ts'
-import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { EngineEffect, NodeState } from '#core/engine/protocol.ts'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import type { InFlightMessage } from '#core/engine/world.ts'
-import { bootNode } from '#core/protocol-kit/node.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
-import { protocol } from './protocol.ts'
-import { getPhaseIndex, machine, type Config, type Message, type State } from './server.ts'
-import { getDeliveryHint, summarizeValency, type UndeliveredMessage } from './valency.ts'
+import { compileStatechart, type StatechartSnapshot } from '#engine/simulator/statechart/compiler.ts'
+import { createKeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { EngineEffect, NodeState } from '#engine/simulator/protocol.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { InFlightMessage } from '#engine/simulator/world.ts'
+import { bootNode } from '#engine/protocol-kit/node.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { consecutiveTestSeeds } from '#testing/protocols/random-test-seeds.ts'
+import { protocol } from '../protocol.ts'
+import { getPhaseIndex, machine, type Config, type Message, type State } from '../server.ts'
+import { getDeliveryHint, summarizeValency, type UndeliveredMessage } from '../valency.ts'
 
 interface Cluster {
   readonly config: Config

@@ -1,6 +1,6 @@
 import { groupBy, joinWithAnd, plural, type ExplorationSpec, type NodeId, type OutcomeInput } from '#kit'
-import type { State } from './protocol.ts'
-import { toleratesCrashes, type Config } from './spec.ts'
+import type { State } from '../protocol.ts'
+import { toleratesCrashes, type Config } from '../spec.ts'
 
 /** The deliveries of one node, in order. A node is correct if it has never crashed. */
 interface Log {

@@ -10,9 +10,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { describeEntry, formatTag, getOrderVariable, type State } from './protocol.ts'
-import { formatStampOf, formatTimestamp, formatVector, isRelaying, toleratesCrashes, type NoteName } from './spec.ts'
-import type { Config, Message, On } from './spec.ts'
+import { describeEntry, formatTag, getOrderVariable, type State } from '../protocol.ts'
+import { formatStampOf, formatTimestamp, formatVector, isRelaying, toleratesCrashes, type NoteName } from '../spec.ts'
+import type { Config, Message, On } from '../spec.ts'
 
 const text = `
 # Broadcast

@@ -40,10 +40,10 @@ import {
   type Wait,
   type Wording,
 } from '#kit'
-import type { Entry } from './process.ts'
-import type { State } from './protocol.ts'
-import { compareTimestamps, isRelaying, isTotalOrder, toleratesCrashes, type Config, type NoteName } from './spec.ts'
-import { findSequencer } from './total-order.ts'
+import type { Entry } from '../process.ts'
+import type { State } from '../protocol.ts'
+import { compareTimestamps, isRelaying, isTotalOrder, toleratesCrashes, type Config, type NoteName } from '../spec.ts'
+import { findSequencer } from '../total-order.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

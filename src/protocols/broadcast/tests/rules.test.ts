@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { valueNotation } from '#content/protocols/testing/value-notation.ts'
-import { stateTables } from './panels.ts'
-import { protocol, type State } from './protocol.ts'
-import { settingCombinations } from './testing/broadcast-settings.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { valueNotation } from '#testing/protocols/value-notation.ts'
+import { stateTables } from '../teaching/panels.ts'
+import { protocol, type State } from '../protocol.ts'
+import { settingCombinations } from './broadcast-settings.ts'
 
 /** One message delay, in ms. */
 const T = 10

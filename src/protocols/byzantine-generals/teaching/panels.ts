@@ -24,8 +24,8 @@ import {
   type On,
   type Path,
   type Plan,
-} from './general.ts'
-import type { State } from './invariants.ts'
+} from '../general.ts'
+import type { State } from '../invariants.ts'
 import {
   countMessagesByRound,
   countPlans,
@@ -33,8 +33,8 @@ import {
   listValues,
   listVotes,
   type Tree,
-} from './oral-messages.ts'
-import { formatOrderSet } from './signed-messages.ts'
+} from '../oral-messages.ts'
+import { formatOrderSet } from '../signed-messages.ts'
 
 type Oral = Extract<State, { kind: 'oral' }>
 type Signed = Extract<State, { kind: 'signed' }>

@@ -24,9 +24,9 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { Config, NoteName } from './general.ts'
-import type { State } from './invariants.ts'
-import { countPlans, listValues, listVotes } from './oral-messages.ts'
+import type { Config, NoteName } from '../general.ts'
+import type { State } from '../invariants.ts'
+import { countPlans, listValues, listVotes } from '../oral-messages.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type General = NodeState<State>

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, test } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { createGeneralsScenario, traitorTestFault } from './testing/generals-scenario.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { createGeneralsScenario, traitorTestFault } from './generals-scenario.ts'
 
 const checks = ['lieutenants-agree', 'commander-obeyed', 'lieutenants-decide']
 const duringTheRounds = { untilMs: 350, endMs: 500 }

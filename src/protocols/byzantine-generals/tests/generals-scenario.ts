@@ -1,6 +1,6 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { makeByzantineAt } from '#testing/protocols/intervention-builders.ts'
 
 export const traitorTestFault = (node: string, strategy = 'manual'): Intervention => makeByzantineAt(0, node, strategy)
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import type { State } from './invariants.ts'
-import { protocol } from './protocol.ts'
-import { createGeneralsScenario, traitorTestFault, traitorOrderTestFault } from './testing/generals-scenario.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import type { State } from '../invariants.ts'
+import { protocol } from '../protocol.ts'
+import { createGeneralsScenario, traitorTestFault, traitorOrderTestFault } from './generals-scenario.ts'
 
 /** Runs one agreement. `decisions` has one letter per lieutenant: A for attack, R for retreat and - for a traitor. */
 function agree(...fields: readonly Partial<Scenario>[]) {

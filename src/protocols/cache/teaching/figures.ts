@@ -10,8 +10,8 @@ import {
   type NodeId,
   type NodeSnapshot,
 } from '#kit'
-import type { State } from './protocol.ts'
-import { formatEntry, formatValue, getStoredValue, type Config, type Holder, type NoteName } from './spec.ts'
+import type { State } from '../protocol.ts'
+import { formatEntry, formatValue, getStoredValue, type Config, type Holder, type NoteName } from '../spec.ts'
 
 type Role<Name extends State['role']> = Extract<State, { role: Name }>
 

@@ -17,9 +17,9 @@ import {
   type StateTableInput,
   type StateTableRow,
 } from '#kit'
-import type { State } from './protocol.ts'
-import { formatDuration, formatEntry, formatValue, type NoteName } from './spec.ts'
-import type { Config, Holder, Message, On, PendingRequest, Term } from './spec.ts'
+import type { State } from '../protocol.ts'
+import { formatDuration, formatEntry, formatValue, type NoteName } from '../spec.ts'
+import type { Config, Holder, Message, On, PendingRequest, Term } from '../spec.ts'
 
 const THROUGH = 'only:mode=ttl,callbacks,leases'
 const HOLDERS = 'only:mode=callbacks,leases'

@@ -1,6 +1,6 @@
 // @module-tag slow
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
 
 const DATA_CHECKS = ['acked-writes-survive', 'no-duplicate-effects']
 

@@ -1,5 +1,5 @@
-import { crashAndRestart, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import { crashAndRestart, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './scenarios.ts'
 
 const workload = [

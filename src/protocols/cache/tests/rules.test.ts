@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, cutLinkAt, healAt } from '#content/protocols/testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, cutLinkAt, healAt } from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { cacheReadTestOp as read, withCacheMode, cacheWriteTestOp as write } from './scenarios.ts'
 
 const build = (...args: Parameters<typeof withCacheMode>) => clusterTestScenario(protocol, withCacheMode(...args))
 const run = (scenario: Scenario) => runTestScenario(scenario, protocol)

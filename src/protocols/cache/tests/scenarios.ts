@@ -1,4 +1,4 @@
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
 import type { Config } from '../spec.ts'
 
 /** A read of x by client `c<client>` at server `n<server>`. */

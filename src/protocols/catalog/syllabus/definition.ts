@@ -1,6 +1,6 @@
 /** The unit of the course. Its steps are Watch, Experiment, Read (its notes), Practice and Code, in that order. */
 export interface Topic {
-  /** The last segment of its URLs, and the name of its files in `content/notes`, `content/recall` and `content/written`. */
+  /** The last segment of its URLs, and the name of its files in `course/notes/text`, `practice/recall` and `practice/written`. */
   readonly id: string
   readonly title: string
   /** The subject in one sentence. It is shown before the runs, so it must not answer their predictions. */
@@ -32,7 +32,7 @@ export interface Topic {
 export type Activity = 'watch' | 'experiment' | 'practice' | 'code'
 
 export interface Chapter {
-  /** The last segment of its URL, and the name of its file in `content/essays`. */
+  /** The last segment of its URL, and the name of its file in `course/chapters`. */
   readonly id: string
   readonly title: string
   readonly topics: readonly Topic[]

@@ -1,5 +1,5 @@
 /** Estimates how long the steps take, as `docs/course.md` describes. The build loads this file, so it imports only types. */
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { Topic } from './definition.ts'
 
 export const typicalMinutes = {

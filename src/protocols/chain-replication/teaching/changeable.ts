@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import type { Fact } from '#core/code-change/facts.ts'
-import { clientValue, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
-import { position, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
-import { formatUpdate, type ServerState, type State } from './nodes.ts'
-import * as source from './nodes.ts?editable'
+import type { Fact } from '#engine/code-change/facts.ts'
+import { clientValue, counter, flag, list, name, number, object, oneOf } from '#engine/code-change/schemas.ts'
+import { position, record, servers, type Changeable, type FieldSchemas } from '#engine/code-change/schemas.ts'
+import { formatUpdate, type ServerState, type State } from '../nodes.ts'
+import * as source from '../nodes.ts?editable'
 
 const epoch = counter
 const membership = { epoch, chain: servers, full: position }

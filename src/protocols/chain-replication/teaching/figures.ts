@@ -1,5 +1,5 @@
 import type { FigureInput, FlowArrow, NodeFlow, NodeId } from '#kit'
-import type { State } from './nodes.ts'
+import type { State } from '../nodes.ts'
 
 /** The chain as the master has configured it, after Figure 2 of the paper. */
 function flow({ servers, world, nameOf, hidesExplanations }: FigureInput): NodeFlow {

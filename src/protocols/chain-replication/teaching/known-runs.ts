@@ -1,4 +1,4 @@
-import { partition, read, write, type KnownRun } from '#content/sandbox-kit/known-run.ts'
+import { partition, read, write, type KnownRun } from '#protocols/sandbox-kit/known-run.ts'
 
 /** The chain is n1 → n2 → n3. A write is stuck at the head, while a client reads from the head and then from the tail. */
 const readsDuringWrite: KnownRun = {

@@ -24,7 +24,7 @@ import {
   type State,
   type Update,
   type spec,
-} from './nodes.ts'
+} from '../nodes.ts'
 
 /** Follows §3 of van Renesse & Schneider 2004. The lease and the retransmissions are additions. */
 const text = `

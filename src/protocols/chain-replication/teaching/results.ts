@@ -34,7 +34,7 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import type { NoteName, State } from './nodes.ts'
+import type { NoteName, State } from '../nodes.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

@@ -1,4 +1,4 @@
-import type { WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '#testing/protocols/waived-checks.ts'
 
 export const getWaivedChecks: WaivedChecksGetter = ({ knobs, nodes }) => [
   // A reordered update is resent only if its client retries, which it may never do. Later updates wait behind it.

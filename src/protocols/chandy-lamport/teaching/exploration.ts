@@ -1,5 +1,5 @@
 import { getNotesEmittedInStep, type ExplorationSpec, type NodeState } from '#kit'
-import type { NoteName, State } from './protocol.ts'
+import type { NoteName, State } from '../protocol.ts'
 
 function describeRecord({ id: bank, context: { disk } }: NodeState<State>, snapshotId: string): string {
   const { recordedBalance, channelState } = disk.localSnapshots.find(({ id }) => id === snapshotId) ?? {}

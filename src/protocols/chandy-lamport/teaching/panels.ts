@@ -10,7 +10,7 @@ import {
   type StateTableInput,
   type StateTableRow,
 } from '#kit'
-import type { Config, GlobalSnapshot, Message, NoteName, On, State } from './protocol.ts'
+import type { Config, GlobalSnapshot, Message, NoteName, On, State } from '../protocol.ts'
 
 /** Follows the Marker-Sending Rule and the Marker-Receiving Rule in §3.2 of the paper. */
 const text = `

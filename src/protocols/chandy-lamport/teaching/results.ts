@@ -22,7 +22,7 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { Config, NoteName, State } from './protocol.ts'
+import type { Config, NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

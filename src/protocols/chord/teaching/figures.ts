@@ -7,8 +7,8 @@ import {
   type RingArrow,
   type RingData,
 } from '#kit'
-import { clockwiseDistance, getFingerStart, getId, getOwnId } from './identifier-ring.ts'
-import { getLiveSuccessor, isUnsuspected, meanHops, type LookupProgress, type State } from './protocol.ts'
+import { clockwiseDistance, getFingerStart, getId, getOwnId } from '../identifier-ring.ts'
+import { getLiveSuccessor, isUnsuspected, meanHops, type LookupProgress, type State } from '../protocol.ts'
 
 type Peer = NodeState<State>
 

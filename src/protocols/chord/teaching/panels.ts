@@ -8,8 +8,8 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '#kit'
-import { formatPeer, getFingerStart, getId, getOwnId } from './identifier-ring.ts'
-import { getLiveSuccessor, isForClient, isUnsuspected, type Message, type NoteName, type State } from './protocol.ts'
+import { formatPeer, getFingerStart, getId, getOwnId } from '../identifier-ring.ts'
+import { getLiveSuccessor, isForClient, isUnsuspected, type Message, type NoteName, type State } from '../protocol.ts'
 
 /** Follows Figures 4 and 7 of the Chord paper, with recursive lookups. `n` is the peer that runs the code. */
 const text = `

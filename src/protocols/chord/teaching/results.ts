@@ -23,8 +23,8 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { getOwnId } from './identifier-ring.ts'
-import { getLiveSuccessor, isUnsuspected, type Message, type NoteName, type State } from './protocol.ts'
+import { getOwnId } from '../identifier-ring.ts'
+import { getLiveSuccessor, isUnsuspected, type Message, type NoteName, type State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

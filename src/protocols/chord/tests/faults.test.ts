@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { getLiveSuccessor, protocol, type State } from './protocol.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { getLiveSuccessor, protocol, type State } from '../protocol.ts'
 
 /** The links have no random loss, because one lost reply makes a peer suspect a healthy peer for a while. */
 const options: FaultTestOptions = {

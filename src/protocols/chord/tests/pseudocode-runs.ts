@@ -1,5 +1,5 @@
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** The key has ID 53. Its owner, n8, crashes between two lookups and restarts later. */
 const ownerCrashes: Partial<Scenario> = {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { findViolatedChecks, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { DEFAULT_RING as ring, getPeerPoint, getKeyPoint } from './identifier-ring.ts'
-import { protocol } from './protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { findViolatedChecks, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { crashAndRestart, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { DEFAULT_RING as ring, getPeerPoint, getKeyPoint } from '../identifier-ring.ts'
+import { protocol } from '../protocol.ts'
 
 const noMaintenance = { stabiliseMs: 60_000, fingersMs: 60_000 }
 const peerIds = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`)

@@ -8,8 +8,8 @@ import {
   type ScaleData,
   type ScaleMove,
 } from '#kit'
-import { averageErrorMetric, type State } from './protocol.ts'
-import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from './spec.ts'
+import { averageErrorMetric, type State } from '../protocol.ts'
+import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, type Config } from '../spec.ts'
 
 /** The position of a clock on the common scale, and the interval in which the algorithm claims that it lies. */
 interface ClockPosition {

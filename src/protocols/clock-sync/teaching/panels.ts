@@ -10,9 +10,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { State } from './protocol.ts'
-import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, getMinDelaysMs, type NoteName } from './spec.ts'
-import type { Config, Message, On } from './spec.ts'
+import type { State } from '../protocol.ts'
+import { formatMs, formatSignedMs, getCurrentOffset, getErrorBound, getMinDelaysMs, type NoteName } from '../spec.ts'
+import type { Config, Message, On } from '../spec.ts'
 
 const text = `
 # Synchronizing

@@ -29,8 +29,8 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { State } from './protocol.ts'
-import { formatMs, formatSignedMs, getMinDelaysMs, type Config, type NoteName } from './spec.ts'
+import type { State } from '../protocol.ts'
+import { formatMs, formatSignedMs, getMinDelaysMs, type Config, type NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

@@ -1,7 +1,7 @@
 // @module-tag slow
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { protocol } from '../protocol.ts'
 
 /** Clocks that start wrong and drift. The last one is far off. */
 const getOptions = (algorithm: string): FaultTestOptions => ({

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { Run } from '#runtime/run.ts'
-import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
-import { scenario } from './scenarios/berkeley-algorithm.ts'
-import { figures } from './figures.ts'
-import { protocol } from './protocol.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { Run } from '#engine/run/run.ts'
+import { buildFigureInput } from '#visualizer/scene/figures/figure-input.ts'
+import { scenario } from '../teaching/scenarios/berkeley-algorithm.ts'
+import { figures } from '../teaching/figures.ts'
+import { protocol } from '../protocol.ts'
 
 function getScale(variant: string, ms: number) {
   const run = Run.create(applyScenarioVariant(scenario, variant), protocol)

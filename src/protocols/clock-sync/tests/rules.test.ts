@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
-import { ClockSkewOverTime } from '#view-model/scene/spacetime/clock-skew-history.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { createScenarioRunners } from '#content/protocols/testing/scenario-runners.ts'
-import { protocol } from './protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#engine/simulator/testing/test-run.ts'
+import { ClockSkewOverTime } from '#visualizer/scene/spacetime/clock-skew-history.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { createScenarioRunners } from '#testing/protocols/scenario-runners.ts'
+import { protocol } from '../protocol.ts'
 
 const { simulate, holds, violatedChecks } = createScenarioRunners(protocol)
 

@@ -1,4 +1,4 @@
-import type { WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '#testing/protocols/waived-checks.ts'
 
 /** The error bounds are too tight if a message can be faster than a known minimum delay. */
 export const getWaivedChecks: WaivedChecksGetter = ({ knobs = {}, network }) =>

@@ -6,7 +6,7 @@ import {
   listCopysets,
   type Placement,
   type State,
-} from './protocol.ts'
+} from '../protocol.ts'
 
 type Machines = readonly number[]
 

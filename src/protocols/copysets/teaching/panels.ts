@@ -6,7 +6,7 @@ import {
   type NoteName,
   type Placement,
   type State,
-} from './protocol.ts'
+} from '../protocol.ts'
 
 /** Follows §2 and §4 of the Copysets paper, with N machines, R replicas and the scatter width S. */
 const text = `

@@ -1,5 +1,5 @@
 import type { Config, OwnFinding, ResultContext, ResultRules } from '#kit'
-import type { NoteName, State } from './protocol.ts'
+import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

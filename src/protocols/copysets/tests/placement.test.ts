@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { findDeadCopyset, pickRandomMachines, schemes, type Placement } from './protocol.ts'
+import { findDeadCopyset, pickRandomMachines, schemes, type Placement } from '../protocol.ts'
 
 const nineMachines = Array.from({ length: 9 }, (_, i) => i)
 const triples = nineMachines.flatMap((a) =>

@@ -1,6 +1,6 @@
 import { createCards, getDrawnServerIds, type Card, type CardCell, type CardsFigure, type FigureInput } from '#kit'
-import { emptyPnCounter, formatValues, getReplicaIds, pnCounterValue } from './data-types.ts'
-import type { State } from './replica.ts'
+import { emptyPnCounter, formatValues, getReplicaIds, pnCounterValue } from '../data-types.ts'
+import type { State } from '../replica.ts'
 
 const bare = (text: string): CardCell => ({ text, style: 'bare' })
 

@@ -20,9 +20,9 @@ import {
   pnCounterValue,
   readMultiValueRegister,
   readValues,
-} from './data-types.ts'
-import type { Payload, OrSet, PnCounter } from './data-types.ts'
-import { getKey, type Message, type NoteName, type On, type State } from './replica.ts'
+} from '../data-types.ts'
+import type { Payload, OrSet, PnCounter } from '../data-types.ts'
+import { getKey, type Message, type NoteName, type On, type State } from '../replica.ts'
 
 /** Deltas are also used if the merge is not idempotent, since a full state could then not be sent twice. */
 const createDeltaText = (settings: string): string => `

@@ -20,8 +20,8 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import { formatValues, joinStates } from './data-types.ts'
-import type { NoteName, spec, State } from './replica.ts'
+import { formatValues, joinStates } from '../data-types.ts'
+import type { NoteName, spec, State } from '../replica.ts'
 
 type Config = ConfigOf<typeof spec>
 type Context = ResultContext<State, Config, NoteName>

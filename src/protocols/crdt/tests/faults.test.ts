@@ -1,8 +1,8 @@
 // @module-tag slow
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { protocol } from '../protocol.ts'
 
 const FAULTS_UNTIL_MS = 900
 

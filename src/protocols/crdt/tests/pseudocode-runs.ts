@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 /** Concurrent counter updates, and an add that wins over a concurrent remove. Then n3 loses its disk. */
 const withConflicts = (knobs: Scenario['knobs'], rulesOff: readonly string[] = []): Partial<Scenario> => ({

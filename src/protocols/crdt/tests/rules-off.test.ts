@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { crashAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { isolateReplicasAt, crdtTestClientOp, crdtTestScenario } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { crashAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { getViolatedCheckIds } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { isolateReplicasAt, crdtTestClientOp, crdtTestScenario } from './scenarios.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(crdtTestScenario(overrides), protocol)
 

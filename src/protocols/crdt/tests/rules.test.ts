@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAt, crashAndRestart, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { crdtTestScenario, isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt, crashAndRestart, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { crdtTestScenario, isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './scenarios.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(crdtTestScenario(overrides), protocol)
 

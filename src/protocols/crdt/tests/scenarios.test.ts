@@ -1,11 +1,11 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { pickRandom } from '#core/engine/primitives/random.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol } from './protocol.ts'
-import { scenario as g8 } from './scenarios/crdt-counters.ts'
-import { createScenarioRunners, seedsUpTo } from '#content/protocols/testing/scenario-runners.ts'
+import { pickRandom } from '#engine/simulator/primitives/random.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol } from '../protocol.ts'
+import { scenario as g8 } from '../teaching/scenarios/crdt-counters.ts'
+import { createScenarioRunners, seedsUpTo } from '#testing/protocols/scenario-runners.ts'
 
 const { simulate } = createScenarioRunners(protocol)
 

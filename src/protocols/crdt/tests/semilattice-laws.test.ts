@@ -15,7 +15,7 @@ import {
   readValues,
   toReplicaEntries,
   type Payload,
-} from './data-types.ts'
+} from '../data-types.ts'
 
 // Property tests of the semilattice laws (Shapiro et al. 2011, §2.3).
 

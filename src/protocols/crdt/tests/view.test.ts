@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { protocol } from './protocol.ts'
-import { isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './testing/scenarios.ts'
+import { protocol } from '../protocol.ts'
+import { isolateReplicasAt, crdtTestClientOp, runCrdtTestScenario } from './scenarios.ts'
 
 test('labels a replica with its current values', () => {
   const run = runCrdtTestScenario({

@@ -8,7 +8,7 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { isDrone, type Config, type Message, type NoteName, type On, type State } from './member.ts'
+import { isDrone, type Config, type Message, type NoteName, type On, type State } from '../member.ts'
 
 /** Orders are leases (Gray & Cheriton 1989). Elections follow §5.2 of the Raft paper, without a log. */
 const text = `

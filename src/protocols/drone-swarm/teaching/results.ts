@@ -14,7 +14,7 @@ import {
   type ResultContext,
   type ResultRules,
 } from '#kit'
-import type { Config, NoteName, State } from './member.ts'
+import type { Config, NoteName, State } from '../member.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

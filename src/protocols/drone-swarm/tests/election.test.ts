@@ -1,15 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import {
-  crashAt,
-  crashAndRestart,
-  fireTimerAt,
-  partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { swarmTestScenario, runSwarmTestScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt, crashAndRestart, fireTimerAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { swarmTestScenario, runSwarmTestScenario } from './harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(swarmTestScenario(overrides), protocol)
 

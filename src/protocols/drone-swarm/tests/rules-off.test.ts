@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   crashAndRestart,
   cutLinkAt,
   fireTimerAt,
   partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { swarmTestScenario } from './testing/harness.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { swarmTestScenario } from './harness.ts'
 
 // Each scenario passes with its safety rule on and violates an invariant with the rule off.
 

@@ -1,14 +1,14 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { protocol as swarm } from './protocol.ts'
-import { reducedTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { scenario as a1 } from './scenarios/single-point-of-failure.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { protocol as swarm } from '../protocol.ts'
+import { reducedTestSeeds } from '#testing/protocols/random-test-seeds.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { scenario as a1 } from '../teaching/scenarios/single-point-of-failure.ts'
 
 describe('A1', () => {
   const fixed = applyScenarioVariant(a1, 'fixed')

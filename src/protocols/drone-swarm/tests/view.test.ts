@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { crashAt, crashAndRestart, fireTimerAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { runSwarmTestScenario, type SwarmTestRun } from './testing/harness.ts'
+import { crashAt, crashAndRestart, fireTimerAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runSwarmTestScenario, type SwarmTestRun } from './harness.ts'
 
 /** Returns a node's label and badge, such as `ACTIVE #11`. */
 const formatView = (run: SwarmTestRun, id: string, ms: number): string => {

@@ -1,6 +1,6 @@
 import type { ExplorationSpec } from '#kit'
-import { isInElection, type State } from './protocol.ts'
-import type { Config } from './spec.ts'
+import { isInElection, type State } from '../protocol.ts'
+import type { Config } from '../spec.ts'
 
 /** The outcome is the leader that the running nodes have recorded in the end. */
 export const exploration: ExplorationSpec<State, undefined, Config> = {

@@ -11,8 +11,8 @@ import {
   type NodeState,
   type TraceEventOf,
 } from '#kit'
-import type { State } from './protocol.ts'
-import type { NoteName, RingMessage } from './spec.ts'
+import type { State } from '../protocol.ts'
+import type { NoteName, RingMessage } from '../spec.ts'
 
 type Transfer = TraceEventOf<'send' | 'deliver'> & { readonly message: RingMessage }
 

@@ -11,9 +11,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { findSuccessor } from './chang-roberts.ts'
-import { isInElection, type State } from './protocol.ts'
-import type { Config, Message, NoteName, On, RingMessage } from './spec.ts'
+import { findSuccessor } from '../chang-roberts.ts'
+import { isInElection, type State } from '../protocol.ts'
+import type { Config, Message, NoteName, On, RingMessage } from '../spec.ts'
 
 const RING = 'only:algorithm=chang-roberts'
 const BULLY = 'only:algorithm=bully'

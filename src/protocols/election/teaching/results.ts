@@ -30,8 +30,8 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import { isInElection, type State } from './protocol.ts'
-import type { Config, NoteName } from './spec.ts'
+import { isInElection, type State } from '../protocol.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

@@ -1,5 +1,5 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 export const electCommandsAt = (atMs: number, ...nodes: readonly string[]): Intervention[] =>
   nodes.map((node) => ({ atMs, do: 'op', node, op: 'elect' }))

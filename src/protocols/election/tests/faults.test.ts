@@ -1,11 +1,11 @@
 // @module-tag slow
 import { describe, test } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './election-scenario.ts'
 
 defineFaultToleranceTests('Chang–Roberts elects the highest id, however messages are delayed', {
   protocol,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
 import { permutations } from '#testing/permutations.ts'
-import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol, type State } from './protocol.ts'
-import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './testing/election-scenario.ts'
+import { crashAndRestart, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { runScenarioWithChecks } from '#testing/protocols/checked-run.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol, type State } from '../protocol.ts'
+import { createElectionScenario, electCommandsAt, suspectCoordinatorAt } from './election-scenario.ts'
 
 const T = 10
 const SIZES = [2, 3, 4, 5, 6, 9]

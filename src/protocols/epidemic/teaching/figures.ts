@@ -7,7 +7,7 @@ import {
   type FigureInput,
   type TraceEventOf,
 } from '#kit'
-import type { Config, NoteName } from './protocol.ts'
+import type { Config, NoteName } from '../protocol.ts'
 
 const listPlantings = createNoteIndex<NoteName>('planted')
 const listArrivals = createNoteIndex<NoteName>('planted', 'hears')

@@ -15,7 +15,7 @@ import {
   type NoteName,
   type On,
   type State,
-} from './protocol.ts'
+} from '../protocol.ts'
 
 /** Follows §1.4 of Demers et al. 1987. */
 const text = `

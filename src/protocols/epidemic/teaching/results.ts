@@ -14,7 +14,7 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { Config, Message, NoteName, State } from './protocol.ts'
+import type { Config, Message, NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

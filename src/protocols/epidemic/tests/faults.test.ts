@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
 
 defineFaultToleranceTests('the residue and delay metrics stay consistent under faults', {
   protocol,

@@ -8,7 +8,7 @@ import {
   type StateTableInput,
   type TableColumn,
 } from '#kit'
-import { formatSet, getSchedule, type Config, type Message, type NoteName, type On, type State } from './protocol.ts'
+import { formatSet, getSchedule, type Config, type Message, type NoteName, type On, type State } from '../protocol.ts'
 
 type Step = PseudocodeHandledEvent<State, On<'values'>>
 

@@ -17,7 +17,7 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import { getSchedule, type Config, type Message, type NoteName, type State } from './protocol.ts'
+import { getSchedule, type Config, type Message, type NoteName, type State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Node = NodeState<State>

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runToEnd } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runToEnd } from './harness.ts'
 
 const NODES = ['n1', 'n2', 'n3', 'n4']
 

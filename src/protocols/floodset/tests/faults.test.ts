@@ -1,8 +1,8 @@
 import { test } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
 
 defineFaultToleranceTests('FloodSet decides one input despite f crashes', {
   protocol,

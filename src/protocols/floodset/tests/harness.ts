@@ -1,7 +1,7 @@
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol, type State } from '../protocol.ts'
 
 export function runToEnd(overrides: Partial<Scenario>) {

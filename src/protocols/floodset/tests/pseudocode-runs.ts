@@ -1,5 +1,5 @@
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'P1', variant: 'fixed', untilMs: 100 },

@@ -11,9 +11,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { getLease } from './protocol.ts'
-import { getDeadlines, getKeyOwner, type Peer, type State } from './server.ts'
-import { formatMs, type Config, type Message, type NoteName, type On } from './spec.ts'
+import { getLease } from '../protocol.ts'
+import { getDeadlines, getKeyOwner, type Peer, type State } from '../server.ts'
+import { formatMs, type Config, type Message, type NoteName, type On } from '../spec.ts'
 
 /** The leases follow Gray and Cheriton 1989, and the indirect probes follow §3.1 of the SWIM paper. */
 const text = `

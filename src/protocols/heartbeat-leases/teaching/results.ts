@@ -26,8 +26,8 @@ import {
   type Statement,
   type TraceEventOf,
 } from '#kit'
-import type { State } from './server.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { State } from '../server.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

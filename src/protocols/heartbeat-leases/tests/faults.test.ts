@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import type { NodeSnapshot } from '#core/engine/world.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { getLease, getMembershipView, protocol } from './protocol.ts'
-import type { State } from './server.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '#testing/protocols/fault-tolerance-suite.ts'
+import { getLease, getMembershipView, protocol } from '../protocol.ts'
+import type { State } from '../server.ts'
 
 const fastKnobs = { beatMs: 60, timeoutMs: 200, leaseMs: 400, workMs: 40 }
 /** The run ends well after the last fault, because a slow node is still processing its backlog. */

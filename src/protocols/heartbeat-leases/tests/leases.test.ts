@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TestRun } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { findViolatedChecks, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { crashAt, crashAndRestart, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { runHeartbeatScenario, monitorScenario } from './testing/scenarios.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TestRun } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { findViolatedChecks, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { crashAt, crashAndRestart, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runHeartbeatScenario, monitorScenario } from './scenarios.ts'
 
 // n1 is the monitor, n2 has task 1, n3 task 2, and n4 is spare. Heartbeat: 100 ms, timeout: 350 ms, lease: 1,060 ms.
 

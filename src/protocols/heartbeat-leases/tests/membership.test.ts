@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAt, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { getKeyOwner } from './server.ts'
-import { protocol } from './protocol.ts'
-import { runHeartbeatScenario as runCluster } from './testing/scenarios.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAt, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { getKeyOwner } from '../server.ts'
+import { protocol } from '../protocol.ts'
+import { runHeartbeatScenario as runCluster } from './scenarios.ts'
 
 const noHelpers: Partial<Scenario> = { knobs: { helpers: 0 } }
 const partialCut = [cutLinkAt(1050, 'n1', 'n3')]

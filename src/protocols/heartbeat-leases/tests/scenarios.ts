@@ -1,6 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 
 /** A cluster with monitor n1 and workers n2 to n4. There are two tasks, so n4 is a spare. */

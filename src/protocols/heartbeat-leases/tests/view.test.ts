@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { TestRun } from '#core/engine/testing/test-run.ts'
-import { crashAt, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { runHeartbeatScenario as runCluster, monitorScenario } from './testing/scenarios.ts'
+import type { TestRun } from '#engine/simulator/testing/test-run.ts'
+import { crashAt, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runHeartbeatScenario as runCluster, monitorScenario } from './scenarios.ts'
 
 test("a member's view omits dropped peers and marks probed ones as in doubt", () => {
   const script = [cutLinkAt(1050, 'n1', 'n3')]

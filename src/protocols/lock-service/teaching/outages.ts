@@ -1,6 +1,6 @@
-import { withOptionalClicks, type OutageSandbox } from '#content/sandbox-kit/outages.ts'
-import { click, note, skew, wait, type TaskStep } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+import { withOptionalClicks, type OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
+import { click, note, skew, wait, type TaskStep } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 const jumpDuringEdits: readonly TaskStep<NoteName>[] = [
   click('Edit'),

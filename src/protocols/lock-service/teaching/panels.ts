@@ -13,10 +13,10 @@ import {
   type StateTableInput,
   type StateTableRow,
 } from '#kit'
-import type { ClientState } from './client.ts'
-import { getClientPhase } from './protocol.ts'
-import type { ServerState } from './server.ts'
-import { EXPIRY_NOTES, formatContents, getStorageServerId, type Message, type NoteName, type On } from './spec.ts'
+import type { ClientState } from '../client.ts'
+import { getClientPhase } from '../protocol.ts'
+import type { ServerState } from '../server.ts'
+import { EXPIRY_NOTES, formatContents, getStorageServerId, type Message, type NoteName, type On } from '../spec.ts'
 
 const EXPIRED = EXPIRY_NOTES.map((name) => `note:${name}`).join(' | ')
 

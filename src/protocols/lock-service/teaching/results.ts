@@ -24,10 +24,10 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { DEFAULT_KEY, type ClientState } from './client.ts'
-import { describeEarlyExpiry, describeJump, explainExtendedLease } from './clock-jumps.ts'
-import type { ServerState } from './server.ts'
-import { EXPIRY_NOTES, type NoteName } from './spec.ts'
+import { DEFAULT_KEY, type ClientState } from '../client.ts'
+import { describeEarlyExpiry, describeJump, explainExtendedLease } from '../clock-jumps.ts'
+import type { ServerState } from '../server.ts'
+import { EXPIRY_NOTES, type NoteName } from '../spec.ts'
 
 type Context = ResultContext<ServerState, Config, NoteName>
 type Note = NoteEvent<NoteName>

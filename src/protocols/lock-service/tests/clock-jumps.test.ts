@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { microsToMs, type Intervention } from '#kit'
-import { EXPIRY_NOTES } from './spec.ts'
-import { fileEditTestOp, formatFencedTestFiles, runLockScenario } from './testing/harness.ts'
+import { EXPIRY_NOTES } from '../spec.ts'
+import { fileEditTestOp, formatFencedTestFiles, runLockScenario } from './harness.ts'
 
 const jump = (atMs: number, offsetMs: number, node = 'n1'): Intervention => ({ atMs, do: 'skew', node, offsetMs })
 

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
+import { createRandomFaultScript } from '#engine/simulator/testing/random-fault-script.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
 
 const FAULTS_UNTIL_MS = 3000
 const CLIENTS = ['c1', 'c2', 'c3', 'c4']

@@ -1,6 +1,6 @@
-import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import type { WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 
 /** Lock server n1, storage server n2 and two clients, with 10 ms links. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAt, crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { lockScenario, fileEditTestOp, formatFencedTestFiles, runLockScenario } from './testing/harness.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAt, crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { lockScenario, fileEditTestOp, formatFencedTestFiles, runLockScenario } from './harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockScenario(overrides), protocol)
 

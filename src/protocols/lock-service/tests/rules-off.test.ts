@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { lockScenario, fileEditTestOp } from './testing/harness.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { getViolatedCheckIds } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { lockScenario, fileEditTestOp } from './harness.ts'
 
 // Each scenario loses no write with its safety rule on, and loses one with the rule off.
 

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { formatCollectionItems } from '#core/engine/testing/collection-items.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { protocol } from './protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { scenario as e11 } from './scenarios/locks-and-fencing-tokens.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { formatCollectionItems } from '#engine/simulator/testing/collection-items.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { protocol } from '../protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { scenario as e11 } from '../teaching/scenarios/locks-and-fencing-tokens.ts'
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
 const fixed = applyScenarioVariant(e11, 'fixed')

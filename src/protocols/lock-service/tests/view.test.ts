@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { lockScenario, fileEditTestOp, runLockScenario } from './testing/harness.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { lockScenario, fileEditTestOp, runLockScenario } from './harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(lockScenario(overrides), protocol)
 

@@ -18,11 +18,11 @@ import {
   type NodeState,
   type Schedule,
 } from '#kit'
-import type { State } from './deadlock-handling.ts'
-import { formatProbe, getHistory, type History, type HistoryTxn } from './history.ts'
-import { getBlockers, getTxnName, getTxnNumber, hasWaitForEdge, isOlder, type WaitForEdge } from './lock-table.ts'
-import { isAttemptInProgress, type Transaction } from './site.ts'
-import { formatOperation, type Config, type Message } from './spec.ts'
+import type { State } from '../deadlock-handling.ts'
+import { formatProbe, getHistory, type History, type HistoryTxn } from '../history.ts'
+import { getBlockers, getTxnName, getTxnNumber, hasWaitForEdge, isOlder, type WaitForEdge } from '../lock-table.ts'
+import { isAttemptInProgress, type Transaction } from '../site.ts'
+import { formatOperation, type Config, type Message } from '../spec.ts'
 
 const LEGENDS: Readonly<Record<Config['algorithm'], readonly string[]>> = {
   none: ['An arrow points from the transaction that waits.'],

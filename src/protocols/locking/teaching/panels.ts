@@ -9,10 +9,10 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { State } from './deadlock-handling.ts'
-import { formatWaitForEdges, type LockRequest } from './lock-table.ts'
-import { isUnfinished, type Transaction } from './site.ts'
-import { formatOperation, getSiteOfKey, type Config, type Message, type NoteName } from './spec.ts'
+import type { State } from '../deadlock-handling.ts'
+import { formatWaitForEdges, type LockRequest } from '../lock-table.ts'
+import { isUnfinished, type Transaction } from '../site.ts'
+import { formatOperation, getSiteOfKey, type Config, type Message, type NoteName } from '../spec.ts'
 
 /** A site handles its own requests in the same step, so the lines follow its notes instead of the event's type. */
 const text = `

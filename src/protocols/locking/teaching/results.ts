@@ -21,11 +21,11 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import { getBlocks, type Block, type Context } from './blocks.ts'
-import type { State } from './deadlock-handling.ts'
-import { getTxnName } from './lock-table.ts'
-import { isUnfinished } from './site.ts'
-import type { Config, NoteName } from './spec.ts'
+import { getBlocks, type Block, type Context } from '../blocks.ts'
+import type { State } from '../deadlock-handling.ts'
+import { getTxnName } from '../lock-table.ts'
+import { isUnfinished } from '../site.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Note = NoteEvent<NoteName>
 

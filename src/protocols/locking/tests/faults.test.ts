@@ -1,13 +1,13 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { seedsUpTo } from '#content/protocols/testing/scenario-runners.ts'
-import { protocol } from './protocol.ts'
-import { spec } from './spec.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { runScenarioWithChecks } from '#testing/protocols/checked-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { seedsUpTo } from '#testing/protocols/scenario-runners.ts'
+import { protocol } from '../protocol.ts'
+import { spec } from '../spec.ts'
 
 for (const algorithm of spec.settings.algorithm.choices) {
   defineFaultToleranceTests(`locking with the deadlock handling ${algorithm} keeps its guarantees`, {

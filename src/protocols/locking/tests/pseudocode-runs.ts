@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 const run = (algorithm: string, schedule: string, fields: Partial<Scenario> = {}): Partial<Scenario> => ({
   knobs: { algorithm, schedule },

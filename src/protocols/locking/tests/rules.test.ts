@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { runScenarioWithChecks } from '#content/protocols/testing/checked-run.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { runScenarioWithChecks } from '#testing/protocols/checked-run.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
 
 const MESSAGE_MS = 10
 

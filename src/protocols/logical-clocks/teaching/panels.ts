@@ -17,9 +17,9 @@ import {
   formatVector,
   getLatestCheckpoint,
   type NoteName,
-} from './process.ts'
-import { showsTimestamps, usesLamportClock } from './process.ts'
-import type { Config, Message, On, ProcessEvent, State } from './process.ts'
+} from '../process.ts'
+import { showsTimestamps, usesLamportClock } from '../process.ts'
+import type { Config, Message, On, ProcessEvent, State } from '../process.ts'
 
 const L = 'only:clock=lamport,both,hidden'
 const V = 'only:clock=vector,both,hidden'

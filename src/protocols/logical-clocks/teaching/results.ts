@@ -32,7 +32,7 @@ import {
   type Message,
   type NoteName,
   type State,
-} from './process.ts'
+} from '../process.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

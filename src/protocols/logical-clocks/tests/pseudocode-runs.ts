@@ -1,4 +1,4 @@
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 const diagram = 'a * b c; d e * f; g; d>a b>e f>c'
 const crashAndRestart = (node: string, atMs: number) =>

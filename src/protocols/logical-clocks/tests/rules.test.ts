@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { EXAMPLE_DIAGRAM } from './diagram.ts'
-import type { State } from './process.ts'
-import { protocol } from './protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { EXAMPLE_DIAGRAM } from '../diagram.ts'
+import type { State } from '../process.ts'
+import { protocol } from '../protocol.ts'
 
 function run(knobs: Scenario['knobs'], fields: Partial<Scenario> = {}) {
   const { world, measures, verdicts } = runScenarioHeadless(clusterTestScenario(protocol, { knobs }, fields), protocol)

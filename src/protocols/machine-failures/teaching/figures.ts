@@ -1,6 +1,6 @@
 import type { FigureInput, NodeId, ScaleData, ScaleTrack } from '#kit'
-import { listDowntimes, serviceDowntimeMetric } from './protocol.ts'
-import { getServices, MICROS_PER_MODEL_HOUR, type State } from './rack.ts'
+import { listDowntimes, serviceDowntimeMetric } from '../protocol.ts'
+import { getServices, MICROS_PER_MODEL_HOUR, type State } from '../rack.ts'
 
 /** The data for the availability figure, with one bar for each period in which a rack had a service down. */
 export interface AvailabilitySummary {

@@ -13,7 +13,7 @@ import {
   isServiceUp,
   type NoteName,
   type State,
-} from './rack.ts'
+} from '../rack.ts'
 
 /** The failure and repair model of Gray 1985, for services with one active machine and optional spares. */
 const text = `

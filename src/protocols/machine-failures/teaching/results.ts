@@ -9,7 +9,7 @@ import {
   type ResultContext,
   type ResultRules,
 } from '#kit'
-import { getServices, isServiceUp, type NoteName, type State } from './rack.ts'
+import { getServices, isServiceUp, type NoteName, type State } from '../rack.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Rack = NodeState<State>

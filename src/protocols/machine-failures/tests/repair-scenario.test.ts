@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { sum } from '#lib/lists.ts'
-import { protocol as machineFailures } from './protocol.ts'
-import { scenario as c6 } from './scenarios/mean-time-to-repair.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { protocol as machineFailures } from '../protocol.ts'
+import { scenario as c6 } from '../teaching/scenarios/mean-time-to-repair.ts'
 
 describe('C6', () => {
   /** The planned duration of each outage in hours, as shown in the trace. */

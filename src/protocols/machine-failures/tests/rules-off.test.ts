@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { MS_PER_MODEL_YEAR, fiveRackScenario } from './testing/scenarios.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { MS_PER_MODEL_YEAR, fiveRackScenario } from './scenarios.ts'
 
 test('without `spares-are-watched`, undetected spare failures increase downtime', () => {
   const scenario = clusterTestScenario(protocol, fiveRackScenario, {

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol } from './protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { scenario as a6 } from './scenarios/availability-mttf-and-mttr.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol } from '../protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { scenario as a6 } from '../teaching/scenarios/availability-mttf-and-mttr.ts'
 
 describe('A6', () => {
   const measures = (knobs: Scenario['knobs'], seed = a6.seed) =>

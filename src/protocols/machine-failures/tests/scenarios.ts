@@ -1,6 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
 
 export const MS_PER_MODEL_YEAR = 365_250
 

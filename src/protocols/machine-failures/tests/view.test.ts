@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { formatDuration, modelHoursToMicros, modelSecondsToMicros } from './rack.ts'
-import { protocol } from './protocol.ts'
-import { fiveRackScenario } from './testing/scenarios.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { formatDuration, modelHoursToMicros, modelSecondsToMicros } from '../rack.ts'
+import { protocol } from '../protocol.ts'
+import { fiveRackScenario } from './scenarios.ts'
 
 test.each([
   [modelHoursToMicros(336), '14d'],

@@ -1,7 +1,15 @@
 import type { FigureInput, FlowTask, NodeId, NodeState, TaskFlow } from '#kit'
-import { listTasks, type CoordinatorState, type TaskRecord } from './coordinator.ts'
-import type { State } from './protocol.ts'
-import { formatTask, getInputSplits, getPartitionOfWord, mapSplit, type Config, type Pairs, type Task } from './spec.ts'
+import { listTasks, type CoordinatorState, type TaskRecord } from '../coordinator.ts'
+import type { State } from '../protocol.ts'
+import {
+  formatTask,
+  getInputSplits,
+  getPartitionOfWord,
+  mapSplit,
+  type Config,
+  type Pairs,
+  type Task,
+} from '../spec.ts'
 
 type Role<Name extends State['role']> = NodeState<Extract<State, { role: Name }>>
 

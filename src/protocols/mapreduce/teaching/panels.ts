@@ -9,9 +9,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { listTasks, type CoordinatorState, type TaskRecord } from './coordinator.ts'
-import { TASK_STYLES, type State } from './protocol.ts'
-import { formatTask, formatWordCounts, getInputSplits, type Config, type Message, type NoteName } from './spec.ts'
+import { listTasks, type CoordinatorState, type TaskRecord } from '../coordinator.ts'
+import { TASK_STYLES, type State } from '../protocol.ts'
+import { formatTask, formatWordCounts, getInputSplits, type Config, type Message, type NoteName } from '../spec.ts'
 
 /** Follows §3.1, §3.3 and §3.6 of the paper. */
 const text = `

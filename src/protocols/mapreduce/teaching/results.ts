@@ -30,9 +30,9 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { listTasks, type CoordinatorState } from './coordinator.ts'
-import type { State } from './protocol.ts'
-import { formatTask, type Config, type NoteName } from './spec.ts'
+import { listTasks, type CoordinatorState } from '../coordinator.ts'
+import type { State } from '../protocol.ts'
+import { formatTask, type Config, type NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

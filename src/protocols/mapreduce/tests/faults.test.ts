@@ -1,9 +1,9 @@
 // @module-tag slow
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { DELAY_ONLY_FAULTS } from '#core/protocol-kit/tolerated-faults.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { DELAY_ONLY_FAULTS } from '#engine/protocol-kit/tolerated-faults.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { protocol } from '../protocol.ts'
 
 /** One worker crashes for good and another restarts, while the coordinator and the store keep running. */
 const options: FaultTestOptions = {

@@ -1,4 +1,4 @@
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 const workload = [{ atMs: 0, op: 'run', node: 'n1' }]
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { createScenarioRunners } from '#content/protocols/testing/scenario-runners.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol, type State } from './protocol.ts'
-import { formatWordCounts } from './spec.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { createScenarioRunners } from '#testing/protocols/scenario-runners.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol, type State } from '../protocol.ts'
+import { formatWordCounts } from '../spec.ts'
 
 const { simulate, holds } = createScenarioRunners(protocol)
 

@@ -13,9 +13,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { ClientState, OutgoingMessage } from './client.ts'
-import type { Effect, ServerState } from './server.ts'
-import type { Config, Message, NoteName, On } from './spec.ts'
+import type { ClientState, OutgoingMessage } from '../client.ts'
+import type { Effect, ServerState } from '../server.ts'
+import type { Config, Message, NoteName, On } from '../spec.ts'
 
 /** At-least-once requests with idempotency keys (Helland 2012), and sequence numbers with acks as in TCP. */
 const text = `

@@ -21,8 +21,8 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { ServerState } from './server.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { ServerState } from '../server.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<ServerState, Config, NoteName>
 

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import type { ClientState } from './client.ts'
-import type { ServerState } from './server.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import type { ClientState } from '../client.ts'
+import type { ServerState } from '../server.ts'
 
 /** Two clients send messages and charge requests over a lossy network. */
 const options: FaultTestOptions = {

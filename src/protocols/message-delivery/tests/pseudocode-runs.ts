@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 import { dropNthMessage } from './harness.ts'
 
 /** The response to a charge is lost, and so is the first of three messages. */

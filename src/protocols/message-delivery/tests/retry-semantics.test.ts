@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { TEST_CHARGE_OP, dropNthMessage, runDeliveryScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { TEST_CHARGE_OP, dropNthMessage, runDeliveryScenario } from './harness.ts'
 
 const oneRetry = { clientRetries: 1 }
 const keyless = { knobs: oneRetry, rulesOff: ['keys'], workload: [TEST_CHARGE_OP] }

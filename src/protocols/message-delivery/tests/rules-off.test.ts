@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { TEST_CHARGE_OP, THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario } from './testing/harness.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { TEST_CHARGE_OP, THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario } from './harness.ts'
 
 // Each scenario passes with its safety rule on and violates a guarantee with the rule off.
 

@@ -1,15 +1,15 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol } from './protocol.ts'
-import type { ServerState } from './server.ts'
-import { Run } from '#runtime/run.ts'
-import { scenario as b1 } from './scenarios/message-loss-and-sequence-numbers.ts'
-import { scenario as b2 } from './scenarios/retries-and-idempotency.ts'
-import { createScenarioRunners, seedsUpTo, withNetworkSettings } from '#content/protocols/testing/scenario-runners.ts'
-import { dropNthMessage } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol } from '../protocol.ts'
+import type { ServerState } from '../server.ts'
+import { Run } from '#engine/run/run.ts'
+import { scenario as b1 } from '../teaching/scenarios/message-loss-and-sequence-numbers.ts'
+import { scenario as b2 } from '../teaching/scenarios/retries-and-idempotency.ts'
+import { createScenarioRunners, seedsUpTo, withNetworkSettings } from '#testing/protocols/scenario-runners.ts'
+import { dropNthMessage } from './harness.ts'
 
 /** Verifies the claims of the scenarios on message loss and retries. */
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario, runDeliveryScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { THREE_TEST_SEND_OPS, dropNthMessage, deliveryTestScenario, runDeliveryScenario } from './harness.ts'
 
 const plain = { rulesOff: ['numbers'], workload: THREE_TEST_SEND_OPS }
 const numbered = { workload: THREE_TEST_SEND_OPS }

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { protocol } from './protocol.ts'
+import { protocol } from '../protocol.ts'
 import {
   TEST_CHARGE_OP,
   THREE_TEST_SEND_OPS,
   dropNthMessage,
   runDeliveryScenario,
   type DeliveryTestRun,
-} from './testing/harness.ts'
+} from './harness.ts'
 
 const secondLost = { workload: THREE_TEST_SEND_OPS, script: [dropNthMessage(2)] }
 const effectsOf = (run: DeliveryTestRun): readonly string[] => run.items('n1', 'effects')

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import type { Fact } from '#core/code-change/facts.ts'
-import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#core/code-change/schemas.ts'
-import { oneOf, perServer, position, record, servers } from '#core/code-change/schemas.ts'
-import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
-import type { ReplicaState } from './server.ts'
+import type { Fact } from '#engine/code-change/facts.ts'
+import { chunkedList, clientValue, counter, flag, list, name, number, object } from '#engine/code-change/schemas.ts'
+import { oneOf, perServer, position, record, servers } from '#engine/code-change/schemas.ts'
+import type { Changeable, FieldSchemas } from '#engine/code-change/schemas.ts'
+import type { ReplicaState } from '../server.ts'
 import { chunkedListAt, chunkedListSharedLength, emptyChunkedList, type ChunkedList, type Invariant } from '#kit'
 import {
   formatSlots,
@@ -14,8 +14,8 @@ import {
   setSparseListItem,
   type Log,
   type SlotValue,
-} from './log.ts'
-import * as source from './server.ts?editable'
+} from '../log.ts'
+import * as source from '../server.ts?editable'
 
 const ballot = counter
 const slot = position

@@ -1,4 +1,4 @@
-import type { ChangeToTry } from '#content/sandbox-kit/change-to-try.ts'
+import type { ChangeToTry } from '#protocols/sandbox-kit/change-to-try.ts'
 
 export const changesToTry: readonly ChangeToTry[] = [
   {

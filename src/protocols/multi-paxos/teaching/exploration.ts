@@ -1,7 +1,7 @@
 import { chunkedListAt, type ExplorationSpec } from '#kit'
-import { oneValuePerSlot, type AcceptanceHistory } from './invariants.ts'
-import { NO_OP } from './log.ts'
-import type { ReplicaState } from './server.ts'
+import { oneValuePerSlot, type AcceptanceHistory } from '../invariants.ts'
+import { NO_OP } from '../log.ts'
+import type { ReplicaState } from '../server.ts'
 
 /** A single log is group 1. */
 const getChosen = ({ slots: { 1: log } }: AcceptanceHistory, slot: number) =>

@@ -11,10 +11,10 @@ import {
   type SetLink,
   type SetsFigureData,
 } from '#kit'
-import { formatBalances, getEntry, getGroupOfAccount, parseChanges } from './log.ts'
-import { findLockingTxn, type State } from './protocol.ts'
-import { isLeader } from './server.ts'
-import type { NoteName } from './spec.ts'
+import { formatBalances, getEntry, getGroupOfAccount, parseChanges } from '../log.ts'
+import { findLockingTxn, type State } from '../protocol.ts'
+import { isLeader } from '../server.ts'
+import type { NoteName } from '../spec.ts'
 
 type Server = NodeState<State>
 

@@ -25,10 +25,10 @@ import {
   type ResultRules,
   type Statement,
 } from '#kit'
-import type { Txn } from './log.ts'
-import type { State } from './protocol.ts'
-import { isLeader } from './server.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { Txn } from '../log.ts'
+import type { State } from '../protocol.ts'
+import { isLeader } from '../server.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

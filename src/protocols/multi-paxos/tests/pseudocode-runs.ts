@@ -1,6 +1,6 @@
-import { cutLinkAt, healAt } from '#content/protocols/testing/intervention-builders.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
-import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import { cutLinkAt, healAt } from '#testing/protocols/intervention-builders.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
+import { workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 import {
   createReplicated2pcScenario,
   participantFailoverScenario,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { StateTableCell } from '#core/engine/protocol/state-tables.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { stateTables } from './panels.ts'
-import { protocol } from './protocol.ts'
-import { UNIFORM_DELAY_SCENARIO } from './testing/test-scenarios.ts'
+import type { StateTableCell } from '#engine/simulator/protocol/state-tables.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { stateTables } from '../teaching/panels.ts'
+import { protocol } from '../protocol.ts'
+import { UNIFORM_DELAY_SCENARIO } from './test-scenarios.ts'
 
 test('the table marks the slot of a repeated request, which the state machine skips', () => {
   const sent = { from: 'c1', to: 'n1', type: 'request', sentAtMs: 30 } as const

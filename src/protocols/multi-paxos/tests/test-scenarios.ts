@@ -1,6 +1,6 @@
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { crashAt, cutLinkAt, fireTimerAt } from '#content/protocols/testing/intervention-builders.ts'
-import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { crashAt, cutLinkAt, fireTimerAt } from '#testing/protocols/intervention-builders.ts'
+import { workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 
 /** Every message takes T = 10 ms, so the first leaders are elected at 20 ms. */
 export const UNIFORM_DELAY_SCENARIO = {

@@ -11,8 +11,8 @@ import {
   type NodeId,
   type NodeState,
 } from '#kit'
-import type { State } from './protocol.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { State } from '../protocol.ts'
+import type { Config, NoteName } from '../spec.ts'
 import {
   formatAssignment,
   formatTimestamp,
@@ -20,7 +20,7 @@ import {
   getWriteCausalHistory,
   toVersionVector,
   wallClockTimestamp,
-} from './versions.ts'
+} from '../versions.ts'
 
 /** The notes in which an incoming write wins against the stored one, and those in which it loses. */
 const WINS: readonly NoteName[] = ['replaces', 'tieTakes', 'tieByValueWon', 'tieByLotWon', 'takesLast']

@@ -20,9 +20,9 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import type { State } from './protocol.ts'
-import { DEFAULT_KEY, usesCommitWait, type Config, type KeyedVersion, type NoteName } from './spec.ts'
-import { formatAssignment, mergeVersion, type Version } from './versions.ts'
+import type { State } from '../protocol.ts'
+import { DEFAULT_KEY, usesCommitWait, type Config, type KeyedVersion, type NoteName } from '../spec.ts'
+import { formatAssignment, mergeVersion, type Version } from '../versions.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

@@ -10,7 +10,7 @@ import {
   toVersionVector,
   type CausalDot,
   type DottedVersionVector,
-} from './versions.ts'
+} from '../versions.ts'
 
 const dot = fc.record({ by: fc.constantFrom('A', 'B'), n: fc.integer({ min: 1, max: 6 }) })
 const dots = fc.array(dot, { maxLength: 10 })

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { registerScenario, runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { registerScenario, runRegisterScenario, testRegisterWriteOp } from './scenarios.ts'
 
 const measure = (overrides: Partial<Scenario>) => runScenarioHeadless(registerScenario(overrides), protocol).measures
 const oneWrite = [testRegisterWriteOp(1000, 'n1', 'red')]

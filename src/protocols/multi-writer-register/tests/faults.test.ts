@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { defineFaultToleranceTests, type FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol, type State } from './protocol.ts'
-import { emptyCausalHistory, getWriteCausalHistory, mergeCausalHistories } from './versions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { defineFaultToleranceTests, type FaultTestRun } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol, type State } from '../protocol.ts'
+import { emptyCausalHistory, getWriteCausalHistory, mergeCausalHistories } from '../versions.ts'
 
 const FAULTS_UNTIL_MS = 3000
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { HandledNodeEvent, Invariant, NodeState } from '#core/engine/protocol.ts'
-import { invariants } from './invariants.ts'
-import type { State } from './protocol.ts'
-import { emptyCausalHistory, wallClockTimestamp, type Version } from './versions.ts'
+import type { HandledNodeEvent, Invariant, NodeState } from '#engine/simulator/protocol.ts'
+import { invariants } from '../invariants.ts'
+import type { State } from '../protocol.ts'
+import { emptyCausalHistory, wallClockTimestamp, type Version } from '../versions.ts'
 
 // These tests build invalid states by hand, because a correct merge never produces them.
 

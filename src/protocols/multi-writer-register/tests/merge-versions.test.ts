@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Config } from './spec.ts'
+import type { Config } from '../spec.ts'
 import {
   emptyCausalHistory,
   formatVersionClock,
@@ -11,7 +11,7 @@ import {
   versionDescendsFrom,
   wallClockTimestamp,
   type Version,
-} from './versions.ts'
+} from '../versions.ts'
 
 const config = (knobs: Partial<Config>, off?: keyof Config['rules']): Config => ({
   order: 'server clock',

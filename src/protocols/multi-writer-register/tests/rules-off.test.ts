@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { registerScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { registerScenario, testRegisterWriteOp } from './scenarios.ts'
 
 /** Asserts that the scenario passes, but fails the `violated` checks without `rule`. Returns its lost writes. */
 function expectViolations(rule: string, scenario: Scenario, violated: readonly string[]) {

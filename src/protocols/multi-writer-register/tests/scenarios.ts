@@ -1,6 +1,6 @@
-import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { TestRun, runTestScenario } from '#core/engine/testing/test-run.ts'
-import * as shared from '#content/protocols/testing/scenario-builders.ts'
+import type { WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { TestRun, runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import * as shared from '#testing/protocols/scenario-builders.ts'
 import { protocol, type State } from '../protocol.ts'
 import { formatVersionClock, formatValue } from '../versions.ts'
 

@@ -7,7 +7,7 @@ import {
   nextMonotonicTimestamp,
   wallClockTimestamp,
   type Timestamp,
-} from './versions.ts'
+} from '../versions.ts'
 
 test('rounds a clock timestamp down to whole milliseconds', () => {
   expect([5_001_999, 5_002_000, 5_002_999, -1].map((wall) => wallClockTimestamp(wall).time)).toEqual([

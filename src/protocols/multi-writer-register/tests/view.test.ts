@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { getCollectionVisuals } from '#core/engine/testing/collection-items.ts'
-import { protocol } from './protocol.ts'
-import { runRegisterScenario, testRegisterWriteOp } from './testing/scenarios.ts'
+import { getCollectionVisuals } from '#engine/simulator/testing/collection-items.ts'
+import { protocol } from '../protocol.ts'
+import { runRegisterScenario, testRegisterWriteOp } from './scenarios.ts'
 
 const skewedNodes = [{ id: 'n1', clock: { offsetMs: 5000 } }, { id: 'n2' }]
 const clocks = runRegisterScenario({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Config } from './spec.ts'
-import { runRegisterScenario, testRegisterReadOp, testRegisterWriteOp } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Config } from '../spec.ts'
+import { runRegisterScenario, testRegisterReadOp, testRegisterWriteOp } from './scenarios.ts'
 
 // Tests of each ordering method. Two writes are 2 s apart, and the clock of n1 is 5 s fast.
 

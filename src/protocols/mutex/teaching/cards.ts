@@ -9,9 +9,9 @@ import {
   type Message,
   type NodeState,
 } from '#kit'
-import { getPermissionsNeeded, getPhase, type SeekerState, type State } from './invariants.ts'
-import { formatRequest, type Request } from './process.ts'
-import type { Config, NoteName } from './spec.ts'
+import { getPermissionsNeeded, getPhase, type SeekerState, type State } from '../invariants.ts'
+import { formatRequest, type Request } from '../process.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Node = NodeState<State>
 

@@ -1,6 +1,6 @@
 import type { ExplorationSpec, NodeId, NodeState } from '#kit'
-import { classifyStep, findDeadlock, getPhase, getWaitForEdges, type State } from './invariants.ts'
-import type { Config } from './spec.ts'
+import { classifyStep, findDeadlock, getPhase, getWaitForEdges, type State } from '../invariants.ts'
+import type { Config } from '../spec.ts'
 
 interface Entries {
   readonly order: readonly NodeId[]

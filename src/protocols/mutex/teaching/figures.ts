@@ -9,8 +9,8 @@ import {
   type SetsFigureData,
 } from '#kit'
 import { getCardsFigure } from './cards.ts'
-import { getPhase, type State } from './invariants.ts'
-import type { Config } from './spec.ts'
+import { getPhase, type State } from '../invariants.ts'
+import type { Config } from '../spec.ts'
 
 type Voter = NodeState<Extract<State, { kind: 'maekawa' }>>
 

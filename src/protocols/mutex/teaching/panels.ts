@@ -21,10 +21,10 @@ import {
   getWaitForEdges,
   type SeekerState,
   type State,
-} from './invariants.ts'
-import { formatList, formatQueue, formatRequest, type Request } from './process.ts'
-import { getVotingSet, shortenNodeId } from './settings.ts'
-import type { Config, Message, NoteName, On } from './spec.ts'
+} from '../invariants.ts'
+import { formatList, formatQueue, formatRequest, type Request } from '../process.ts'
+import { getVotingSet, shortenNodeId } from '../settings.ts'
+import type { Config, Message, NoteName, On } from '../spec.ts'
 
 /** Restricts every handler in `lines` to some algorithms. */
 const onlyFor = (algorithms: string, lines: string): string =>

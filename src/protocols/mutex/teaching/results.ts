@@ -37,9 +37,9 @@ import {
   type Wait,
   type Wording,
 } from '#kit'
-import { findDeadlock, getPermissionsNeeded, getPhase, getWaitForEdges, type State } from './invariants.ts'
-import { usesClocks } from './settings.ts'
-import type { Config, NoteName } from './spec.ts'
+import { findDeadlock, getPermissionsNeeded, getPhase, getWaitForEdges, type State } from '../invariants.ts'
+import { usesClocks } from '../settings.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

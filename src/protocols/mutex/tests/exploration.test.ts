@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { checkGuarantees } from '#runtime/explore/search/guarantees.ts'
-import { loadProblem, loadSandboxCase, type SandboxChanges } from '#runtime/explore/cases/loader.ts'
-import { StateGraph } from '#runtime/explore/search/outcomes.ts'
-import type { Problem } from '#runtime/explore/cases/problem.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { checkGuarantees } from '#engine/explore/search/guarantees.ts'
+import { loadProblem, loadSandboxCase, type SandboxChanges } from '#visualizer/panels/explore/loader.ts'
+import { StateGraph } from '#engine/explore/search/outcomes.ts'
+import type { Problem } from '#engine/explore/cases/problem.ts'
 
 async function load(slug: string, changes?: SandboxChanges) {
   return loadProblem((await loadSandboxCase(slug, changes)) as { scenario: Scenario })

@@ -1,15 +1,15 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario, findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { requestMutexAt } from './testing/runs.ts'
-import { getWaivedChecks } from './testing/waived-checks.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario, findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { requestMutexAt } from './runs.ts'
+import { getWaivedChecks } from './waived-checks.ts'
 
 const checks = ['mutual-exclusion', 'every-request-granted']
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import type { Config } from './spec.ts'
-import { protocol } from './protocol.ts'
-import { getWarnings, getVotingSet } from './settings.ts'
-import { maekawaSandersScenario, requestMutexAt } from './testing/runs.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import type { Config } from '../spec.ts'
+import { protocol } from '../protocol.ts'
+import { getWarnings, getVotingSet } from '../settings.ts'
+import { maekawaSandersScenario, requestMutexAt } from './runs.ts'
 
 /** The message delay. A node stays in the critical section for 30 ms. */
 const T = 10

@@ -1,4 +1,4 @@
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
 
 /** Makes the nodes with these numbers request the critical section at the same time. */
 export const requestMutexAt = (atMs: number, ...numbers: readonly number[]): WorkloadOpSpec[] =>

@@ -8,9 +8,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { formatPayments, getMiningTip } from './block-tree.ts'
-import type { Config, Message, NoteName, On, State } from './miner.ts'
-import { formatHashPower } from './protocol.ts'
+import { formatPayments, getMiningTip } from '../block-tree.ts'
+import type { Config, Message, NoteName, On, State } from '../miner.ts'
+import { formatHashPower } from '../protocol.ts'
 
 /** The honest miner follows Nakamoto's §5. */
 const listing = `

@@ -26,8 +26,8 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import { diffBlockChains, findBlockById } from './block-tree.ts'
-import type { Config, Message, NoteName, State } from './miner.ts'
+import { diffBlockChains, findBlockById } from '../block-tree.ts'
+import type { Config, Message, NoteName, State } from '../miner.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

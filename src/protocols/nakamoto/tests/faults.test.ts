@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, test } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { createMiningScenario, mineBlocksInTurn, startMinerAttackAt } from './testing/mining-runs.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { createMiningScenario, mineBlocksInTurn, startMinerAttackAt } from './mining-runs.ts'
 
 // The last 50 block intervals have no new faults or payments, so every payment is accepted with near certainty.
 defineFaultToleranceTests('honest miners keep valid chains and accept payments despite a minority of attackers', {

@@ -1,6 +1,6 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { fireTimerAt, makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { fireTimerAt, makeByzantineAt } from '#testing/protocols/intervention-builders.ts'
 
 export const startMinerAttackAt = (atMs: number, strategy: string): Intervention =>
   makeByzantineAt(atMs, 'n1', strategy)

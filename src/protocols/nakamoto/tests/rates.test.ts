@@ -1,13 +1,13 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Metric } from '#core/engine/protocol.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { startMinerAttackAt } from './testing/mining-runs.ts'
+import type { Metric } from '#engine/simulator/protocol.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { startMinerAttackAt } from './mining-runs.ts'
 
 /** Compares the protocol with the published probabilities. `RATES=all`, as in the soak test, uses the full samples. */
 

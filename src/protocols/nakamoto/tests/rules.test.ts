@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { NodeState } from '#core/engine/protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { getViolatedCheckIds, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { getHashPowerPercentages, type State } from './miner.ts'
-import { countToleratedMiners, protocol, validateHashPower } from './protocol.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { getViolatedCheckIds, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { getHashPowerPercentages, type State } from '../miner.ts'
+import { countToleratedMiners, protocol, validateHashPower } from '../protocol.ts'
 import {
   createMiningScenario,
   mineBlocksInTurn,
   payCoinAt,
   publishBranchAt,
   startMinerAttackAt,
-} from './testing/mining-runs.ts'
+} from './mining-runs.ts'
 
 function run(...fields: Parameters<typeof createMiningScenario>) {
   const result = runScenarioHeadless(clusterTestScenario(protocol, createMiningScenario(...fields)), protocol)

@@ -1,8 +1,8 @@
 import type { FigureInput, MemberNote, NodeId, NodeState, OutlinedSet, SetQueue, SetsFigureData } from '#kit'
-import { assignPartitions } from './database.ts'
-import { isPartitionLeader, isUnderWay, type QueuedCall } from './execution.ts'
-import { isServing, type State } from './host.ts'
-import type { Config } from './spec.ts'
+import { assignPartitions } from '../database.ts'
+import { isPartitionLeader, isUnderWay, type QueuedCall } from '../execution.ts'
+import { isServing, type State } from '../host.ts'
+import type { Config } from '../spec.ts'
 
 type Server = NodeState<State>
 

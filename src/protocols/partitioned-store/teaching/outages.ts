@@ -1,6 +1,6 @@
-import type { OutageSandbox } from '#content/sandbox-kit/outages.ts'
-import { cutOff, note } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+import type { OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
+import { cutOff, note } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 const partition = cutOff('n2', 'c3', 'c4')
 

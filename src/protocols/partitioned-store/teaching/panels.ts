@@ -11,10 +11,10 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { formatCall, formatHash, formatHosts, toNodeId } from './database.ts'
-import { isPartitionLeader, isUnderWay, type QueuedCall } from './execution.ts'
-import { isServing, type State } from './host.ts'
-import type { Config, Message, NoteName, On } from './spec.ts'
+import { formatCall, formatHash, formatHosts, toNodeId } from '../database.ts'
+import { isPartitionLeader, isUnderWay, type QueuedCall } from '../execution.ts'
+import { isServing, type State } from '../host.ts'
+import type { Config, Message, NoteName, On } from '../spec.ts'
 
 /** Follows Stonebraker & Weisberg 2013 and the VoltDB manual. VoltDB calls a shard a partition. */
 const text = `

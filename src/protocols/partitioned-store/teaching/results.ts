@@ -30,9 +30,9 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import { getPartitionForKey, getPartitionHosts, toNodeId } from './database.ts'
-import { isServing, type State } from './host.ts'
-import type { Config, NoteName } from './spec.ts'
+import { getPartitionForKey, getPartitionHosts, toNodeId } from '../database.ts'
+import { isServing, type State } from '../host.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

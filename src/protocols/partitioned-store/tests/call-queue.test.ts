@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { voltSeatBookingTestOp, runVoltTestScenario } from './testing/harness.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { voltSeatBookingTestOp, runVoltTestScenario } from './harness.ts'
 
 const orders = (...keys: readonly string[]): readonly WorkloadOpSpec[] =>
   keys.map((key, i) => ({ ...voltSeatBookingTestOp(100, ['Ana', 'Ben', 'Chi'][i], 'n1', `c${i + 1}`), key }))

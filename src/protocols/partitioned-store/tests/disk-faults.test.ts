@@ -1,12 +1,12 @@
 // @module-tag slow
-import type { NodeState } from '#core/engine/protocol.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
-import { DEFAULT_TOLERATED_FAULTS } from '#core/protocol-kit/tolerated-faults.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { isServing, type State } from './host.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRandomFaultScript } from '#engine/simulator/testing/random-fault-script.ts'
+import { DEFAULT_TOLERATED_FAULTS } from '#engine/protocol-kit/tolerated-faults.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import { isServing, type State } from '../host.ts'
 
 const FAULTS_UNTIL_MS = 3000
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { voltSeatBookingTestOp, runVoltTestScenario, voltTestScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { voltSeatBookingTestOp, runVoltTestScenario, voltTestScenario } from './harness.ts'
 
 const outage: readonly Intervention[] = ['n1', 'n2'].flatMap((node) => crashAndRestart(1500, node, 2000))
 const threeSales = [

@@ -1,13 +1,13 @@
 // @module-tag slow
-import type { NodeState } from '#core/engine/protocol.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { createRandomFaultScript } from '#core/engine/testing/random-fault-script.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { getWaivedChecks } from './testing/waived-checks.ts'
-import { isServing, type State } from './host.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRandomFaultScript } from '#engine/simulator/testing/random-fault-script.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import { getWaivedChecks } from './waived-checks.ts'
+import { isServing, type State } from '../host.ts'
 
 const FAULTS_UNTIL_MS = 3000
 

@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import {
-  crashAt,
-  crashAndRestart,
-  cutLinkAt,
-  partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { runVoltTestScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt, crashAndRestart, cutLinkAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { runVoltTestScenario } from './harness.ts'
 
 // Every host has all partitions, so only partition detection decides which hosts continue.
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { runVoltTestScenario } from './testing/harness.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { runVoltTestScenario } from './harness.ts'
 
 /** Three partitions, one on each host. n3 leads the partition of `seat`, and n2 that of `row`. */
 const threePartitions: Partial<Scenario> = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { assignPartitions, getPartitionForKey, type PlacementConfig } from './database.ts'
+import { assignPartitions, getPartitionForKey, type PlacementConfig } from '../database.ts'
 
 const hosts = Array.from({ length: 9 }, (_, i) => `n${i + 1}`)
 const triples = hosts.flatMap((a, i) =>

@@ -1,14 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import {
-  crashAt,
-  crashAndRestart,
-  cutLinkAt,
-  partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { voltSeatBookingTestOp, voltTestScenario, runVoltTestScenario } from './testing/harness.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAt, crashAndRestart, cutLinkAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { voltSeatBookingTestOp, voltTestScenario, runVoltTestScenario } from './harness.ts'
 
 const runChecks = (overrides: Partial<Scenario>) => runScenarioHeadless(voltTestScenario(overrides), protocol)
 

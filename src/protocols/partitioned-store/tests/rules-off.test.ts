@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { voltSeatBookingTestOp, voltTestScenario } from './testing/harness.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { voltSeatBookingTestOp, voltTestScenario } from './harness.ts'
 
 // Each run passes with the safety rule on and violates an invariant with the rule off.
 

@@ -1,6 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TestRun } from '#core/engine/testing/test-run.ts'
-import { scenarioUsesOperation, type WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TestRun } from '#engine/simulator/testing/test-run.ts'
+import { scenarioUsesOperation, type WaivedChecksGetter } from '#testing/protocols/waived-checks.ts'
 
 export const getWaivedChecks: WaivedChecksGetter = (scenario, replay) => [
   // `rejoin` discards the host's data, which is lost if there is no other replica.

@@ -1,10 +1,10 @@
 import * as v from 'valibot'
-import type { Fact } from '#core/code-change/facts.ts'
-import { clientValue, list, name, number, object, perServer, servers } from '#core/code-change/schemas.ts'
-import type { Changeable, FieldSchemas } from '#core/code-change/schemas.ts'
+import type { Fact } from '#engine/code-change/facts.ts'
+import { clientValue, list, name, number, object, perServer, servers } from '#engine/code-change/schemas.ts'
+import type { Changeable, FieldSchemas } from '#engine/code-change/schemas.ts'
 import { formatFlatValue, type Invariant } from '#kit'
-import { formatProposal, listClaims, type Claim, type State } from './protocol.ts'
-import * as source from './protocol.ts?editable'
+import { formatProposal, listClaims, type Claim, type State } from '../protocol.ts'
+import * as source from '../protocol.ts?editable'
 
 const proposal = object({ n: number, value: clientValue })
 const accepted = v.nullable(proposal)

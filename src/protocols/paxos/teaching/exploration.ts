@@ -1,5 +1,5 @@
 import { majorityOf, type ExplorationSpec, type NodeState } from '#kit'
-import { singleValueChosen, type AgreementState, type State } from './protocol.ts'
+import { singleValueChosen, type AgreementState, type State } from '../protocol.ts'
 
 /** With a rule off, a server can learn a value that no majority has accepted. That value is not chosen. */
 function withoutWrongChoice(state: AgreementState): AgreementState {

@@ -1,4 +1,4 @@
-import { partition, type KnownRun } from '#content/sandbox-kit/known-run.ts'
+import { partition, type KnownRun } from '#protocols/sandbox-kit/known-run.ts'
 import type { Intervention } from '#kit'
 
 /** Only the script starts retries. */

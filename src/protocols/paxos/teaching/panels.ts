@@ -10,8 +10,8 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { findHighestReported, formatProposal, getFirstNumber, type NoteName } from './protocol.ts'
-import type { Message, On, Proposal, State } from './protocol.ts'
+import { findHighestReported, formatProposal, getFirstNumber, type NoteName } from '../protocol.ts'
+import type { Message, On, Proposal, State } from '../protocol.ts'
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>>
 

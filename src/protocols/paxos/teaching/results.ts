@@ -35,7 +35,7 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import type { NoteName, State } from './protocol.ts'
+import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { scenario as twoProposers } from './scenarios/paxos-two-proposers.ts'
-import { findViolatedChecks, clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { crashAt, crashAndRestart, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { protocol } from './protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { scenario as twoProposers } from '../teaching/scenarios/paxos-two-proposers.ts'
+import { findViolatedChecks, clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { crashAt, crashAndRestart, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { protocol } from '../protocol.ts'
 
 /** Client c1 sends to n1, and c2 to n3. Latency is 10 ms between servers and 2 ms to clients. */
 const propose = (atMs: number, client: string, value: string): WorkloadOpSpec => ({

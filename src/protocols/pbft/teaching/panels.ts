@@ -11,9 +11,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { getMatchingReplies, type ClientState } from './client.ts'
-import { describeSlot, hasVisibleLog } from './protocol.ts'
-import { getMatchingVoters, getSlot, type State } from './replica.ts'
+import { getMatchingReplies, type ClientState } from '../client.ts'
+import { describeSlot, hasVisibleLog } from '../protocol.ts'
+import { getMatchingVoters, getSlot, type State } from '../replica.ts'
 import {
   formatCertificates,
   formatProposals,
@@ -21,8 +21,8 @@ import {
   getHighWaterMark,
   getQuorumSize,
   type NoteName,
-} from './spec.ts'
-import type { Config, Message, On, Vote } from './spec.ts'
+} from '../spec.ts'
+import type { Config, Message, On, Vote } from '../spec.ts'
 
 /** The names follow the paper: view v, sequence number n, request m, water marks h and H, and the sets P, V and O. */
 const listing = `

@@ -31,8 +31,8 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { isChangingView, type State } from './replica.ts'
-import { getPrimary, getQuorumSize, type Config, type NoteName, type Request } from './spec.ts'
+import { isChangingView, type State } from '../replica.ts'
+import { getPrimary, getQuorumSize, type Config, type NoteName, type Request } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { describe, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { scenario as withoutCommitPhase } from './scenarios/pbft-commit-phase.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { makeByzantineAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scenario as withoutCommitPhase } from '../teaching/scenarios/pbft-commit-phase.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { makeByzantineAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
 
 // Most runs have a traitor from the start, and it is often the first or second primary.
 defineFaultToleranceTests('PBFT stays safe with f faulty replicas, and completes all requests once the faults end', {

@@ -1,7 +1,7 @@
-import type { ForgedMessageFields } from '#core/engine/byzantine/types.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { makeByzantineAt, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
+import type { ForgedMessageFields } from '#engine/simulator/byzantine/types.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { makeByzantineAt, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
 
 /** Returns a run in which every message takes 10 ms. The client submits one request per letter, 100 ms apart. */
 export const createPbftScenario = (letters: string, ...script: readonly Intervention[]): Partial<Scenario> => ({

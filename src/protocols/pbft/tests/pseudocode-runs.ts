@@ -1,5 +1,5 @@
-import { makeByzantineAt, crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import { makeByzantineAt, crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
-import { scenario as equivocation } from './scenarios/pbft-equivocating-primary.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#engine/simulator/testing/test-run.ts'
+import { scenario as equivocation } from '../teaching/scenarios/pbft-equivocating-primary.ts'
 import {
   makeByzantineAt,
   crashAndRestart,
   crashAt,
   healAt,
   partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { computePrePrepares, type State } from './replica.ts'
-import { formatProposals, getQuorumSize, INITIAL_CHECKPOINT, type Config, type ViewChange } from './spec.ts'
-import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './testing/pbft-runs.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { computePrePrepares, type State } from '../replica.ts'
+import { formatProposals, getQuorumSize, INITIAL_CHECKPOINT, type Config, type ViewChange } from '../spec.ts'
+import { sendByzantineMessageAt, createPbftScenario, lyingNewPrimaryScenario } from './pbft-runs.ts'
 
 const run = (...fields: readonly Partial<Scenario>[]) =>
   runTestScenario(clusterTestScenario(protocol, ...fields), protocol)

@@ -7,8 +7,8 @@ import {
   type StateTableInput,
   type StateTableRow,
 } from '#kit'
-import type { Entry, Log } from './replicated-log.ts'
-import { hasLog, isPrimary, type State } from './server.ts'
+import type { Entry, Log } from '../replicated-log.ts'
+import { hasLog, isPrimary, type State } from '../server.ts'
 
 export const formatEntry = ({ write }: Entry): string => (write ? `${write.key}=${String(write.value)}` : 'no-op')
 

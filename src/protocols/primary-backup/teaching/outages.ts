@@ -1,5 +1,5 @@
 import type { WorldSnapshot } from '#kit'
-import { withOptionalClicks, type OutageSandbox } from '#content/sandbox-kit/outages.ts'
+import { withOptionalClicks, type OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
 import {
   click,
   crash,
@@ -11,8 +11,8 @@ import {
   wait,
   type TaskAction,
   type TaskStep,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 const DURABILITY = 'acked-writes-survive'
 

@@ -1,10 +1,10 @@
 import { definePremises, findReadAt, type ResultRules, type Statement } from '#kit'
-import { results as controller } from './failover/controller/results.ts'
-import { results as election } from './failover/election/results.ts'
-import { results as lease } from './failover/lease/results.ts'
-import { results as monitors } from './failover/monitors/results.ts'
-import { findResponder, hasWrite, type Context } from './failover/observed-servers.ts'
-import type { Config, NoteName } from './spec.ts'
+import { results as controller } from '../failover/controller/results.ts'
+import { results as election } from '../failover/election/results.ts'
+import { results as lease } from '../failover/lease/results.ts'
+import { results as monitors } from '../failover/monitors/results.ts'
+import { findResponder, hasWrite, type Context } from '../failover/observed-servers.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Rules = ResultRules<unknown, Config, NoteName>
 

@@ -1,18 +1,13 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { workloadWriteOp, workloadReadOp } from '#content/protocols/testing/scenario-builders.ts'
-import {
-  crashAndRestart,
-  partitionNetworkAt,
-  crashAt,
-  healAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { runPrimaryBackupTest, promoteToPrimaryAt, type PrimaryBackupTestRun } from './testing/harness.ts'
-import { autoFailoverSettings } from './testing/random-failovers.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { workloadWriteOp, workloadReadOp } from '#testing/protocols/scenario-builders.ts'
+import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runPrimaryBackupTest, promoteToPrimaryAt, type PrimaryBackupTestRun } from './harness.ts'
+import { autoFailoverSettings } from './random-failovers.ts'
 
 /** Tests of row ids. As with MySQL's AUTO_INCREMENT, a primary continues from its highest local id. */
 

@@ -1,10 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import {
-  crashAndRestart,
-  cutLinkAt,
-  healAt,
-  partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart, cutLinkAt, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
 
 const knobs = { manager: 'controller', brokerSessionMs: 250, isrLagMs: 100 }
 

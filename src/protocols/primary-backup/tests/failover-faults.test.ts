@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
 import { chunkedListSlice } from '#kit'
-import { protocol } from './protocol.ts'
-import { hasLog, isPrimary } from './server.ts'
-import { fastKnobs } from './testing/monitor-runs.ts'
-import { autoFailoverSettings } from './testing/random-failovers.ts'
+import { protocol } from '../protocol.ts'
+import { hasLog, isPrimary } from '../server.ts'
+import { fastKnobs } from './monitor-runs.ts'
+import { autoFailoverSettings } from './random-failovers.ts'
 
 defineFaultToleranceTests('with monitors, the cluster returns to one primary and equal data', {
   protocol,

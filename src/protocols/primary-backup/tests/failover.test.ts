@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,
   restartAt,
@@ -10,8 +10,8 @@ import {
   healAt,
   partitionNetworkAt,
   crashAndRestart,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { runPrimaryBackupTest, promoteToPrimaryAt } from './harness.ts'
 
 /** Fires a node's failure detector, so that a test can choose which node times out first. */
 const detect = (atMs: number, node: string) => fireTimerAt(atMs, node, 'detect')

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import type { Entry } from './replicated-log.ts'
-import type { State } from './server.ts'
-import { autoFailoverSettings, randomFailoverSettings } from './testing/random-failovers.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import type { Entry } from '../replicated-log.ts'
+import type { State } from '../server.ts'
+import { autoFailoverSettings, randomFailoverSettings } from './random-failovers.ts'
 
 /** Returns the positions at which logs have different entries of the same epoch, which implies two primaries. */
 function findConflicts(logs: readonly (readonly Entry[])[]): string[] {

@@ -1,8 +1,8 @@
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { TestRun, runTestScenario } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { TestRun, runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { State } from '../failover/election/server.ts'
 

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { createFaultFreeOverrides } from '#content/protocols/testing/fault-free-scenarios.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { protocol } from './protocol.ts'
-import { hasMetadata } from './failover/controller/failover.ts'
+import { createFaultFreeOverrides } from '#testing/protocols/fault-free-scenarios.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { protocol } from '../protocol.ts'
+import { hasMetadata } from '../failover/controller/failover.ts'
 
 const options: FaultTestOptions = {
   protocol,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   crashAndRestart,
   crashAt,
@@ -7,12 +7,12 @@ import {
   healAt,
   partitionNetworkAt,
   restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { protocol } from './protocol.ts'
-import { runPrimaryBackupTest } from './testing/harness.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { protocol } from '../protocol.ts'
+import { runPrimaryBackupTest } from './harness.ts'
 
 const STORE = 'n4'
 const FAILSAFE = { failsafe: 'on' }

@@ -1,11 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import {
-  crashAndRestart,
-  cutLinkAt,
-  healAt,
-  partitionNetworkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart, cutLinkAt, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 
 const scripts: readonly Scenario['script'][] = [
   [partitionNetworkAt(100, 'n1 c1', 'n2 n3 n4'), healAt(1200)],

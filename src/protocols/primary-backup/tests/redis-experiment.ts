@@ -1,6 +1,6 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { isPrimary } from '../server.ts'
 import { runPrimaryBackupTest } from './harness.ts'
 

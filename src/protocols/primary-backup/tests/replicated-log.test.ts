@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { toChunkedList, chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
+import { toChunkedList, chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
 import {
   getCommonPrefixBound,
   getLogEndPosition,
@@ -8,8 +8,8 @@ import {
   isLogUpToDate,
   mergeEntries,
   rebuildDatabase,
-} from './replicated-log.ts'
-import type { Entry, Log } from './replicated-log.ts'
+} from '../replicated-log.ts'
+import type { Entry, Log } from '../replicated-log.ts'
 
 const entry = (epoch: number, id: string): Entry => ({
   epoch,

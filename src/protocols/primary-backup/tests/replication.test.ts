@@ -1,17 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { toChunkedList } from '#core/engine/primitives/chunked-list.ts'
-import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import {
-  crashAndRestart,
-  partitionNetworkAt,
-  crashAt,
-  healAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getMajorityLength } from './server.ts'
-import type { Config } from './spec.ts'
-import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { toChunkedList } from '#engine/simulator/primitives/chunked-list.ts'
+import { workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { crashAndRestart, partitionNetworkAt, crashAt, healAt } from '#testing/protocols/intervention-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getMajorityLength } from '../server.ts'
+import type { Config } from '../spec.ts'
+import { runPrimaryBackupTest, promoteToPrimaryAt } from './harness.ts'
 
 /** Runs a scenario in which the client writes once, at 100 ms. */
 const runOneWrite = (overrides: Partial<Scenario>) =>

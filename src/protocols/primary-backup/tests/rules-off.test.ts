@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import {
-  getViolatedCheckIds,
-  clusterTestScenario,
-  workloadWriteOp,
-} from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { getViolatedCheckIds, clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 import {
   isolateOneOfThreeAt,
   cutLinkAt,
@@ -15,9 +11,9 @@ import {
   crashAt,
   restartAt,
   healAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { promoteToPrimaryAt } from './testing/harness.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { promoteToPrimaryAt } from './harness.ts'
 
 function runWithout(scenario: Scenario, ...rulesOff: string[]) {
   const { verdicts, measures } = runScenarioHeadless({ ...scenario, rulesOff }, protocol)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { cutLinkAt, partitionNetworkAt, crashAt, healAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { cutLinkAt, partitionNetworkAt, crashAt, healAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runPrimaryBackupTest, promoteToPrimaryAt } from './harness.ts'
 
 /** Runs a split brain: the partitioned n1 accepts the writes of c1, while the promoted n2 accepts those of c2. */
 const runSplitBrain = () =>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { getCollectionVisuals } from '#core/engine/testing/collection-items.ts'
-import { workloadWriteOp, workloadReadOp } from '#content/protocols/testing/scenario-builders.ts'
-import { partitionNetworkAt, healAt, isolateOneOfThreeAt } from '#content/protocols/testing/intervention-builders.ts'
-import { stateTables } from './panels.ts'
-import { protocol } from './protocol.ts'
-import { runPrimaryBackupTest, promoteToPrimaryAt } from './testing/harness.ts'
+import { getCollectionVisuals } from '#engine/simulator/testing/collection-items.ts'
+import { workloadWriteOp, workloadReadOp } from '#testing/protocols/scenario-builders.ts'
+import { partitionNetworkAt, healAt, isolateOneOfThreeAt } from '#testing/protocols/intervention-builders.ts'
+import { stateTables } from '../teaching/panels.ts'
+import { protocol } from '../protocol.ts'
+import { runPrimaryBackupTest, promoteToPrimaryAt } from './harness.ts'
 
 const automatic = { failover: 'automatic' } as const
 const isolateN2 = isolateOneOfThreeAt(500, 'n2')

@@ -2,7 +2,7 @@ import {
   scenarioUsesOperation,
   CONSISTENCY_CHECK_IDS,
   type WaivedChecksGetter,
-} from '#content/protocols/testing/waived-checks.ts'
+} from '#testing/protocols/waived-checks.ts'
 
 /** The checks that may fail if an operator promotes a backup while the old primary is still alive. */
 const TWO_PRIMARY_CHECK_IDS = [

@@ -1,7 +1,7 @@
 import type { ExplorationSpec, NodeId, RunStepReducer, Value } from '#kit'
-import { toRequest, type CompletedOp, type State, type Task } from './coordinator.ts'
-import { getNewlyCompleted, staleReadCountMetric as staleReads } from './invariants.ts'
-import { DEFAULT_KEY, getTimestampSource } from './spec.ts'
+import { toRequest, type CompletedOp, type State, type Task } from '../coordinator.ts'
+import { getNewlyCompleted, staleReadCountMetric as staleReads } from '../invariants.ts'
+import { DEFAULT_KEY, getTimestampSource } from '../spec.ts'
 
 interface History {
   /** The results of each client's last few reads and compare-and-sets, such as `reads a`. */

@@ -12,8 +12,8 @@ import {
   type SetsFigureData,
   type Value,
 } from '#kit'
-import type { State } from './coordinator.ts'
-import { DEFAULT_KEY, type Config, type Message } from './spec.ts'
+import type { State } from '../coordinator.ts'
+import { DEFAULT_KEY, type Config, type Message } from '../spec.ts'
 import {
   findNewest,
   formatValue,
@@ -21,7 +21,7 @@ import {
   isSameVersion,
   isTimestamp,
   type VersionedValue,
-} from './versioned-values.ts'
+} from '../versioned-values.ts'
 
 type Server = NodeState<State>
 

@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '#kit'
-import { withOptionalClicks, type OutageSandbox } from '#content/sandbox-kit/outages.ts'
-import { click, note, skew, succeeds } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+import { withOptionalClicks, type OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
+import { click, note, skew, succeeds } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 const DURABILITY = 'acked-writes-survive'
 

@@ -11,8 +11,8 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { State } from './coordinator.ts'
-import { DEFAULT_KEY, getTimestampSource, type Config, type Message, type NoteName, type On } from './spec.ts'
+import type { State } from '../coordinator.ts'
+import { DEFAULT_KEY, getTimestampSource, type Config, type Message, type NoteName, type On } from '../spec.ts'
 import {
   findNewest,
   formatCopy,
@@ -20,7 +20,7 @@ import {
   formatVersion,
   isSameVersion,
   type VersionedValue,
-} from './versioned-values.ts'
+} from '../versioned-values.ts'
 
 const TIMESTAMPS = 'versionsFrom=client-clock,coordinator-clock'
 const GAVE_UP = 'note:refuses | note:leavesOpen'

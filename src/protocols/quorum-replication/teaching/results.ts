@@ -36,10 +36,10 @@ import {
   findAcknowledgedVersion,
   findCompleted,
   getKey,
-} from './clock-skew.ts'
-import type { State } from './coordinator.ts'
-import type { Config, NoteName } from './spec.ts'
-import { isNewer } from './versioned-values.ts'
+} from '../clock-skew.ts'
+import type { State } from '../coordinator.ts'
+import type { Config, NoteName } from '../spec.ts'
+import { isNewer } from '../versioned-values.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

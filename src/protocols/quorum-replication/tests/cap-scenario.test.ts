@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol } from './protocol.ts'
-import { scenario as h1 } from './scenarios/cap-theorem.ts'
-import { createScenarioRunners, seedsUpTo } from '#content/protocols/testing/scenario-runners.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol } from '../protocol.ts'
+import { scenario as h1 } from '../teaching/scenarios/cap-theorem.ts'
+import { createScenarioRunners, seedsUpTo } from '#testing/protocols/scenario-runners.ts'
 
 const seeds = seedsUpTo(20)
 const { simulate, fixCost } = createScenarioRunners(protocol)

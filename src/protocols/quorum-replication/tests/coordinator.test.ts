@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import type { State } from './coordinator.ts'
-import { protocol } from './protocol.ts'
-import { runQuorumScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import type { State } from '../coordinator.ts'
+import { protocol } from '../protocol.ts'
+import { runQuorumScenario } from './harness.ts'
 
 const cas = (atMs: number, value: readonly [number, number]): WorkloadOpSpec => ({ atMs, op: 'cas', key: 'x', value })
 

@@ -1,6 +1,6 @@
-import { TestRun, runTestScenario } from '#core/engine/testing/test-run.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { TestRun, runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 
 export const runQuorumScenario = (overrides: Partial<Scenario>): QuorumRun =>

@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 /** n3 misses a write, so a later read finds a stale replica. At the end, only n3 is running. */
 const withStaleReplica = (knobs: Scenario['knobs'], network: Scenario['network'] = {}): Partial<Scenario> => ({

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { staleReadCountMetric } from './invariants.ts'
-import { runQuorumScenario } from './testing/harness.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { staleReadCountMetric } from '../invariants.ts'
+import { runQuorumScenario } from './harness.ts'
 
 /** Compares the simulation with quorum theory and with published results. */
 

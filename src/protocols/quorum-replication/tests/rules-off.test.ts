@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
 import {
   findViolatedChecks,
   clusterTestScenario,
   workloadReadOp,
   workloadWriteOp,
-} from '#content/protocols/testing/scenario-builders.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { protocol } from './protocol.ts'
+} from '#testing/protocols/scenario-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { protocol } from '../protocol.ts'
 
 /** Asserts that the scenario passes all checks, then returns the checks that it violates with `rule` off. */
 function violationsWithout(scenario: Scenario, rule: string) {

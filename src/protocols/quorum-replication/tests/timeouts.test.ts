@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { NodeSnapshot } from '#core/engine/world.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import type { State } from './coordinator.ts'
-import { protocol } from './protocol.ts'
-import { runQuorumScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario, workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import type { State } from '../coordinator.ts'
+import { protocol } from '../protocol.ts'
+import { runQuorumScenario } from './harness.ts'
 
 /** A partition that separates n3 and its client c3 from the rest. */
 const partition = partitionNetworkAt(500, 'n1 n2 c1 c2', 'n3 c3')

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Scenario } from '#kit'
-import { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { protocol } from './protocol.ts'
-import { runQuorumScenario } from './testing/harness.ts'
+import { Run } from '#engine/run/run.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
+import { protocol } from '../protocol.ts'
+import { runQuorumScenario } from './harness.ts'
 
 const skew = (node: string, offsetMs: number, atMs = 0) => ({ atMs, do: 'skew', node, offsetMs }) as const
 

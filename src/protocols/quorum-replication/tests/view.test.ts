@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { runQuorumScenario } from './testing/harness.ts'
+import { workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { runQuorumScenario } from './harness.ts'
 
 const workload = [workloadWriteOp(100, 1), workloadReadOp(200)]
 

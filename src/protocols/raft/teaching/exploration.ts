@@ -1,5 +1,5 @@
 import type { ClientRequestMessage, ExplorationSpec, NodeId, NodeState } from '#kit'
-import type { State } from './server.ts'
+import type { State } from '../server.ts'
 
 /** Returns true if a candidate has a rival, or follows an earlier election. */
 function hasSecondCandidate(servers: readonly NodeState<State>[]): boolean {

@@ -1,4 +1,4 @@
-import { partition, read, startElection, write, type KnownRun } from '#content/sandbox-kit/known-run.ts'
+import { partition, read, startElection, write, type KnownRun } from '#protocols/sandbox-kit/known-run.ts'
 
 /** Only the script starts elections, and the clients do not retry. */
 const knobs = { electionTimeoutMs: [1000, 2000], heartbeatMs: 100, clientTimeoutMs: 1000 }

@@ -1,6 +1,6 @@
-import { withOptionalClicks, type OutageSandbox } from '#content/sandbox-kit/outages.ts'
-import { click, crash, cutOff, note, oneOf, restart, succeeds, wait } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+import { withOptionalClicks, type OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
+import { click, crash, cutOff, note, oneOf, restart, succeeds, wait } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 const replica = oneOf('n1', 'n2')
 const powerFailure = [cutOff('n3'), click('Write'), succeeds('write'), crash(replica), crash(replica)]

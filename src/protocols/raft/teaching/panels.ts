@@ -16,9 +16,9 @@ import {
   type StateTableInput,
   type TableColumn,
 } from '#kit'
-import { formatWrite, getLastIncludedIndex, getEntry, type Entry } from './log.ts'
-import type { State } from './server.ts'
-import type { Config, NoteName, On, Rpc } from './spec.ts'
+import { formatWrite, getLastIncludedIndex, getEntry, type Entry } from '../log.ts'
+import type { State } from '../server.ts'
+import type { Config, NoteName, On, Rpc } from '../spec.ts'
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>, NoteName>
 

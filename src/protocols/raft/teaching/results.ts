@@ -33,9 +33,9 @@ import {
   type UnsafeSteps,
   type Wording,
 } from '#kit'
-import { getEntriesAfterSnapshot, getLastIncludedIndex } from './log.ts'
-import type { State } from './server.ts'
-import type { Config, NoteName, On } from './spec.ts'
+import { getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
+import type { State } from '../server.ts'
+import type { Config, NoteName, On } from '../spec.ts'
 
 const ATTEMPT_NOTES: readonly NoteName[] = ['electionStarted', 'electionForced', 'preVoteStarted', 'preVoteForced']
 const SIGNALS = ['appendEntries', 'installSnapshot']

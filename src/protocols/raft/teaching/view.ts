@@ -16,7 +16,7 @@ import {
   type ReplicaChange,
   type ReplicaEntry,
 } from '#kit'
-import { readStateMachineKey, type Command } from './key-value-store.ts'
+import { readStateMachineKey, type Command } from '../key-value-store.ts'
 import {
   formatCommand,
   formatWrite,
@@ -29,9 +29,9 @@ import {
   isCandidateLogUpToDate,
   type Entry,
   type Log,
-} from './log.ts'
-import { countQuorumVotes } from './quorum.ts'
-import type { State } from './server.ts'
+} from '../log.ts'
+import { countQuorumVotes } from '../quorum.ts'
+import type { State } from '../server.ts'
 
 export function view({ leaf, context }: NodeState<State>): NodeRoleDisplay {
   const { currentTerm: term, votes, members } = context

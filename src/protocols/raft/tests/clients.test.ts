@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import { readStateMachineKey } from './key-value-store.ts'
-import { simulateFollowerAck, createTestLeader, ServerHarness, createTestConfig } from './testing/server-harness.ts'
+import { readStateMachineKey } from '../key-value-store.ts'
+import { simulateFollowerAck, createTestLeader, ServerHarness, createTestConfig } from './server-harness.ts'
 
 describe('§8 clients', () => {
   test('responds to a request only once its entry is committed', () => {

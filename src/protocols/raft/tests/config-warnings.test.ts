@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
 
 const getWarnings = (servers: number, knobs = {}) =>
   protocol.configWarnings?.(createRunPlan(clusterTestScenario(protocol, { knobs }), protocol).config, servers)

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
-import { ServerHarness } from './testing/server-harness.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { fireElectionTimerAt, createScenario } from './scenarios.ts'
+import { ServerHarness } from './server-harness.ts'
 
 /** Tests for client requests that the network duplicates. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import { ServerHarness, createTestConfig } from './testing/server-harness.ts'
+import { ServerHarness, createTestConfig } from './server-harness.ts'
 
 const requestVote = (from: string, term: number, lastLogTerm = 0, lastLogIndex = 0, preVote = false) =>
   [from, { type: 'requestVote', term, lastLogIndex, lastLogTerm, preVote }] as const

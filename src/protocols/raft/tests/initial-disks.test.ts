@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '#runtime/run.ts'
-import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
-import { runScenarioHeadless, runSelectedCheckers } from '#runtime/verdicts.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario, getViolatedCheckIds } from '#content/protocols/testing/scenario-builders.ts'
+import { Run } from '#engine/run/run.ts'
+import { simulateTestRunToEnd } from '#engine/run/testing/finished-run.ts'
+import { runScenarioHeadless, runSelectedCheckers } from '#engine/run/verdicts.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario, getViolatedCheckIds } from '#testing/protocols/scenario-builders.ts'
 
 /** Returns three servers and gives the first ones these initial disks. */
 const nodesWith = (...disks: readonly unknown[]) =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { toChunkedList } from '#core/engine/primitives/chunked-list.ts'
-import type { HandledNodeEvent, NodeState } from '#core/engine/protocol.ts'
-import { invariants } from './invariants.ts'
-import { bootNode } from '#core/protocol-kit/node.ts'
-import { Server, type State } from './server.ts'
-import { createTestConfig, createTestServerIds, compiledStatechart } from './testing/server-harness.ts'
+import { toChunkedList } from '#engine/simulator/primitives/chunked-list.ts'
+import type { HandledNodeEvent, NodeState } from '#engine/simulator/protocol.ts'
+import { invariants } from '../invariants.ts'
+import { bootNode } from '#engine/protocol-kit/node.ts'
+import { Server, type State } from '../server.ts'
+import { createTestConfig, createTestServerIds, compiledStatechart } from './server-harness.ts'
 
 /** Runs each invariant on hand-written sequences of node states. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import { applyCommand, EMPTY_KEY_VALUE_STORE, type Command } from './key-value-store.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import { applyCommand, EMPTY_KEY_VALUE_STORE, type Command } from '../key-value-store.ts'
 
 const command: Command = { id: 'a', client: 'c1', session: 'c1#0', serial: 1, op: 'append', key: 'x', value: 1 }
 

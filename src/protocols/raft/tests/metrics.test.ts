@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { partitionNetworkAt, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { partitionNetworkAt, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { appendOp, fireElectionTimerAt, createScenario } from './scenarios.ts'
 
 const runMetrics = (overrides: Partial<Scenario>) => runScenarioHeadless(createScenario(overrides), protocol).measures
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { Run } from '#runtime/run.ts'
-import { crashAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { Run } from '#engine/run/run.ts'
+import { crashAt, restartAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { fireElectionTimerAt, createScenario } from './scenarios.ts'
 
 /** Tests that notes give the true cause of an event, including for added, removed and restarted servers. */
 

@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 /** A client reads every 20 ms. n1 is elected at the start, and n2 starts another election at 300 ms. */
 const withReads = (knobs: Scenario['knobs']): Partial<Scenario> => ({

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { loadRows, parseList, splitByConfig, type Row } from '#testing/etcd-quorum-tables.ts'
 import { highestReachedByMajority } from '#kit'
 import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import { getMajorityVoteResult, isMajorityAbove, type MajorityVoteResult, type QuorumVote } from './quorum.ts'
+import { getMajorityVoteResult, isMajorityAbove, type MajorityVoteResult, type QuorumVote } from '../quorum.ts'
 
 const parseVotes = (row: Row) => parseList(row.votes).map((item): QuorumVote => (item === '_' ? null : item === 'y'))
 const parseVoteResult = (result: string) => result.replace('Vote', '').toLowerCase()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import { readStateMachineKey } from './key-value-store.ts'
-import { ServerHarness, createTestConfig, createLogWithTerms } from './testing/server-harness.ts'
+import { readStateMachineKey } from '../key-value-store.ts'
+import { ServerHarness, createTestConfig, createLogWithTerms } from './server-harness.ts'
 
 /** The initial term and log of a server. Three of etcd's tables assume a log with the terms 1 and 2. */
 const start = { term: 5, terms: [1, 3, 3] }

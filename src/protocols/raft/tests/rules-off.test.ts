@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { findViolatedChecks, workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
 import {
   crashAndRestart,
   partitionNetworkAt,
   crashAt,
   healAt,
   cutLinkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { appendOp, fireElectionTimerAt, createScenario } from './scenarios.ts'
 
 /** Asserts that the scenario passes all checks, then returns the checks that it violates with `rule` off. */
 function violationsWithout(scenario: Scenario, rule: string) {

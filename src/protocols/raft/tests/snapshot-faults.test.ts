@@ -1,6 +1,6 @@
 // @module-tag slow
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
 
 // The soak test runs 10,000 seeds of this file, so the runs are short.
 defineFaultToleranceTests('all invariants and checks hold with log compaction', {

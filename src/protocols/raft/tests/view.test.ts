@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
-import type { StateTableCell } from '#core/engine/protocol/state-tables.ts'
-import { stateTables } from './panels.ts'
-import { simulateFollowerAck, createTestLeader, ServerHarness } from './testing/server-harness.ts'
-import { visuals } from './view.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { StateTableCell } from '#engine/simulator/protocol/state-tables.ts'
+import { stateTables } from '../teaching/panels.ts'
+import { simulateFollowerAck, createTestLeader, ServerHarness } from './server-harness.ts'
+import { visuals } from '../teaching/view.ts'
 
 const getItems = ({ state }: ServerHarness, key: 'log' | 'store') =>
   visuals({ id: 'n1', role: 'server', up: 'up', ...state }).flatMap((visual) =>

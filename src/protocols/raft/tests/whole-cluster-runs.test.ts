@@ -1,23 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { chunkedListSlice } from '#core/engine/primitives/chunked-list.ts'
-import type { NodeState } from '#core/engine/protocol.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import {
-  partitionNetworkAt,
-  crashAt,
-  restartAt,
-  healAt,
-  cutLinkAt,
-} from '#content/protocols/testing/intervention-builders.ts'
+import { chunkedListSlice } from '#engine/simulator/primitives/chunked-list.ts'
+import type { NodeState } from '#engine/simulator/protocol.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { ScenarioNodeSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { partitionNetworkAt, crashAt, restartAt, healAt, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
 import { readEtcdRaftTestTable, testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
-import { getEntriesAfterSnapshot } from './log.ts'
-import { protocol } from './protocol.ts'
-import type { State } from './server.ts'
-import type { Config } from './spec.ts'
-import { appendOp, fireElectionTimerAt, createScenario } from './testing/scenarios.ts'
+import { getEntriesAfterSnapshot } from '../log.ts'
+import { protocol } from '../protocol.ts'
+import type { State } from '../server.ts'
+import type { Config } from '../spec.ts'
+import { appendOp, fireElectionTimerAt, createScenario } from './scenarios.ts'
 
 /** Cluster scenarios from the Raft paper and from the tests of etcd and HashiCorp Raft. */
 

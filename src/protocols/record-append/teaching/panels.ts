@@ -11,7 +11,7 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { Message, NoteName, On, ReadResponse, ReadSummary, Replica, State } from './protocol.ts'
+import type { Message, NoteName, On, ReadResponse, ReadSummary, Replica, State } from '../protocol.ts'
 
 /** Follows §3.3 and §2.7.2 of the GFS paper, for one chunk with a fixed primary. */
 const text = `

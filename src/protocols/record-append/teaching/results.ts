@@ -22,7 +22,7 @@ import {
   type Statement,
   type UndeliveredMessage,
 } from '#kit'
-import type { NoteName, State } from './protocol.ts'
+import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { serverOnlyMetric } from '#kit'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario, type TestRun } from '#core/engine/testing/test-run.ts'
-import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario, type TestRun } from '#engine/simulator/testing/test-run.ts'
+import { crashAndRestart, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
-import { scenario } from '../scenarios/retries-under-load.ts'
+import { scenario } from '../teaching/scenarios/retries-under-load.ts'
 import { BIN_MS, successfulRequests } from '../throughput.ts'
 
 /** Runs one job at each of the times. A call takes 30 ms, and times out after 100 ms. */

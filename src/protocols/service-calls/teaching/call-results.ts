@@ -18,8 +18,8 @@ import {
   type UndeliveredMessage,
 } from '#kit'
 import { getAnswers, type Context } from './overload-results.ts'
-import type { State } from './server.ts'
-import type { NoteName } from './spec.ts'
+import type { State } from '../server.ts'
+import type { NoteName } from '../spec.ts'
 
 type Note = NoteEvent<NoteName>
 

@@ -1,5 +1,5 @@
 import { isFault, isRepair, microsToMs, msToMicros, type FigureInput, type FlowChart, type Micros } from '#kit'
-import { BIN_COUNT, BIN_MS, successfulRequests } from './throughput.ts'
+import { BIN_COUNT, BIN_MS, successfulRequests } from '../throughput.ts'
 
 /** Returns the rates of successful requests and of calls in the latest intervals that have ended. */
 export function getThroughputChart(input: FigureInput): FlowChart {

@@ -1,6 +1,6 @@
-import type { OutageSandbox } from '#content/sandbox-kit/outages.ts'
-import { cutOff, heal, note, wait } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from './spec.ts'
+import type { OutageSandbox } from '#protocols/sandbox-kit/outages.ts'
+import { cutOff, heal, note, wait } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../spec.ts'
 
 /** Gives the chart a second without faults to compare with. */
 const normalOperation = [wait(1000)]

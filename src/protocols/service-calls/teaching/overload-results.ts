@@ -13,8 +13,8 @@ import {
   type ResultContext,
   type Wording,
 } from '#kit'
-import type { State } from './server.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { State } from '../server.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 /** The results that concern the whole stream of requests: a lasting overload, an open breaker, and the recovery. */
 

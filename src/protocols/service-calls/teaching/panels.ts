@@ -11,10 +11,10 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { formatList, getCallees } from './caller.ts'
-import { getRemedyStatus } from './remedies/status.ts'
-import { getQueuedRequests, type State } from './server.ts'
-import type { Message, NoteName } from './spec.ts'
+import { formatList, getCallees } from '../caller.ts'
+import { getRemedyStatus } from '../remedies/status.ts'
+import { getQueuedRequests, type State } from '../server.ts'
+import type { Message, NoteName } from '../spec.ts'
 
 /** A load balancer is a service whose only dependency is a pool of equivalent servers. */
 const text = `

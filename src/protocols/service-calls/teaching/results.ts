@@ -35,7 +35,7 @@ import {
   getHeldRequests,
   toStalledCall,
 } from './call-results.ts'
-import { getRequestId } from './caller.ts'
+import { getRequestId } from '../caller.ts'
 import {
   findLastingOverload,
   findLateRecovery,
@@ -49,8 +49,8 @@ import {
   toRejection,
   type Context,
 } from './overload-results.ts'
-import type { State } from './server.ts'
-import type { NoteName } from './spec.ts'
+import type { State } from '../server.ts'
+import type { NoteName } from '../spec.ts'
 
 export const results: ResultRules<State, Context['config'], NoteName> = {
   workTimers: ['work', 'move'],

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol as services } from './protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { scenario as a11 } from './scenarios/queueing-and-pooled-capacity.ts'
-import { scenario as a4 } from './scenarios/shared-dependencies.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol as services } from '../protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { scenario as a11 } from '../teaching/scenarios/queueing-and-pooled-capacity.ts'
+import { scenario as a4 } from '../teaching/scenarios/shared-dependencies.ts'
 
 describe('A4', () => {
   /** Returns the servers whose crash alone makes every request fail. */

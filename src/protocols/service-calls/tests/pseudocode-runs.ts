@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 /** n1 balances five jobs over a fast server, a slow one and one that has crashed. */
 const balanced = (knobs: Scenario['knobs']): Partial<Scenario> => ({

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
+import type { ScenarioNodeSpec, WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { crashAndRestart, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
 
 /** Runs a scenario in which Ana calls a shop. Links take 10 ms between services and 2 ms to Ana. */
 function runShop(disks: Readonly<Record<string, ScenarioNodeSpec['disk']>>, overrides: Partial<Scenario>) {

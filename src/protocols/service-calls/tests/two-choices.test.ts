@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
 
 const workers = Array.from({ length: 256 }, (_, i) => `w${i}`)
 

@@ -9,10 +9,10 @@ import {
   type RingData,
   type RingKey,
 } from '#kit'
-import type { State } from './nodes.ts'
-import { getKeySpacePosition, getRangeOwnerChanges, getShardForKey, HASH_RING_SIZE } from './placement.ts'
-import type { ShardMap } from './placement.ts'
-import type { Message } from './spec.ts'
+import type { State } from '../nodes.ts'
+import { getKeySpacePosition, getRangeOwnerChanges, getShardForKey, HASH_RING_SIZE } from '../placement.ts'
+import type { ShardMap } from '../placement.ts'
+import type { Message } from '../spec.ts'
 
 /** With more keys or tokens than this, only the arcs are drawn. */
 const MAX_DRAWN_KEYS = 24

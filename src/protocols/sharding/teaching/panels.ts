@@ -12,9 +12,9 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import type { Disk, State } from './nodes.ts'
-import { formatRingAngle, getKeySpacePosition, getRangeAt, getShardForKey, type ShardMap } from './placement.ts'
-import { countRows, type Message, type NoteName, type On, type Rows } from './spec.ts'
+import type { Disk, State } from '../nodes.ts'
+import { formatRingAngle, getKeySpacePosition, getRangeAt, getShardForKey, type ShardMap } from '../placement.ts'
+import { countRows, type Message, type NoteName, type On, type Rows } from '../spec.ts'
 
 /** The ring follows Karger et al. 1997, and the migration follows Lab 5 of MIT 6.5840. */
 const text = `

@@ -21,9 +21,9 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { State } from './nodes.ts'
-import { getShardForKey } from './placement.ts'
-import type { Config, NoteName } from './spec.ts'
+import type { State } from '../nodes.ts'
+import { getShardForKey } from '../placement.ts'
+import type { Config, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

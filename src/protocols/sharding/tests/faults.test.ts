@@ -1,16 +1,16 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import type { FaultTestOptions, FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { schemeIds } from './placement.ts'
-import { countRows } from './spec.ts'
-import type { State } from './nodes.ts'
-import { shardMapChangeAt } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import type { FaultTestOptions, FaultTestRun } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import { schemeIds } from '../placement.ts'
+import { countRows } from '../spec.ts'
+import type { State } from '../nodes.ts'
+import { shardMapChangeAt } from './harness.ts'
 
 const FAULTS_UNTIL_MS = 4000
 /**

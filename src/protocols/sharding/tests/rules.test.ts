@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { getCollectionVisuals } from '#core/engine/testing/collection-items.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, restartAt } from '#content/protocols/testing/intervention-builders.ts'
-import { workloadReadOp, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import { shardMapChangeAt, runShardingScenario, shardingTestScenario } from './testing/harness.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { getCollectionVisuals } from '#engine/simulator/testing/collection-items.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, restartAt } from '#testing/protocols/intervention-builders.ts'
+import { workloadReadOp, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { shardMapChangeAt, runShardingScenario, shardingTestScenario } from './harness.ts'
 
 const ranges = { placement: 'ranges', keys: 12 } as const
 const read = (atMs: number, key: string, to: string) => workloadReadOp(atMs, { key, to })

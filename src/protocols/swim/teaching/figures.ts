@@ -8,7 +8,7 @@ import {
   type ProbeHop,
   type TraceEvent,
 } from '#kit'
-import { getEntry, listChangedEntries, type Config, type Message, type State } from './member.ts'
+import { getEntry, listChangedEntries, type Config, type Message, type State } from '../member.ts'
 
 /** The most events in which a probe is searched, which covers two periods of 128 members. */
 const MAX_EVENTS = 4000

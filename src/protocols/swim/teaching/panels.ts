@@ -11,7 +11,7 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { getEntry, type Config, type Message, type NoteName, type On, type State, type Update } from './member.ts'
+import { getEntry, type Config, type Message, type NoteName, type On, type State, type Update } from '../member.ts'
 
 /** Follows §3.1 and §4 of the SWIM paper. */
 const text = `

@@ -26,7 +26,7 @@ import {
   type ResultRules,
   type Wording,
 } from '#kit'
-import { getEntry, type Config, type NoteName, type State } from './member.ts'
+import { getEntry, type Config, type NoteName, type State } from '../member.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

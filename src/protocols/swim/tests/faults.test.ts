@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { getLivePeers, type State } from './member.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import { getLivePeers, type State } from '../member.ts'
 
 const options: FaultTestOptions = {
   protocol,

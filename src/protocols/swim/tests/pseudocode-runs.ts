@@ -1,4 +1,4 @@
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 const knobs = { periodMs: 100, ackMs: 30, suspicionMs: 300, helpers: 1 }
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import { crashAndRestart, cutLinkAt, crashAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import { crashAndRestart, cutLinkAt, crashAt, restartAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
 
 /** Builds a scenario with seven members, 10 ms links and no random loss. */
 const swimScenario = (overrides: Partial<Scenario> = {}): Scenario =>

@@ -13,9 +13,9 @@ import {
   type Schedule,
   type ScheduleColumn,
 } from '#kit'
-import { getLatestCommittedVersion, usesSnapshotReads, type State } from './database.ts'
-import { abortOpenTxns, getHistory, type History, type RowValue } from './history.ts'
-import { formatRowValue, spec, type Config, type NoteName } from './spec.ts'
+import { getLatestCommittedVersion, usesSnapshotReads, type State } from '../database.ts'
+import { abortOpenTxns, getHistory, type History, type RowValue } from '../history.ts'
+import { formatRowValue, spec, type Config, type NoteName } from '../spec.ts'
 
 /** `from` must precede `to` in any serial order (Adya 1999). */
 interface Dependency {

@@ -11,9 +11,9 @@ import {
   type StateTableInput,
   type StateTableRow,
 } from '#kit'
-import type { ClientState } from './client.ts'
-import { isActive, usesSnapshotReads, type RowVersion, type State, type Transaction } from './database.ts'
-import { formatRowValue, formatStatement, type AbortReason, type Config, type Message, type NoteName } from './spec.ts'
+import type { ClientState } from '../client.ts'
+import { isActive, usesSnapshotReads, type RowVersion, type State, type Transaction } from '../database.ts'
+import { formatRowValue, formatStatement, type AbortReason, type Config, type Message, type NoteName } from '../spec.ts'
 
 const READS_SNAPSHOT = 'only:level=repeatable_read,snapshot,serializable'
 const SSI = 'only:level=serializable'

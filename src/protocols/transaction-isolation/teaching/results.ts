@@ -23,9 +23,9 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import type { ClientState } from './client.ts'
-import type { State } from './database.ts'
-import type { Config, IsolationLevel, NoteName } from './spec.ts'
+import type { ClientState } from '../client.ts'
+import type { State } from '../database.ts'
+import type { Config, IsolationLevel, NoteName } from '../spec.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type Note = NoteEvent<NoteName>

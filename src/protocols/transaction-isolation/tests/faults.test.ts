@@ -1,9 +1,9 @@
 // @module-tag slow
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import { isolationLevels, type IsolationLevel } from './spec.ts'
-import { randomTxnTestSettings } from './testing/random-transactions.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import { isolationLevels, type IsolationLevel } from '../spec.ts'
+import { randomTxnTestSettings } from './random-transactions.ts'
 
 /** The check for each level, in Adya's terms. MySQL's repeatable read deliberately gets only `read-committed`. */
 const checkIds: Readonly<Record<IsolationLevel, string>> = {

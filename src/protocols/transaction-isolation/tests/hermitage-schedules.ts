@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { TxnSteps } from './harness.ts'
 
 /** A test case in the format of Hermitage (Kleppmann 2014): interleaved SQL statements and their results. */

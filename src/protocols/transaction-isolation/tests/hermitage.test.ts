@@ -1,16 +1,16 @@
 import { expect } from 'vitest'
 import { testOwnAndThirdPartyCases } from '#testing/third-party-cases.ts'
 import { readTestData } from '#testing/test-data.ts'
-import type { IsolationLevel, MicroOp } from './spec.ts'
-import { runIsolationScenario, type IsolationTestRun } from './testing/harness.ts'
+import type { IsolationLevel, MicroOp } from '../spec.ts'
+import { runIsolationScenario, type IsolationTestRun } from './harness.ts'
 import {
   getWrittenRowFilter,
   buildHermitageSchedule,
   parseExpectedRows,
   HERMITAGE_STEP_MS,
-} from './testing/hermitage-schedules.ts'
-import type { HermitageSqlTestCase, ScheduledSqlStatement } from './testing/hermitage-schedules.ts'
-import { getAnomalyCases } from './testing/sql-anomalies.ts'
+} from './hermitage-schedules.ts'
+import type { HermitageSqlTestCase, ScheduledSqlStatement } from './hermitage-schedules.ts'
+import { getAnomalyCases } from './sql-anomalies.ts'
 
 /** Each level must allow the same anomalies, and block and abort at the same statements, as the database it models. */
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { protocol } from './protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { protocol } from '../protocol.ts'
 import {
   isolationTestScenario,
   type TxnSteps,
   testTxnReadStep,
   testTxnWriteStep,
   testTxnWorkloadOp,
-} from './testing/harness.ts'
+} from './harness.ts'
 
 /** Runs the transactions at read committed. A last transaction then sets row 1 back to its initial value. */
 function holdsAfterReset(check: string, ...txns: readonly TxnSteps[]) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { protocol } from './protocol.ts'
-import type { IsolationLevel } from './spec.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { protocol } from '../protocol.ts'
+import type { IsolationLevel } from '../spec.ts'
 import {
   runIsolationScenario,
   isolationTestScenario,
@@ -9,7 +9,7 @@ import {
   testTxnWriteStep,
   testTxnCommitStep,
   testTxnWorkloadOp,
-} from './testing/harness.ts'
+} from './harness.ts'
 
 /** Berenson et al. 1995, H2: r1[x=50] r2[x=50] w2[x=10] r2[y=50] w2[y=90] c2 r1[y=90] c1. */
 const h2 = (level: IsolationLevel) =>

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
 import {
   runIsolationScenario,
   testTxnReadStep,
   testTxnWriteStep,
   testTxnCommitStep,
   testTxnWorkloadOp,
-} from './testing/harness.ts'
-import type { TxnSteps } from './testing/harness.ts'
+} from './harness.ts'
+import type { TxnSteps } from './harness.ts'
 
 /** Runs each transaction in its own session, sent as one message. */
 const runOneShot = (knobs: object, ...txns: readonly TxnSteps[]) =>

@@ -1,5 +1,5 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 import { testTxnReadStep as read, testTxnWorkloadOp as run, testTxnWriteStep as write } from './harness.ts'
 
 /** Two clients try a lost update, a write skew, a deadlock and a rollback. */

@@ -1,6 +1,6 @@
-import { pickRandom, sampleUniform } from '#core/engine/primitives/random.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
+import { pickRandom, sampleUniform } from '#engine/simulator/primitives/random.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
 import type { IsolationLevel } from '../spec.ts'
 import type { TxnSteps } from './harness.ts'
 

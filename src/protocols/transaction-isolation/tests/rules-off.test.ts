@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import type { IsolationLevel } from './spec.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import type { IsolationLevel } from '../spec.ts'
 import {
   isolationTestScenario,
   testTxnReadStep,
   testTxnWriteStep,
   testTxnWorkloadOp,
   type TxnSteps,
-} from './testing/harness.ts'
+} from './harness.ts'
 
 /** Runs the transactions with `rule` on and then off. Returns `true` if `check` holds, or else the violation. */
 function checkOnAndOff(rule: string, level: IsolationLevel, check: string, ...txns: readonly TxnSteps[]) {

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { protocol as transactions } from './protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { scenario as i5 } from './scenarios/snapshot-isolation-and-write-skew.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { protocol as transactions } from '../protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { scenario as i5 } from '../teaching/scenarios/snapshot-isolation-and-write-skew.ts'
 
 describe('I5', () => {
   /** Returns all interleavings of Ana's and Ben's steps, given their counts. `true` marks a step of Ana's. */

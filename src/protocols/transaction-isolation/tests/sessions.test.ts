@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart, crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart, crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
 import {
   isolationTestScenario,
   runIsolationScenario,
@@ -10,8 +10,8 @@ import {
   testTxnWriteStep,
   testTxnCommitStep,
   testTxnWorkloadOp,
-} from './testing/harness.ts'
-import type { TxnSteps } from './testing/harness.ts'
+} from './harness.ts'
+import type { TxnSteps } from './harness.ts'
 
 const runTxns = (overrides: Partial<Scenario>, ...txns: readonly TxnSteps[]) =>
   runIsolationScenario({

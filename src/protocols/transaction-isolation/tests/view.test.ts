@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Message } from '#core/engine/protocol.ts'
-import { protocol } from './protocol.ts'
+import type { Message } from '#engine/simulator/protocol.ts'
+import { protocol } from '../protocol.ts'
 import {
   runIsolationScenario,
   testTxnReadStep,
   testTxnWriteStep,
   testTxnCommitStep,
   testTxnWorkloadOp,
-} from './testing/harness.ts'
+} from './harness.ts'
 
 const run = runIsolationScenario({
   knobs: { level: 'read committed' },

@@ -6,8 +6,8 @@ import type {
   StateTableDefinition,
   StateTableInput,
 } from '#kit'
-import { describeKnowledge, getMessageName, getMissingMessages, type NoteName } from './protocol.ts'
-import type { Config, Message, MessageEvent, State } from './protocol.ts'
+import { describeKnowledge, getMessageName, getMissingMessages, type NoteName } from '../protocol.ts'
+import type { Config, Message, MessageEvent, State } from '../protocol.ts'
 
 const listing = `
 # At night

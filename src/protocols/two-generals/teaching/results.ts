@@ -19,7 +19,7 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { getMessageName, getMissingMessages, type Config, type NoteName, type State } from './protocol.ts'
+import { getMessageName, getMissingMessages, type Config, type NoteName, type State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 type General = NodeState<State>

@@ -1,5 +1,5 @@
-import { defineFaultToleranceTests } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
 
 defineFaultToleranceTests('the generals always decide, and only agreement can fail', {
   protocol,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runTestScenario } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario, findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { createScenarioRunners } from '#content/protocols/testing/scenario-runners.ts'
-import { protocol } from './protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario, findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { createScenarioRunners } from '#testing/protocols/scenario-runners.ts'
+import { protocol } from '../protocol.ts'
 
 const { simulate } = createScenarioRunners(protocol)
 const createScenario = (messages: number, fields: Partial<Scenario> = {}) =>

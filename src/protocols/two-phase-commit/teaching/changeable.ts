@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import type { Fact } from '#core/code-change/facts.ts'
-import { chunkedList, counter, flag, list, name, number, object, oneOf } from '#core/code-change/schemas.ts'
-import { perServer, record, servers, type Changeable, type FieldSchemas } from '#core/code-change/schemas.ts'
+import type { Fact } from '#engine/code-change/facts.ts'
+import { chunkedList, counter, flag, list, name, number, object, oneOf } from '#engine/code-change/schemas.ts'
+import { perServer, record, servers, type Changeable, type FieldSchemas } from '#engine/code-change/schemas.ts'
 import {
   chunkedListAt,
   chunkedListSharedLength,
@@ -15,9 +15,9 @@ import {
   type Invariant,
   type StateOf,
 } from '#kit'
-import { allOrNothing, toDissentHalf, toTxnHalf, trackTransfers, type Transfers } from './invariants.ts'
-import { getVoting, OPENING_BALANCE, type Coordinator, type Participant, type State } from './two-phase.ts'
-import * as source from './two-phase.ts?editable'
+import { allOrNothing, toDissentHalf, toTxnHalf, trackTransfers, type Transfers } from '../invariants.ts'
+import { getVoting, OPENING_BALANCE, type Coordinator, type Participant, type State } from '../two-phase.ts'
+import * as source from '../two-phase.ts?editable'
 
 const txn = counter
 const onlyThreePhase = v.optional(v.never('missing in two-phase commit'))

@@ -8,9 +8,9 @@ import {
   type ExplorationSpec,
   type OutcomeInput,
 } from '#kit'
-import { trackTransfers, type Transfers, type TransferState } from './invariants.ts'
-import type { Config } from './spec.ts'
-import { getVoting, type State } from './two-phase.ts'
+import { trackTransfers, type Transfers, type TransferState } from '../invariants.ts'
+import type { Config } from '../spec.ts'
+import { getVoting, type State } from '../two-phase.ts'
 
 type Settings = Config & ConfigOf<typeof defaultClientSpec>
 type Input = OutcomeInput<State, Transfers, Settings>

@@ -1,4 +1,4 @@
-import type { KnownRun } from '#content/sandbox-kit/known-run.ts'
+import type { KnownRun } from '#protocols/sandbox-kit/known-run.ts'
 import type { Intervention } from '#kit'
 
 const knobs = { voteTimeoutMs: 60, inDoubtMs: 80, resendMs: 80 }

@@ -12,10 +12,10 @@ import {
   type StateTableDefinition,
   type StateTableInput,
 } from '#kit'
-import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS } from './disk.ts'
-import { formatChange, type Config, type Message, type NoteName, type On } from './spec.ts'
-import type { ThreePhaseCoordinatorState } from './three-phase.ts'
-import { getVoting, type Coordinator, type State } from './two-phase.ts'
+import { findRecord, getRecentRecords, getTxnsInCurrentBlock, MAX_SHOWN_TXNS } from '../disk.ts'
+import { formatChange, type Config, type Message, type NoteName, type On } from '../spec.ts'
+import type { ThreePhaseCoordinatorState } from '../three-phase.ts'
+import { getVoting, type Coordinator, type State } from '../two-phase.ts'
 
 const only = 'only:algorithm=three-phase'
 

@@ -23,7 +23,7 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import type { Config, NoteName } from './spec.ts'
+import type { Config, NoteName } from '../spec.ts'
 import {
   findInDoubt,
   findTransactionResults,
@@ -34,7 +34,7 @@ import {
   toTransaction,
   type Context,
 } from './transaction-results.ts'
-import type { State } from './two-phase.ts'
+import type { State } from '../two-phase.ts'
 
 type Note = NoteEvent<NoteName>
 

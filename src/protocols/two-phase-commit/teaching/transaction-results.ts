@@ -28,9 +28,9 @@ import {
   type UndeliveredMessage,
   type Wording,
 } from '#kit'
-import { findRecord } from './disk.ts'
-import type { Config, NoteName } from './spec.ts'
-import type { State } from './two-phase.ts'
+import { findRecord } from '../disk.ts'
+import type { Config, NoteName } from '../spec.ts'
+import type { State } from '../two-phase.ts'
 
 /** Finds what a fault does to a transaction at its participants, which the client's response does not show. */
 

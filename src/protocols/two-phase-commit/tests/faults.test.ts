@@ -1,11 +1,11 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { defineRuleNecessityTests } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { protocol } from './protocol.ts'
-import type { State } from './two-phase.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { defineRuleNecessityTests } from '#testing/protocols/rule-necessity-suite.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { protocol } from '../protocol.ts'
+import type { State } from '../two-phase.ts'
 
 const FAULTS_UNTIL_MS = 4000
 const BANKS = ['n2', 'n3', 'n4', 'n5']

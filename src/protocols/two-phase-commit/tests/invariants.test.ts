@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAt } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAt } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { bankTransferScenario, dropDecisionTo } from './transfer-scenario.ts'
 
 /** Timeline: both banks vote yes at 112 ms, the coordinator commits at 122 ms, and the banks learn of it at 132 ms. */
 const checkInvariants = (script: readonly Intervention[], rulesOff: readonly string[] = []) => {

@@ -1,4 +1,4 @@
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 import { bankTransferAt, dropDecisionTo } from './transfer-scenario.ts'
 import {
   crashAndRestart,
@@ -6,7 +6,7 @@ import {
   healAt,
   partitionNetworkAt,
   restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
+} from '#testing/protocols/intervention-builders.ts'
 import { crashCoordinatorMidBroadcast, createThreePhaseScenario } from './three-phase-scenario.ts'
 
 const majority = { requireMajority: true }

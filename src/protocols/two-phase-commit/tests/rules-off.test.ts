@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
-import { bankTransferScenario, dropDecisionTo } from './testing/transfer-scenario.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
+import { bankTransferScenario, dropDecisionTo } from './transfer-scenario.ts'
 
 test.each([
   ['yes-is-binding', [dropDecisionTo('n3'), ...crashAndRestart(200, 'n1', 9000)]],

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { protocol } from './protocol.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { scenario as i6 } from './scenarios/two-phase-commit.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { protocol } from '../protocol.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { scenario as i6 } from '../teaching/scenarios/two-phase-commit.ts'
 
 describe('I6', () => {
   const blockedMs = (script: typeof i6.script) =>

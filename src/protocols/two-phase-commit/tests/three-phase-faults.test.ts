@@ -1,10 +1,10 @@
 // @module-tag slow
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { defineFaultToleranceTests, type FaultTestRun } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import type { RandomScenarioOverrides } from '#content/protocols/testing/random-faults.ts'
-import { protocol } from './protocol.ts'
-import { getTestBankIds } from './testing/three-phase-scenario.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { defineFaultToleranceTests, type FaultTestRun } from '#testing/protocols/fault-tolerance-suite.ts'
+import type { RandomScenarioOverrides } from '#testing/protocols/random-faults.ts'
+import { protocol } from '../protocol.ts'
+import { getTestBankIds } from './three-phase-scenario.ts'
 
 /** Three short transfers among all banks, so that most faults hit one. */
 const threePhaseOverrides = ({ pick }: KeyedRng, requireMajority: boolean): RandomScenarioOverrides => {

@@ -1,5 +1,5 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { bankTransferAt } from './transfer-scenario.ts'
 
 export const getTestBankIds = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 2}`)

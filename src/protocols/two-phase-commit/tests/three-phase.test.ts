@@ -1,21 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   crashAndRestart,
   crashAt,
   healAt,
   partitionNetworkAt,
   restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { expectViolationWithoutRule } from '#content/protocols/testing/rule-necessity-suite.ts'
-import { findViolatedChecks } from '#content/protocols/testing/scenario-builders.ts'
-import { protocol } from './protocol.ts'
-import {
-  crashCoordinatorMidBroadcast,
-  createThreePhaseScenario,
-  getTestBankIds,
-} from './testing/three-phase-scenario.ts'
-import { bankTransferScenario, runTransfer } from './testing/transfer-scenario.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { expectViolationWithoutRule } from '#testing/protocols/rule-necessity-suite.ts'
+import { findViolatedChecks } from '#testing/protocols/scenario-builders.ts'
+import { protocol } from '../protocol.ts'
+import { crashCoordinatorMidBroadcast, createThreePhaseScenario, getTestBankIds } from './three-phase-scenario.ts'
+import { bankTransferScenario, runTransfer } from './transfer-scenario.ts'
 
 /** Returns each bank's state at a time, such as `committed aborted uncertain`. A crashed bank is `down`. */
 function getBankStates(fields: Partial<Scenario>, ms?: number): string {

@@ -1,8 +1,8 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import type { Scenario, WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { TestRun, runTestScenario } from '#core/engine/testing/test-run.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { Scenario, WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { TestRun, runTestScenario } from '#engine/simulator/testing/test-run.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
 import { protocol } from '../protocol.ts'
 import type { State } from '../two-phase.ts'
 

@@ -1,4 +1,4 @@
-import type { WaivedChecksGetter } from '#content/protocols/testing/waived-checks.ts'
+import type { WaivedChecksGetter } from '#testing/protocols/waived-checks.ts'
 
 /**
  * Skips the check that messages eventually stop if a bank timed out waiting for a decision. That can happen without a

@@ -1,6 +1,6 @@
 import { chunkedListLast, getNotesEmittedInStep, type ExplorationSpec } from '#kit'
-import { formatEntry } from './log.ts'
-import type { NoteName, State } from './server.ts'
+import { formatEntry } from '../log.ts'
+import type { NoteName, State } from '../server.ts'
 
 function describeNewView({ self, viewNumber, log }: State): string {
   const last = chunkedListLast(log)

@@ -13,9 +13,9 @@ import {
   type StateTableInput,
   type TableColumn,
 } from '#kit'
-import { formatEntry, getEntry, type Log, type Entry } from './log.ts'
-import { MAX_SHOWN_OPERATIONS } from './protocol.ts'
-import type { Message, NoteName, On, State } from './server.ts'
+import { formatEntry, getEntry, type Log, type Entry } from '../log.ts'
+import { MAX_SHOWN_OPERATIONS } from '../protocol.ts'
+import type { Message, NoteName, On, State } from '../server.ts'
 
 type Step<Type = string> = PseudocodeHandledEvent<State, On<Type>, NoteName>
 

@@ -30,7 +30,7 @@ import {
   type Statement,
   type Wording,
 } from '#kit'
-import { getStatus, type NoteName, type State } from './server.ts'
+import { getStatus, type NoteName, type State } from '../server.ts'
 
 type Context = ResultContext<State, Config, NoteName>
 

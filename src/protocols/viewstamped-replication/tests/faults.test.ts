@@ -1,8 +1,8 @@
 // @module-tag slow
 import { expect } from 'vitest'
-import { defineFaultToleranceTests, type FaultTestOptions } from '#content/protocols/testing/fault-tolerance-suite.ts'
-import { crashAndRestart } from '#content/protocols/testing/intervention-builders.ts'
-import { protocol } from './protocol.ts'
+import { defineFaultToleranceTests, type FaultTestOptions } from '#testing/protocols/fault-tolerance-suite.ts'
+import { crashAndRestart } from '#testing/protocols/intervention-builders.ts'
+import { protocol } from '../protocol.ts'
 
 /** Short timeouts cause many view changes. */
 const knobs = { commitIntervalMs: 60, viewChangeTimeoutMs: 130, clientTimeoutMs: 120 }

@@ -1,5 +1,5 @@
-import { crashAndRestart, healAt, partitionNetworkAt } from '#content/protocols/testing/intervention-builders.ts'
-import type { PseudocodeTestRuns } from '#content/protocols/testing/pseudocode-test-runs.ts'
+import { crashAndRestart, healAt, partitionNetworkAt } from '#testing/protocols/intervention-builders.ts'
+import type { PseudocodeTestRuns } from '#testing/protocols/pseudocode-test-runs.ts'
 
 export const pseudocodeRuns: PseudocodeTestRuns = {
   golden: { scenario: 'F18', variant: 'fixed', untilMs: 400 },

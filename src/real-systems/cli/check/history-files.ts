@@ -1,13 +1,13 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { HistoryImportOptions } from '#core/history/import/builder.ts'
-import { HistoryParseError } from '#core/history/parse-error.ts'
-import { isJsonLines, readJsonHistoryLine } from '#core/history/json/reader.ts'
-import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '#core/history/reader.ts'
-import { importHistories, type ImportedHistory } from '#core/history/raw-history.ts'
-import { splitSourceLines, getSourceLocation, type NamedSourceText } from '#core/history/source-text.ts'
-import { UsageError } from '../shared/command.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { HistoryImportOptions } from '#real-systems/history/import/builder.ts'
+import { HistoryParseError } from '#engine/formats/parse-error.ts'
+import { isJsonLines, readJsonHistoryLine } from '#real-systems/history/json/reader.ts'
+import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '#real-systems/history/reader.ts'
+import { importHistories, type ImportedHistory } from '#real-systems/history/raw-history.ts'
+import { splitSourceLines, getSourceLocation, type NamedSourceText } from '#engine/formats/source-text.ts'
+import { UsageError } from '#visualizer/cli/shared/command.ts'
 
 const megabyte = 1_048_576
 const defaultLimits = { maxChars: untrustedInputLimits.logFileBytes, chunkBytes: megabyte }

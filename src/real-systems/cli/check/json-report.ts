@@ -1,10 +1,10 @@
-import { getIndirectlyRuledOutLevels } from '#core/checkers/isolation/levels.ts'
-import type { HistoryInitialValue } from '#core/checkers/history/history.ts'
-import { getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import type { HistoryCheckResult, HistoryVerdict } from '#core/checkers/history/check.ts'
-import { getVerdictSummary } from '#core/checkers/linearizability/result.ts'
-import type { ImportedHistory } from '#core/history/raw-history.ts'
+import { getIndirectlyRuledOutLevels } from '#engine/checkers/isolation/levels.ts'
+import type { HistoryInitialValue } from '#engine/checkers/history/history.ts'
+import { getEdnLiteralText } from '#engine/checkers/history/edn-literals.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { HistoryCheckResult, HistoryVerdict } from '#engine/checkers/history/check.ts'
+import { getVerdictSummary } from '#engine/checkers/linearizability/result.ts'
+import type { ImportedHistory } from '#real-systems/history/raw-history.ts'
 
 export interface CheckedHistory<Verdict = HistoryCheckResult> {
   readonly imported: ImportedHistory

@@ -1,20 +1,29 @@
-import { modelIgnoresInitialValue, type HistoryCall, type HistoryInitialValue } from '#core/checkers/history/history.ts'
-import { groupAnomaliesByType } from '#core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '#core/checkers/isolation/result.ts'
-import type { HistoryVerdict, HistoryCheckResult } from '#core/checkers/history/check.ts'
-import { getVerdictSummary, type LinearizabilityViolation } from '#core/checkers/linearizability/result.ts'
-import { formatExcerptCondition } from '#core/checkers/history/call-text.ts'
-import { formatImportedCall } from '#core/checkers/history/labels.ts'
-import { toJsonWithEdn } from '#core/checkers/history/edn-literals.ts'
-import type { MaelstromCheckResult } from '#core/checkers/maelstrom/result.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
-import type { SkippedHistoryLines } from '#core/history/jepsen/event.ts'
-import type { ImportedHistory } from '#core/history/raw-history.ts'
+import {
+  modelIgnoresInitialValue,
+  type HistoryCall,
+  type HistoryInitialValue,
+} from '#engine/checkers/history/history.ts'
+import { groupAnomaliesByType } from '#engine/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '#engine/checkers/isolation/result.ts'
+import type { HistoryVerdict, HistoryCheckResult } from '#engine/checkers/history/check.ts'
+import { getVerdictSummary, type LinearizabilityViolation } from '#engine/checkers/linearizability/result.ts'
+import { formatExcerptCondition } from '#engine/checkers/history/call-text.ts'
+import { formatImportedCall } from '#engine/checkers/history/labels.ts'
+import { toJsonWithEdn } from '#engine/checkers/history/edn-literals.ts'
+import type { MaelstromCheckResult } from '#engine/checkers/maelstrom/result.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
+import type { SkippedHistoryLines } from '#real-systems/history/jepsen/event.ts'
+import type { ImportedHistory } from '#real-systems/history/raw-history.ts'
 import type { CheckedHistory } from './json-report.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
-import { formatVerdictMark, formatCountWithNoun, formatTableSection, printEscapedLines } from '../shared/output.ts'
-import { truncate } from '#lib/truncate.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
+import {
+  formatVerdictMark,
+  formatCountWithNoun,
+  formatTableSection,
+  printEscapedLines,
+} from '#visualizer/cli/shared/output.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 
 export interface CheckSummary {
   readonly holds: boolean | null

@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { recordingCatalog, type RecordingCatalogEntry } from '#content/recording-catalog.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { describeLag } from '#core/recording/caveats.ts'
-import { loadRecordedProtocol, withRecordingDigest } from '#core/recording/recording-file.ts'
-import { Run } from '#runtime/run.ts'
-import { parseArguments } from '../shared/arguments.ts'
-import { UsageError, type ExitStatus } from '../shared/command.ts'
-import { writeOutputFile } from '../shared/output-file.ts'
-import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
+import { recordingCatalog, type RecordingCatalogEntry } from '#protocols/catalog/recording-catalog.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { describeLag } from '#engine/recording/caveats.ts'
+import { loadRecordedProtocol, withRecordingDigest } from '#engine/recording/recording-file.ts'
+import { Run } from '#engine/run/run.ts'
+import { parseArguments } from '#visualizer/cli/shared/arguments.ts'
+import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { writeOutputFile } from '#visualizer/cli/shared/output-file.ts'
+import { printError, printEscapedLines, printEscapedText } from '#visualizer/cli/shared/output.ts'
 import { describeRecording, planRecording, CaptionError } from './plan.ts'
 import { recordRun } from '../run/recorder.ts'
 import { formatRealRunFailure } from '../run/failure.ts'
@@ -20,11 +20,11 @@ import { sealRecording } from '../run/recording.ts'
 const usage = `Usage: faultline record-etcd [--etcd <program>]
 
 Records the built-in etcd recordings again, on loopback only, and checks that each shows what its text claims.
-The files in src/content/recordings change only if all checks pass.`
+The files in src/protocols/catalog/recordings change only if all checks pass.`
 
 const MAX_ATTEMPTS = 6
 /** The built program is in a subfolder of `.cache`. */
-const root = fileURLToPath(new URL('../..', import.meta.url))
+const root = fileURLToPath(new URL('../../..', import.meta.url))
 const interrupt = new AbortController()
 
 function readEtcdVersion(etcd: string): string {
@@ -44,7 +44,13 @@ async function recordOnce(entry: RecordingCatalogEntry, etcd: string, source: st
     scenario: planRecording(entry, source),
     workload: 'lin-kv',
     source,
-    command: [process.execPath, join(root, 'src/cli/record-etcd/etcd-node.mjs'), etcd, dataFolder, readMode],
+    command: [
+      process.execPath,
+      join(root, 'src/real-systems/cli/record-etcd/etcd-node.mjs'),
+      etcd,
+      dataFolder,
+      readMode,
+    ],
     signal: interrupt.signal,
   }).finally(() => rmSync(dataFolder, { recursive: true, force: true, maxRetries: 5 }))
   if (interrupt.signal.aborted) throw new UsageError('Interrupted. No file was changed.')
@@ -84,6 +90,9 @@ export async function runRecordEtcdCommand(args: readonly string[]): Promise<Exi
     scenarios.push(scenario)
   }
   for (const scenario of scenarios)
-    writeOutputFile(join(root, `src/content/recordings/${scenario.id}.json`), `${JSON.stringify(scenario, null, 2)}\n`)
+    writeOutputFile(
+      join(root, `src/protocols/catalog/recordings/${scenario.id}.json`),
+      `${JSON.stringify(scenario, null, 2)}\n`,
+    )
   return 0
 }

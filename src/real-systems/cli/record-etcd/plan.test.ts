@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { recordingCatalog } from '#content/recording-catalog.ts'
-import { loadScenario, recordingIds } from '#content/scenario-registry.ts'
-import { withRecordingDigest } from '#core/recording/recording-file.ts'
-import { Run } from '#runtime/run.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { recordingCatalog } from '#protocols/catalog/recording-catalog.ts'
+import { loadScenario, recordingIds } from '#protocols/catalog/scenario-registry.ts'
+import { withRecordingDigest } from '#engine/recording/recording-file.ts'
+import { Run } from '#engine/run/run.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { describeRecording, planRecording, CaptionError } from './plan.ts'
 
 async function loadRun(id: string, changes = {}) {

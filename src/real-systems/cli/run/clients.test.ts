@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { Clients } from './clients.ts'
 import { createRequestGenerator } from './workload.ts'
 

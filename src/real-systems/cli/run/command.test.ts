@@ -15,7 +15,7 @@ test.runIf(hasPython && process.platform !== 'win32')(
   'the program in the documentation runs, and its recording has no local path',
   { tags: 'slow' },
   async () => {
-    const page = readFileSync(new URL('../../../docs/real-programs.md', import.meta.url), 'utf8')
+    const page = readFileSync(new URL('../../../../docs/real-programs.md', import.meta.url), 'utf8')
     const program = join(folder, 'kv.py')
     writeFileSync(program, /```python\n(.*?)```/s.exec(page)?.[1] ?? '')
     const log = vi.spyOn(console, 'log').mockImplementation(() => {})

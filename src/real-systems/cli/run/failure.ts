@@ -1,6 +1,6 @@
-import { describeLag } from '#core/recording/caveats.ts'
-import { truncate } from '#lib/truncate.ts'
-import { formatTableSection } from '../shared/output.ts'
+import { describeLag } from '#engine/recording/caveats.ts'
+import { truncate } from '#engine/lib/truncate.ts'
+import { formatTableSection } from '#visualizer/cli/shared/output.ts'
 import { GO_CRASH } from './maelstrom-node.ts'
 import type { RecordedRealRun } from './recorder.ts'
 

@@ -1,12 +1,12 @@
-import type { Micros, NodeId, Op } from '#core/engine/protocol.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { Micros, NodeId, Op } from '#engine/simulator/protocol.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import {
   advanceOffsets,
   getHighestOffsets,
   listKeys,
   type KeyOffsets,
   type PolledMessages,
-} from '#core/recording/kafka/messages.ts'
+} from '#engine/recording/kafka/messages.ts'
 
 /** A poll of all keys at once could time out, in a program that fetches each message from a service. */
 const KEYS_PER_POLL = 16

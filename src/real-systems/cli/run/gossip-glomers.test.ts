@@ -10,7 +10,7 @@ import { glomersNode, kafkaNode } from './testing/test-run.ts'
 /** The arguments of each stage, from the table in the documentation. */
 const commands = new Map(
   [
-    ...readFileSync(new URL('../../../docs/real-programs.md', import.meta.url), 'utf8').matchAll(
+    ...readFileSync(new URL('../../../../docs/real-programs.md', import.meta.url), 'utf8').matchAll(
       /^\| (\d\w?) +\| `faultline (test [^`]+)` +\| (?:`([^`]+)`)?/gm,
     ),
   ].map(([, stage = '', command, limits = '']) => [stage, `${command} ${limits}`.trim().split(' ')]),

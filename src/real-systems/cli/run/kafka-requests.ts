@@ -1,5 +1,5 @@
-import type { SequentialRng } from '#core/engine/primitives/keyed-rng.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
+import type { SequentialRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
 
 /** The defaults of Maelstrom 0.2.3, which Gossip Glomers uses. */
 const ACTIVE_KEYS = 10

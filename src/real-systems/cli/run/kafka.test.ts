@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import type { MaelstromBody } from '#core/recording/maelstrom-lines.ts'
+import type { MaelstromBody } from '#engine/recording/maelstrom-lines.ts'
 import type { MaelstromRunSettings } from './plan.ts'
 import { buildRealRunReport } from './report.ts'
 import { kafkaNode, recordTestRun } from './testing/test-run.ts'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
-import { checkSequentialConsistency } from '#core/checkers/sequential/check.ts'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
+import { checkSequentialConsistency } from '#engine/checkers/sequential/check.ts'
 import { createService } from './maelstrom-services.ts'
 
 function connect(id: string, seed = 1) {

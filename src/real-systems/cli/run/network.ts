@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { NetworkSpec } from '#core/engine/scenario/schema.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { NetworkSpec } from '#engine/simulator/scenario/schema.ts'
 
 /** Maelstrom's latency distributions, and the topologies that it suggests to the servers of a broadcast. */
 

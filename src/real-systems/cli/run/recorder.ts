@@ -1,24 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { microsToMs, msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
-import { createRunPlan, buildPlanNodes, planWithInterventions, type RunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { microsToMs, msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
+import { createRunPlan, buildPlanNodes, planWithInterventions, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import {
   InvalidLineError,
   RAW_STDOUT_LINE_KEY,
   parseStdioLine,
   type MaelstromBody,
   type StdioLine,
-} from '#core/recording/maelstrom-lines.ts'
-import { createRecordedProtocol } from '#core/recording/protocol.ts'
-import { RecordedTape } from '#core/recording/recorded-tape.ts'
-import type { RecordingCaveats } from '#core/recording/caveats.ts'
-import type { MaelstromWorkloadName } from '#core/recording/maelstrom-workloads.ts'
-import { truncate } from '#lib/truncate.ts'
+} from '#engine/recording/maelstrom-lines.ts'
+import { createRecordedProtocol } from '#engine/recording/protocol.ts'
+import { RecordedTape } from '#engine/recording/recorded-tape.ts'
+import type { RecordingCaveats } from '#engine/recording/caveats.ts'
+import type { MaelstromWorkloadName } from '#engine/recording/maelstrom-workloads.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 import { Clients, type ClientPlan } from './clients.ts'
 import { MAX_TICK_MS, RunClock } from './clock.ts'
 import { addMessageId, serializeMessage, MaelstromNode, SETUP_CLIENT_ID } from './maelstrom-node.ts'

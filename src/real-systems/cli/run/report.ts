@@ -1,22 +1,22 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { getRequiredCheckId } from '#core/recording/checkers.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { getRequiredCheckId } from '#engine/recording/checkers.ts'
 import {
   createLimitCheckers,
   formatShare,
   listServerMessageTypes,
   measureAvailability,
   measureStableLatency,
-} from '#core/recording/limits.ts'
-import { maelstromWorkloads } from '#core/recording/maelstrom-workloads.ts'
-import { groupBy } from '#lib/lists.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { countOutcomes, toVerdictJson } from '../sim/json-report.ts'
-import { formatCountWithNoun, formatTableSection, formatVerdictMark } from '../shared/output.ts'
+} from '#engine/recording/limits.ts'
+import { maelstromWorkloads } from '#engine/recording/maelstrom-workloads.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { countOutcomes, toVerdictJson } from '#visualizer/cli/sim/json-report.ts'
+import { formatCountWithNoun, formatTableSection, formatVerdictMark } from '#visualizer/cli/shared/output.ts'
 import { MAX_TOTAL_LAG_MS } from './clock.ts'
 import { isIgnoredByService } from './maelstrom-services.ts'
 import type { RecordedRealRun } from './recorder.ts'

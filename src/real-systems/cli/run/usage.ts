@@ -1,5 +1,5 @@
-import { commonIsolationLevels } from '#core/checkers/guarantees/isolation.ts'
-import { maelstromWorkloadNames } from '#core/recording/maelstrom-workloads.ts'
+import { commonIsolationLevels } from '#engine/checkers/guarantees/isolation.ts'
+import { maelstromWorkloadNames } from '#engine/recording/maelstrom-workloads.ts'
 import { DEFAULT_MAX_LAG_MS } from './clock.ts'
 import { latencyDistributions, topologyNames } from './network.ts'
 import { randomFaultKinds } from './random-faults.ts'

@@ -3,15 +3,15 @@ import {
   isStudyResultExpected,
   hasWideStudyTolerance,
   type StudyComparison,
-} from '#runtime/validation/comparison.ts'
-import { runStudy } from '#runtime/validation/runner.ts'
-import { validationStudies } from '#runtime/validation/registry.ts'
-import type { ValidationStudy } from '#runtime/validation/study.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { isCensoredNumber, censoredLowerBound } from '#runtime/batch/metric-sample.ts'
-import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
-import { type ExitStatus } from '../shared/command.ts'
-import { printEscapedLines, formatVerdictMark, formatTableSection } from '../shared/output.ts'
+} from '#real-systems/validation/comparison.ts'
+import { runStudy } from '#real-systems/validation/runner.ts'
+import { validationStudies } from '#real-systems/validation/registry.ts'
+import type { ValidationStudy } from '#real-systems/validation/study.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { isCensoredNumber, censoredLowerBound } from '#engine/batch/metric-sample.ts'
+import { parseEnumOption, parseArguments, parseIntegerOption } from '#visualizer/cli/shared/arguments.ts'
+import { type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { printEscapedLines, formatVerdictMark, formatTableSection } from '#visualizer/cli/shared/output.ts'
 
 const usage = `Reproduces a published result at the source’s data points and prints our numbers next to the source’s.
 

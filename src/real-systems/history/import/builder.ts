@@ -1,4 +1,4 @@
-import { opKindsByModel, modelSupportsOpKind } from '#core/checkers/history/history.ts'
+import { opKindsByModel, modelSupportsOpKind } from '#engine/checkers/history/history.ts'
 import type {
   HistoryCall,
   FaultBand,
@@ -6,10 +6,10 @@ import type {
   HistoryInitialValue,
   HistoryModelName,
   CallTimeSpan,
-} from '#core/checkers/history/history.ts'
-import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import { getEdnMapEntries, getEdnSetMembers, getEdnName } from '../edn/value.ts'
+} from '#engine/checkers/history/history.ts'
+import { toCanonicalEdn } from '#engine/checkers/history/edn-literals.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { getEdnMapEntries, getEdnSetMembers, getEdnName } from '#engine/formats/edn-value.ts'
 import { createKeyNamer } from '../jepsen/independent-keys.ts'
 import { buildImportNote, getReinterpretedValueNotes } from './notes.ts'
 import { historyErrorAtOp, type ClassifiedHistoryOp, type RawFaultInterval } from '../raw-operation.ts'

@@ -1,8 +1,14 @@
-import { isSameList } from '#lib/lists.ts'
-import { truncate } from '#lib/truncate.ts'
-import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import { asListOrEmpty, getEdnMapEntries, getEdnName, getEdnSetMembers, isSameEdnValue } from '../edn/value.ts'
+import { isSameList } from '#engine/lib/lists.ts'
+import { truncate } from '#engine/lib/truncate.ts'
+import { toCanonicalEdn } from '#engine/checkers/history/edn-literals.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import {
+  asListOrEmpty,
+  getEdnMapEntries,
+  getEdnName,
+  getEdnSetMembers,
+  isSameEdnValue,
+} from '#engine/formats/edn-value.ts'
 import {
   completionMismatchError,
   historyErrorAtOp,

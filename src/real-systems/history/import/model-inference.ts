@@ -4,12 +4,12 @@ import {
   type HistoryOpKind,
   type HistoryInitialValue,
   type HistoryModelName,
-} from '#core/checkers/history/history.ts'
-import { isStringNotEdnLiteral, toJsonWithEdn } from '#core/checkers/history/edn-literals.ts'
-import { inferFinalCounterReads } from '#core/checkers/maelstrom/counter.ts'
-import type { Value } from '#core/engine/protocol.ts'
+} from '#engine/checkers/history/history.ts'
+import { isStringNotEdnLiteral, toJsonWithEdn } from '#engine/checkers/history/edn-literals.ts'
+import { inferFinalCounterReads } from '#engine/checkers/maelstrom/counter.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { ClassifiedHistoryOp } from '../raw-operation.ts'
-import { isEdnListOrSet, getEdnName, asListOrEmpty } from '../edn/value.ts'
+import { isEdnListOrSet, getEdnName, asListOrEmpty } from '#engine/formats/edn-value.ts'
 import { isIncrementOrDecrement } from './operation-names.ts'
 import type { TxnStepKind } from './txn-steps.ts'
 

@@ -1,18 +1,18 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import {
   modelIgnoresInitialValue,
   type CallTimeSpan,
   type HistoryCall,
   type OperationHistory,
-} from '#core/checkers/history/history.ts'
+} from '#engine/checkers/history/history.ts'
 import {
   canNullReadMatchAny,
   createProblem,
   doesReadRevealState,
   getMultiRegisterOps,
-} from '#core/checkers/linearizability/problem.ts'
-import { describeInvocationTime } from '#core/checkers/history/call-text.ts'
-import type { Value } from '#core/engine/protocol.ts'
+} from '#engine/checkers/linearizability/problem.ts'
+import { describeInvocationTime } from '#engine/checkers/history/call-text.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { RawHistoryOp } from '../raw-operation.ts'
 
 /** Import notes tell the user what the history parser converted, ignored or guessed. */

@@ -1,4 +1,4 @@
-import type { HistoryOpKind } from '#core/checkers/history/history.ts'
+import type { HistoryOpKind } from '#engine/checkers/history/history.ts'
 
 /** The operation kind for each standard function name (Jepsen's `:f`). */
 const opKinds = new Map<string, HistoryOpKind>([

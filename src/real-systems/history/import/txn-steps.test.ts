@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { OperationHistory } from '#core/checkers/history/history.ts'
-import { checkIsolation } from '#core/checkers/isolation/check.ts'
+import type { OperationHistory } from '#engine/checkers/history/history.ts'
+import { checkIsolation } from '#engine/checkers/isolation/check.ts'
 import { readHistories } from '../reader.ts'
 
 const read = (text: string, options = {}): OperationHistory | undefined =>

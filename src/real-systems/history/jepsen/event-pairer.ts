@@ -1,8 +1,8 @@
-import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import type { CallTimeSpan, HistoryExcerpt } from '#core/checkers/history/history.ts'
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import { toCanonicalEdn } from '#engine/checkers/history/edn-literals.ts'
+import type { CallTimeSpan, HistoryExcerpt } from '#engine/checkers/history/history.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import { interpretOkCompletions, isAcknowledgement } from '../import/completions.ts'
-import { getEdnName, isSameEdnValue } from '../edn/value.ts'
+import { getEdnName, isSameEdnValue } from '#engine/formats/edn-value.ts'
 import {
   completionMismatchError,
   type ClassifiedHistoryOp,
@@ -10,7 +10,7 @@ import {
   type RawHistoryOp,
 } from '../raw-operation.ts'
 import { isNemesisEvent, type JepsenEvent } from './event.ts'
-import { historyErrorAt, type HistoryParseError } from '../parse-error.ts'
+import { historyErrorAt, type HistoryParseError } from '#engine/formats/parse-error.ts'
 import { classifyKafkaOps, getKafkaNotes, isKafkaOp } from '../import/kafka-operations.ts'
 import { classifyHistoryOps } from '../import/operation-kinds.ts'
 import { splitIndependentKeys } from './independent-keys.ts'

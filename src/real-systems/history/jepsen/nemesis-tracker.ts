@@ -1,5 +1,5 @@
-import { getEdnLiteralText } from '#core/checkers/history/edn-literals.ts'
-import { getEdnName } from '../edn/value.ts'
+import { getEdnLiteralText } from '#engine/checkers/history/edn-literals.ts'
+import { getEdnName } from '#engine/formats/edn-value.ts'
 import type { RawFaultInterval } from '../raw-operation.ts'
 import type { JepsenEvent } from './event.ts'
 

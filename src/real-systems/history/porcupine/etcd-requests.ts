@@ -1,6 +1,6 @@
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
-import { getEdnName } from '../edn/value.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
+import { getEdnName } from '#engine/formats/edn-value.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { lowercaseJsonKeys, porcupineOpError, type JsonWithLowercaseKeys, type PorcupineOp } from './operations.ts'
 
 /**

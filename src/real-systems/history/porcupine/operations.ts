@@ -1,9 +1,9 @@
-import { readEdnForms } from '../edn/reader.ts'
-import { getEdnName } from '../edn/value.ts'
-import { historyErrorAt } from '../parse-error.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { readEdnForms } from '#engine/formats/edn-reader.ts'
+import { getEdnName } from '#engine/formats/edn-value.ts'
+import { historyErrorAt } from '#engine/formats/parse-error.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { ednFormToJson } from '../edn/json-conversion.ts'
-import { OffsetToLineConverter, type NamedSourceText } from '../source-text.ts'
+import { OffsetToLineConverter, type NamedSourceText } from '#engine/formats/source-text.ts'
 
 /**
  * An operation parsed from the JSON of Porcupine's Go types: an Operation with ClientId, Input, Call, Output and

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkHistory } from '#core/checkers/history/check.ts'
+import { checkHistory } from '#engine/checkers/history/check.ts'
 import { readHistoryFiles, readHistories } from '../reader.ts'
 import { historyCallToTuple, getHistoryParseError, readTestHistory } from '../testing/history-helpers.ts'
 

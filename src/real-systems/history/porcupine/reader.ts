@@ -1,4 +1,4 @@
-import type { Value, OpOutcome } from '#core/engine/protocol.ts'
+import type { Value, OpOutcome } from '#engine/simulator/protocol.ts'
 import type { RawHistoryOp } from '../raw-operation.ts'
 import { convertEtcdRequests, isEtcdRequest, type EtcdTxn } from './etcd-requests.ts'
 import { classifyHistoryOps } from '../import/operation-kinds.ts'
@@ -12,8 +12,8 @@ import {
   type JsonWithLowercaseKeys,
 } from './operations.ts'
 import type { RawHistory } from '../raw-history.ts'
-import type { NamedSourceText } from '../source-text.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import type { NamedSourceText } from '#engine/formats/source-text.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { jsonToHistoryValue } from '../edn/json-conversion.ts'
 
 /** Reads a Porcupine history from one file, or from one file per client. Throws `HistoryParseError`. */

@@ -1,4 +1,4 @@
-import { readEdnForms, type EdnForm } from '../edn/reader.ts'
+import { readEdnForms, type EdnForm } from '#engine/formats/edn-reader.ts'
 
 /** Minimal reimplementations of the Jepsen and Knossos checkers, for testing exported histories. */
 

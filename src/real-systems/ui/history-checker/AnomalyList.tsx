@@ -1,17 +1,21 @@
 import { useMemo, useState } from 'react'
-import { groupAnomaliesByType, type IsolationAnomaly, type TxnDependency } from '#core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '#core/checkers/isolation/result.ts'
-import { plural } from '#lib/format-text.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { PagedList } from '#ui/components/PagedList.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { layOutStatechart } from '#view-model/scene/statechart/layout.ts'
-import { StatechartDiagram } from '#features/simulator/statechart/StatechartDiagram.tsx'
+import {
+  groupAnomaliesByType,
+  type IsolationAnomaly,
+  type TxnDependency,
+} from '#engine/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '#engine/checkers/isolation/result.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { PagedList } from '#visualizer/base/ui/components/PagedList.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { layOutStatechart } from '#visualizer/scene/statechart/layout.ts'
+import { StatechartDiagram } from '#visualizer/panels/ui/statechart/StatechartDiagram.tsx'
 import { HistoryCallRows } from './LinearizabilityEvidence.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { formatAnomalyName, formatTxnDependency } from './labels.ts'
-import type { CallSelectionProps } from '#ui/timeline/history/Linearization.tsx'
+import type { CallSelectionProps } from '#visualizer/timeline/ui/history/Linearization.tsx'
 
 interface SelectionProps extends CallSelectionProps {
   readonly checked: DisplayedHistoryCheck

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
-import type { OpOutcome } from '#core/engine/protocol.ts'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
+import type { OpOutcome } from '#engine/simulator/protocol.ts'
 import { assignRows } from './CallsChart.tsx'
 
 const calls = (...specs: readonly (readonly [process: string, outcome: OpOutcome])[]): readonly HistoryCall[] =>

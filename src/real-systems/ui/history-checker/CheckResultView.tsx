@@ -1,11 +1,15 @@
 import { useMemo, useState, useEffect } from 'react'
-import { SelectFieldRow, CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
-import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
+import { SelectFieldRow, CommitOnBlurTextField } from '#visualizer/base/ui/components/form-fields.tsx'
+import type { HistoryCheckResult } from '#engine/checkers/history/check.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon, ViolationIcon } from '#visualizer/base/ui/components/Icon.tsx'
 import { AnomalyList } from './AnomalyList.tsx'
 import { CallsChart } from './CallsChart.tsx'
-import type { HistoryModelOverrides, ImportedHistoryMetadata, HistoryFileExcerpt } from '#worker/history.ts'
+import type {
+  HistoryModelOverrides,
+  ImportedHistoryMetadata,
+  HistoryFileExcerpt,
+} from '#real-systems/worker/history.ts'
 import { fetchExcerpt, checkAndShowHistory, type DisplayedHistoryCheck } from './store.ts'
 import { LinearizabilityEvidence, MaelstromViolationView } from './LinearizabilityEvidence.tsx'
 import {
@@ -16,11 +20,11 @@ import {
   formatProcessName,
   formatCallTimeSpan,
 } from './labels.ts'
-import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '#core/checkers/history/history.ts'
-import { parseHistoryInitialValue } from '#core/history/edn/json-conversion.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
-import { plural } from '#lib/format-text.ts'
-import { capitalizeExplanation } from '#ui/timeline/history/Linearization.tsx'
+import { type HistoryCall, historyModelNames, type HistoryInitialValue } from '#engine/checkers/history/history.ts'
+import { parseHistoryInitialValue } from '#real-systems/history/edn/json-conversion.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { capitalizeExplanation } from '#visualizer/timeline/ui/history/Linearization.tsx'
 
 interface HistoryResultProps {
   readonly checked: DisplayedHistoryCheck

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import type { OperationHistory } from '#core/checkers/history/history.ts'
-import { countWithNoun, plural } from '#lib/format-text.ts'
+import type { OperationHistory } from '#engine/checkers/history/history.ts'
+import { countWithNoun, plural } from '#engine/lib/format-text.ts'
 import { CheckResultView } from './CheckResultView.tsx'
 import { VerdictList } from './VerdictList.tsx'
 import { usePastedHistory } from './pasted-history.ts'

@@ -1,17 +1,17 @@
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
-import type { MaelstromCheckResult } from '#core/checkers/maelstrom/result.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
-import { ViolationIcon } from '#ui/components/Icon.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
+import type { MaelstromCheckResult } from '#engine/checkers/maelstrom/result.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
+import { ViolationIcon } from '#visualizer/base/ui/components/Icon.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
 import type { DisplayedHistoryCheck } from './store.ts'
 import { formatProcessName, formatCallTimeSpan } from './labels.ts'
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import {
   ExpandableTail,
   Linearization,
   PartialLinearizationView,
   type CallSelectionProps,
-} from '#ui/timeline/history/Linearization.tsx'
+} from '#visualizer/timeline/ui/history/Linearization.tsx'
 
 type EvidenceProps = CallSelectionProps & {
   readonly checked: DisplayedHistoryCheck

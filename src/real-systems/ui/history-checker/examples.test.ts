@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { HistoryFileChecker } from '#worker/history.ts'
+import { HistoryFileChecker } from '#real-systems/worker/history.ts'
 import { exampleHistories } from './examples.ts'
 
 function check(text: string) {

@@ -1,12 +1,16 @@
-import { formatExcerptCondition, getClientSessionId } from '#core/checkers/history/call-text.ts'
-import { modelIgnoresInitialValue, type HistoryCall, type HistoryInitialValue } from '#core/checkers/history/history.ts'
-import type { IsolationAnomaly, TxnDependency } from '#core/checkers/isolation/anomalies.ts'
-import type { IsolationResult } from '#core/checkers/isolation/result.ts'
-import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
-import { toCanonicalEdn } from '#core/checkers/history/edn-literals.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import type { ImportedHistoryMetadata } from '#worker/history.ts'
+import { formatExcerptCondition, getClientSessionId } from '#engine/checkers/history/call-text.ts'
+import {
+  modelIgnoresInitialValue,
+  type HistoryCall,
+  type HistoryInitialValue,
+} from '#engine/checkers/history/history.ts'
+import type { IsolationAnomaly, TxnDependency } from '#engine/checkers/isolation/anomalies.ts'
+import type { IsolationResult } from '#engine/checkers/isolation/result.ts'
+import type { HistoryCheckResult } from '#engine/checkers/history/check.ts'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
+import { toCanonicalEdn } from '#engine/checkers/history/edn-literals.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { ImportedHistoryMetadata } from '#real-systems/worker/history.ts'
 import type { DisplayedHistoryCheck } from './store.ts'
 
 export const isIsolationResult = (result: HistoryCheckResult): result is IsolationResult => 'anomalies' in result

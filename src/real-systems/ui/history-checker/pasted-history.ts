@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { closeHistoryChecker, openHistoryFiles } from './store.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 const KEY = 'faultline.pasted-history'
 const storedText = workStorageItem('sessionStorage', KEY, 'text')

@@ -1,21 +1,21 @@
 import { proxy } from 'comlink'
 import { create } from 'zustand'
-import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
-import type { HistoryCheckResult } from '#core/checkers/history/check.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { TextFile, SkippedHistoryFile } from '#core/history/reader.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { runLongTask, isAbortError } from '#ui/state/scheduling/long-task.ts'
-import { reserveWorker, type ReservedWorker } from '#ui/browser/workers.ts'
-import { closeOverlays } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { HistoryCall, OperationHistory } from '#engine/checkers/history/history.ts'
+import type { HistoryCheckResult } from '#engine/checkers/history/check.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { TextFile, SkippedHistoryFile } from '#real-systems/history/reader.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { runLongTask, isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { reserveWorker, type ReservedWorker } from '#visualizer/base/ui/browser/workers.ts'
+import { closeOverlays } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type {
   HistoryCheckProgress,
   HistoryModelOverrides,
   ImportedHistoryMetadata,
   HistoryFileExcerpt,
   HistoryVerdictSummary,
-} from '#worker/history.ts'
+} from '#real-systems/worker/history.ts'
 
 export interface DisplayedHistoryCheck {
   /** Unique to each check, for use as a React key. */

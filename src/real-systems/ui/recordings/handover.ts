@@ -1,5 +1,5 @@
-import { toHrefWithSiteParams } from '#ui/browser/page-url.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { toHrefWithSiteParams } from '#visualizer/base/ui/browser/page-url.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 /** The URL of a recording that came from a file. */
 export const RECORDING_FILE_PAGE = '/simulator/?recording'

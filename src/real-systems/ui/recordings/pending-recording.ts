@@ -1,8 +1,8 @@
-import { navigate } from '#ui/state/navigation.ts'
-import { openDefaultScenario, type Workspace } from '#ui/state/workspace.ts'
-import { openFileText } from '#features/share/saved-work/deserializer.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { openDefaultScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { openFileText } from '#visualizer/share/ui/saved-work/deserializer.ts'
 import { pendingRecording } from './handover.ts'
-import { autosaveIfRecording } from '#features/share/saved-work/useAutosave.ts'
+import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/useAutosave.ts'
 
 /** Opens the recording that an essay has handed over, or else the default scenario with a notice. */
 export async function openPendingRecording(): Promise<Workspace> {

@@ -1,5 +1,5 @@
-import type { StudyComparison } from '#runtime/validation/comparison.ts'
-import type { StudySeries } from '#runtime/validation/study.ts'
+import type { StudyComparison } from '#real-systems/validation/comparison.ts'
+import type { StudySeries } from '#real-systems/validation/study.ts'
 import { isPublishedStudy, type ExperimentEntry } from './entries.ts'
 import type { ExperimentProgress } from './store.ts'
 import { formatTitleWithUnit, formatMeasuredValue, formatPublishedValue, formatTolerance } from './study-values.ts'

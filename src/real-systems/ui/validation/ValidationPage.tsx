@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react'
-import { createQueryParamAccessor } from '#ui/browser/query-param.ts'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { createQueryParamAccessor } from '#visualizer/base/ui/browser/query-param.ts'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
 import { isPublishedStudy, loadScenarioEntries, studyEntries, type ExperimentEntry } from './entries.ts'
 import { ExperimentView } from './ExperimentView.tsx'
 import { useValidationStore } from './store.ts'

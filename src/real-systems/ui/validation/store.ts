@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import type { ValidationExperiment } from '#runtime/validation/study.ts'
-import { mergeOutcomesBySeed, type BatchRunOutcome } from '#runtime/batch/run-outcome.ts'
-import { applySweepPoint } from '#runtime/batch/sweep-point.ts'
-import { runBatchInWorkers } from '#features/simulator/batch/runner.ts'
+import type { ValidationExperiment } from '#real-systems/validation/study.ts'
+import { mergeOutcomesBySeed, type BatchRunOutcome } from '#engine/batch/run-outcome.ts'
+import { applySweepPoint } from '#engine/batch/sweep-point.ts'
+import { runBatchInWorkers } from '#visualizer/panels/ui/batch/runner.ts'
 
 /** Results are written to the store at this interval, because workers report more often. */
 const FLUSH_INTERVAL_MS = 250

@@ -1,4 +1,4 @@
-import type { DelayMixture } from '#core/engine/network/delay-distribution.ts'
+import type { DelayMixture } from '#engine/simulator/network/delay-distribution.ts'
 import type { ValidationStudy, StudySweepPoint } from '../study.ts'
 import { studyScenarioDefaults } from './setups/scenario-defaults.ts'
 

@@ -1,22 +1,27 @@
 import { availableParallelism } from 'node:os'
-import { DEFAULT_WEIGHTS } from '#content/challenges/challenge.ts'
-import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { withWeights } from '#grading/challenge/assignment-weights.ts'
-import { DEFAULT_MAX_POINTS } from '#grading/lms/gradebook.ts'
-import type { GradingOptions, SubmissionResult } from '#grading/submission.ts'
-import { GRADING_RUN_COUNT } from '#runtime/program-tests/grade.ts'
-import { DEFAULT_BUG_SEARCH_EVENTS } from '#runtime/program-tests/search/bug-search.ts'
-import { parseArguments, parseEnumOption, parseIntegerOption, parseShardOption } from '../shared/arguments.ts'
-import { UsageError, type ExitStatus } from '../shared/command.ts'
+import { DEFAULT_WEIGHTS } from '#challenges/levels/challenge.ts'
+import { codingChallenges, getChallengeName } from '#challenges/levels/registry.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { withWeights } from '#teach/grading/assignment-weights.ts'
+import { DEFAULT_MAX_POINTS } from '#teach/grading/lms/gradebook.ts'
+import type { GradingOptions, SubmissionResult } from '#visualizer/lessons/submission.ts'
+import { GRADING_RUN_COUNT } from '#challenges/program-tests/grade.ts'
+import { DEFAULT_BUG_SEARCH_EVENTS } from '#challenges/program-tests/search/bug-search.ts'
+import {
+  parseArguments,
+  parseEnumOption,
+  parseIntegerOption,
+  parseShardOption,
+} from '#visualizer/cli/shared/arguments.ts'
+import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
 import {
   printError,
   printEscapedLines,
   printEscapedText,
   formatCountWithNoun,
   formatTableSection,
-} from '../shared/output.ts'
-import { OutputFileError, writeOutputFile } from '../shared/output-file.ts'
+} from '#visualizer/cli/shared/output.ts'
+import { OutputFileError, writeOutputFile } from '#visualizer/cli/shared/output-file.ts'
 import { buildGradescopeResults, setupErrorResults, readStudentIds } from './gradescope.ts'
 import { assertCanWriteTable, printGradebook, type OutputOptions } from './gradebook.ts'
 import { loadAssignment, readSubmissions, readOneSubmission } from './input.ts'

@@ -6,12 +6,12 @@ import {
   type Gradebook,
   type GradebookOptions,
   type GradebookRow,
-} from '#grading/lms/gradebook.ts'
-import type { ClassSubmissions } from '#grading/lms/class-submissions.ts'
-import type { RequirementResult, SubmissionResult } from '#grading/submission.ts'
-import { UsageError, type ExitStatus } from '../shared/command.ts'
-import { writeOutputFile } from '../shared/output-file.ts'
-import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '../shared/output.ts'
+} from '#teach/grading/lms/gradebook.ts'
+import type { ClassSubmissions } from '#teach/grading/lms/class-submissions.ts'
+import type { RequirementResult, SubmissionResult } from '#visualizer/lessons/submission.ts'
+import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
+import { writeOutputFile } from '#visualizer/cli/shared/output-file.ts'
+import { printError, printEscapedLines, printEscapedText, formatVerdictMark } from '#visualizer/cli/shared/output.ts'
 
 export interface OutputOptions extends Omit<GradebookOptions, 'title'> {
   readonly format: 'text' | 'json' | 'gradescope'

@@ -1,19 +1,23 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { codingChallenges, findChallenge, getChallengeName } from '#content/challenges/registry.ts'
-import { getScenarioReference } from '#content/names.ts'
-import { getScenarioName, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { parseGradingAssignments } from '#grading/assignment-file.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { LmsFileError } from '#grading/lms/uploads.ts'
-import { MAX_ARCHIVE_BYTES } from '#grading/lms/archive-layout.ts'
-import { readClassSubmissions, type SubmissionRow, type ClassSubmissions } from '#grading/lms/class-submissions.ts'
-import { readStudentFiles, withoutSystemFiles, type StudentFiles } from '#grading/lms/student-files.ts'
-import { createUngradedResult } from '#grading/submission.ts'
-import { formatDidYouMean } from '../shared/arguments.ts'
-import { UsageError } from '../shared/command.ts'
-import { findScenarioArgument, isFile } from '../shared/names.ts'
+import { codingChallenges, findChallenge, getChallengeName } from '#challenges/levels/registry.ts'
+import { getScenarioReference } from '#protocols/catalog/names.ts'
+import { getScenarioName, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { parseGradingAssignments } from '#teach/grading/assignment-file.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { LmsFileError } from '#teach/grading/lms/uploads.ts'
+import { MAX_ARCHIVE_BYTES } from '#teach/grading/lms/archive-layout.ts'
+import {
+  readClassSubmissions,
+  type SubmissionRow,
+  type ClassSubmissions,
+} from '#teach/grading/lms/class-submissions.ts'
+import { readStudentFiles, withoutSystemFiles, type StudentFiles } from '#teach/grading/lms/student-files.ts'
+import { createUngradedResult } from '#visualizer/lessons/submission.ts'
+import { formatDidYouMean } from '#visualizer/cli/shared/arguments.ts'
+import { UsageError } from '#visualizer/cli/shared/command.ts'
+import { findScenarioArgument, isFile } from '#visualizer/cli/shared/names.ts'
 
 const isLink = (argument: string): boolean => /(?:#|%23)[A-Z][\w-]{8}/.test(argument) && !existsSync(argument)
 

@@ -1,11 +1,11 @@
 import { parentPort, Worker } from 'node:worker_threads'
-import { gradeSubmission, type GradingAssignment } from '#grading/assignment.ts'
+import { gradeSubmission, type GradingAssignment } from '#teach/grading/assignment.ts'
 import {
   createUngradedResult,
   type GradingOptions,
   type StudentSubmission,
   type SubmissionResult,
-} from '#grading/submission.ts'
+} from '#visualizer/lessons/submission.ts'
 
 export interface GradingJob {
   readonly assignment: GradingAssignment

@@ -1,13 +1,13 @@
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { toExerciseSolution, type ExerciseSolution } from '#runtime/exercise/grade.ts'
-import type { ExerciseTemplate } from '#runtime/exercise/student-variant.ts'
-import type { ExerciseGoal, LecturePart } from '#runtime/lecture/schema.ts'
-import { openShareLink, type ScenarioLoader } from '#runtime/link/share-link.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { toExerciseSolution, type ExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
+import type { ExerciseTemplate } from '#visualizer/lessons/exercise/student-variant.ts'
+import type { ExerciseGoal, LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { openShareLink, type ScenarioLoader } from '#visualizer/share/link/share-link.ts'
 
 export interface GoalExercise extends ExerciseTemplate {
   readonly protocol: Protocol

@@ -1,12 +1,12 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { createShareLink } from '#runtime/link/share-link.ts'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { createSubmissionLink } from '#runtime/link/run-link.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { createShareLink } from '#visualizer/share/link/share-link.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { createSubmissionLink } from '#visualizer/share/link/run-link.ts'
 import { gradeGoalSubmission } from './grader.ts'
 
 const origin = await loadScenario('E2')

@@ -1,10 +1,10 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { uniqueBy } from '#lib/lists.ts'
-import { gradeExerciseSolution, toExerciseSolution } from '#runtime/exercise/grade.ts'
-import { sampleStudentVariants } from '#runtime/exercise/student-variant.ts'
-import { consecutiveTestSeeds } from '#content/protocols/testing/random-test-seeds.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
+import { gradeExerciseSolution, toExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
+import { sampleStudentVariants } from '#visualizer/lessons/exercise/student-variant.ts'
+import { consecutiveTestSeeds } from '#testing/protocols/random-test-seeds.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { setExercise } from './testing/set-exercise.ts'
 

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { mayMentionTime, mayMentionServerNumber } from '#runtime/exercise/variant-transform.ts'
-import { sampleStudentVariants, type StudentVariant } from '#runtime/exercise/student-variant.ts'
+import { mayMentionTime, mayMentionServerNumber } from '#visualizer/lessons/exercise/variant-transform.ts'
+import { sampleStudentVariants, type StudentVariant } from '#visualizer/lessons/exercise/student-variant.ts'
 import { setExercise } from './testing/set-exercise.ts'
 
 const describeTransform = ({ transform: { renamed, shiftMs } }: StudentVariant) =>

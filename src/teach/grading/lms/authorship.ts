@@ -1,5 +1,5 @@
 /** Compares each student's answer and typed name with those of the rest of the class. */
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { SubmissionRow } from './class-submissions.ts'
 import { normalizeStudentName } from './text.ts'
 

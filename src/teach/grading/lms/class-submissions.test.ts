@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { strToU8 } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { createUngradedResult, type SubmissionResult } from '../submission.ts'
+import { createUngradedResult, type SubmissionResult } from '#visualizer/lessons/submission.ts'
 import { LmsFileError, type UploadedLmsFile } from './uploads.ts'
 import { buildGradebook, formatLmsTable, type GradebookOptions } from './gradebook.ts'
 import { readClassSubmissions } from './class-submissions.ts'

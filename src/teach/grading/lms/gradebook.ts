@@ -1,6 +1,6 @@
 /** Turns a class's results into marked, scored rows, and into the table that the LMS imports. */
-import { plural } from '#lib/format-text.ts'
-import { createUngradedResult, type SubmissionResult } from '../submission.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { createUngradedResult, type SubmissionResult } from '#visualizer/lessons/submission.ts'
 import { createAuthorshipCheck, type Authorship } from './authorship.ts'
 import type { SubmissionRow, ClassSubmissions } from './class-submissions.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv, escapeCsvFormula } from './csv.ts'

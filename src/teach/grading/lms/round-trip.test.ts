@@ -1,9 +1,9 @@
 // @module-tag slow
 import { strFromU8 } from 'fflate'
 import { expect, test } from 'vitest'
-import { decodeRunLink } from '#runtime/link/run-link.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
 import { gradeSubmission, type GradingAssignment } from '../assignment.ts'
-import type { StudentSubmission, SubmissionResult } from '../submission.ts'
+import type { StudentSubmission, SubmissionResult } from '#visualizer/lessons/submission.ts'
 import { parseCsv } from './csv.ts'
 import { buildGradebook, formatLmsTable, formatGradebookReport } from './gradebook.ts'
 import { matchesAssignmentGuess, guessAssignment } from './assignment-guess.ts'

@@ -1,4 +1,4 @@
-import type { SubmittedText } from '../submission.ts'
+import type { SubmittedText } from '#visualizer/lessons/submission.ts'
 import { isZipName, MEGABYTE } from './archive-layout.ts'
 import { decodeText, htmlToText } from './text.ts'
 import { listZipEntries, type LazyFile } from './zip.ts'

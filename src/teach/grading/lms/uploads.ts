@@ -1,6 +1,6 @@
 /** Unpacks the lecturer's files into tables and the work of each student. */
-import { groupBy } from '#lib/lists.ts'
-import { findShareLinks } from '#runtime/link/pasted-links.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { findShareLinks } from '#visualizer/share/link/pasted-links.ts'
 import { parseCsv, type ParsedCsv } from './csv.ts'
 import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES, MEGABYTE } from './archive-layout.ts'
 import type { StudentInLmsPath } from './archive-layout.ts'

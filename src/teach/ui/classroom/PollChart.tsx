@@ -1,8 +1,8 @@
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
-import type { SavedPollResult } from '#runtime/lecture/schema.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { formatEpochDay } from '#ui/browser/epoch-day.ts'
-import { sum } from '#lib/lists.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
+import type { SavedPollResult } from '#visualizer/share/lecture/schema.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { formatEpochDay } from '#visualizer/base/ui/browser/epoch-day.ts'
+import { sum } from '#engine/lib/lists.ts'
 import './room.css'
 
 type Options = NonNullable<PausePoint['options']>

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import { createQueryParamAccessor } from '#ui/browser/query-param.ts'
-import { readMetaTag } from '#ui/browser/meta-tag.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { createQueryParamAccessor } from '#visualizer/base/ui/browser/query-param.ts'
+import { readMetaTag } from '#visualizer/base/ui/browser/meta-tag.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** The URL of the MQTT broker for live voting, from the page's meta tag. Empty if there is none. */
 

@@ -1,9 +1,9 @@
 import { useState, type ClipboardEvent } from 'react'
-import { groupBy } from '#lib/lists.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FilePickerButton } from '#ui/components/FilePickerButton.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { TextArea } from '#ui/components/TextArea.tsx'
+import { groupBy } from '#engine/lib/lists.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FilePickerButton } from '#visualizer/base/ui/components/FilePickerButton.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { TextArea } from '#visualizer/base/ui/components/TextArea.tsx'
 import { addGradebookFiles, removeGradebookFiles, useGradebook } from './store.ts'
 
 const LINK = /(?:#|%23)[A-Z][\w-]{8,}/

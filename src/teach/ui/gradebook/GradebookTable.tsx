@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import { useState, type ReactNode } from 'react'
 import {
   gradebookFlagLabels,
@@ -6,15 +6,15 @@ import {
   type Gradebook,
   type GradebookRow,
   type GradebookFlagKind,
-} from '#grading/lms/gradebook.ts'
-import { fractionToPoints } from '#grading/lms/grading-scheme.ts'
-import { groupBy } from '#lib/lists.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
-import { compareNatural } from '#ui/browser/natural-sort.ts'
-import { findPracticeLinkPage, toPageHref } from '#ui/browser/page-url.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { Select } from '#ui/components/Select.tsx'
+} from '#teach/grading/lms/gradebook.ts'
+import { fractionToPoints } from '#teach/grading/lms/grading-scheme.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { compareNatural } from '#visualizer/base/ui/browser/natural-sort.ts'
+import { findPracticeLinkPage, toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { Select } from '#visualizer/base/ui/components/Select.tsx'
 
 const getKinds = ({ marks }: GradebookRow): GradebookFlagKind[] => [...new Set(marks.map(({ kind }) => kind))]
 

@@ -4,19 +4,19 @@ import {
   STARTER_WEIGHT,
   type ChallengeWeights,
   type CodingChallenge,
-} from '#content/challenges/challenge.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { buildGradebook, formatLmsTable, type Gradebook } from '#grading/lms/gradebook.ts'
-import type { ClassSubmissions } from '#grading/lms/class-submissions.ts'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
-import { isSingleFileBuild } from '#ui/browser/page-url.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { Checkbox, Select } from '#ui/components/Select.tsx'
-import { textFieldClass } from '#ui/components/TextArea.tsx'
-import { shareLinkDeployment } from '#features/share/link/share-url.ts'
+} from '#challenges/levels/challenge.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { buildGradebook, formatLmsTable, type Gradebook } from '#teach/grading/lms/gradebook.ts'
+import type { ClassSubmissions } from '#teach/grading/lms/class-submissions.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { isSingleFileBuild } from '#visualizer/base/ui/browser/page-url.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { Checkbox, Select } from '#visualizer/base/ui/components/Select.tsx'
+import { textFieldClass } from '#visualizer/base/ui/components/TextArea.tsx'
+import { shareLinkDeployment } from '#visualizer/share/ui/link/share-url.ts'
 import { AssignmentPicker, formatAssignmentLabel } from './AssignmentPicker.tsx'
 import { FilePicker } from './FilePicker.tsx'
 import {
@@ -27,7 +27,7 @@ import {
   useGradebook,
 } from './store.ts'
 import { GradebookTable } from './GradebookTable.tsx'
-import { SaveWarning } from '#ui/notifications/SaveStatus.tsx'
+import { SaveWarning } from '#visualizer/base/ui/notifications/SaveStatus.tsx'
 
 /** The feedback has links only if students can open them. */
 const siteUrl = shareLinkDeployment.reach === 'everyone' ? shareLinkDeployment.url : undefined

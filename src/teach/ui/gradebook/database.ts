@@ -1,10 +1,10 @@
 /** IndexedDB storage for the grading page. It is separate from saved work, so that no backup contains student data. */
 import { openDB, type IDBPDatabase } from 'idb'
-import type { ChallengeWeights } from '#content/challenges/challenge.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import type { GradebookOptions } from '#grading/lms/gradebook.ts'
-import type { SubmissionResult } from '#grading/submission.ts'
-import { reportSave } from '#ui/state/work-storage.ts'
+import type { ChallengeWeights } from '#challenges/levels/challenge.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import type { GradebookOptions } from '#teach/grading/lms/gradebook.ts'
+import type { SubmissionResult } from '#visualizer/lessons/submission.ts'
+import { reportSave } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** One assignment of one class, with the lecturer's settings. */
 export interface GradingSession extends Pick<GradebookOptions, 'points' | 'passPercent' | 'gradeColumn' | 'overwrite'> {

@@ -1,5 +1,5 @@
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { navigate, useNavigation } from '#ui/state/navigation.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { navigate, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
 
 const GRADING_PATH = '/teach/grading/'
 

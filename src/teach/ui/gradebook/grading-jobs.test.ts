@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import { afterEach, expect, test, vi } from 'vitest'
-import { readClassSubmissions } from '#grading/lms/class-submissions.ts'
-import type { PracticeAssignment } from '#grading/practice/assignment.ts'
+import { readClassSubmissions } from '#teach/grading/lms/class-submissions.ts'
+import type { PracticeAssignment } from '#practice/grading/assignment.ts'
 import { listGradingJobs } from './grading-jobs.ts'
 
 afterEach(() => void vi.unstubAllGlobals())

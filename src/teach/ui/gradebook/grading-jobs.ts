@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import type { SubmissionRow } from '#grading/lms/class-submissions.ts'
-import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '#grading/submission.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { reportIfDownloadError } from '#ui/browser/load-error.ts'
-import { getWorkerCount, runInWorker, withTimeout } from '#ui/browser/workers.ts'
-import { readBuildId } from '#ui/browser/meta-tag.ts'
-import { isAbortError } from '#ui/state/scheduling/long-task.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import type { SubmissionRow } from '#teach/grading/lms/class-submissions.ts'
+import { createUngradedResult, type StudentSubmission, type SubmissionResult } from '#visualizer/lessons/submission.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { reportIfDownloadError } from '#visualizer/base/ui/browser/load-error.ts'
+import { getWorkerCount, runInWorker, withTimeout } from '#visualizer/base/ui/browser/workers.ts'
+import { readBuildId } from '#visualizer/base/ui/browser/meta-tag.ts'
+import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 
 /** The graders limit their own work, so only a worker that the browser has killed takes this long. */
 const TIMEOUT_MS = 15 * 60_000
@@ -20,7 +20,7 @@ export const readSubmissionsInWorker = (files: readonly { name: string; blob: Bl
 const isCodeRefused = memoizeWeak(async (assignment: GradingAssignment): Promise<boolean> => {
   if (assignment.kind !== 'goal' || assignment.part.run === undefined) return false
 
-  const { loadGoalExercise } = await import('#grading/goal/exercise.ts')
+  const { loadGoalExercise } = await import('#teach/grading/goal/exercise.ts')
   return loadGoalExercise(assignment.part).then(() => false, isAbortError)
 })
 

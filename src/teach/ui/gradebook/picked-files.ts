@@ -1,7 +1,12 @@
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { findStudentInLmsPath, isZipName, MAX_ARCHIVE_BYTES, MAX_LMS_TABLE_BYTES } from '#grading/lms/archive-layout.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import {
+  findStudentInLmsPath,
+  isZipName,
+  MAX_ARCHIVE_BYTES,
+  MAX_LMS_TABLE_BYTES,
+} from '#teach/grading/lms/archive-layout.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
 import type { GradingSessionFile } from './database.ts'
 
 const getPath = (file: File): string => file.webkitRelativePath || file.name
@@ -42,7 +47,7 @@ export async function partitionFiles(picked: readonly File[]) {
   for (const file of picked) {
     const name = getPath(file)
     if (await isAssignmentFile(file)) {
-      const { parseGradingAssignments } = await import('#grading/assignment-file.ts')
+      const { parseGradingAssignments } = await import('#teach/grading/assignment-file.ts')
       assignments.push(...(await parseGradingAssignments(await file.text(), name)))
       continue
     }

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { withWeights } from '#grading/challenge/assignment-weights.ts'
-import type { AssignmentGuess } from '#grading/lms/assignment-guess.ts'
-import type { ClassSubmissions } from '#grading/lms/class-submissions.ts'
-import type { SubmissionResult } from '#grading/submission.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { withWeights } from '#teach/grading/assignment-weights.ts'
+import type { AssignmentGuess } from '#teach/grading/lms/assignment-guess.ts'
+import type { ClassSubmissions } from '#teach/grading/lms/class-submissions.ts'
+import type { SubmissionResult } from '#visualizer/lessons/submission.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import {
   deleteStoredSession,
   loadSessionContents,

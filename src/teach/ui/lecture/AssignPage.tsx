@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { ChallengeFileButton } from '#features/challenges/catalog/ChallengeFileButton.tsx'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { ChallengeFileButton } from '#challenges/ui/catalog/ChallengeFileButton.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
 import { createLecture } from './editor/store.ts'
 
 /** Lists the kinds of work that a lecturer can set. */

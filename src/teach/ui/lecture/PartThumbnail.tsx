@@ -1,9 +1,9 @@
 import { Suspense, use } from 'react'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { enqueueBackgroundJob } from '#ui/state/scheduling/time-slicing.ts'
-import { ScenarioThumbnail, ThumbnailSvg } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import type { ThumbnailMarkup } from '#features/course/catalog/thumbnails/thumbnail-size.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import type { TextSlide } from '#visualizer/share/lecture/text-slide.ts'
+import { enqueueBackgroundJob } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { ScenarioThumbnail, ThumbnailSvg } from '#course/ui/catalog/thumbnails/ScenarioThumbnail.tsx'
+import type { ThumbnailMarkup } from '#course/ui/catalog/thumbnails/thumbnail-size.ts'
 import type { PartInfo } from './part-info.ts'
 
 interface PartThumbnailProps {

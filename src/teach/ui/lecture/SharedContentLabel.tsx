@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { getLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { getLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
 import './external-content.css'
 

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
 
 /** Each picture is 200 × 110, and has an outline and an accent. */
 const entries = [

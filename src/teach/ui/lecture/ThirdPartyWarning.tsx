@@ -1,6 +1,6 @@
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 
 const SharedContentLabel = lazyComponent(() => import('./SharedContentLabel.tsx'), 'SharedContentLabel')
 

@@ -1,10 +1,10 @@
-import { plural } from '#lib/format-text.ts'
-import { downloadText } from '#ui/browser/download.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { workspaceDb } from '#features/share/saved-work/database.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { downloadText } from '#visualizer/base/ui/browser/download.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { workspaceDb } from '#visualizer/share/ui/saved-work/database.ts'
 import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { trackSave } from '#ui/state/work-storage.ts'
+import { trackSave } from '#visualizer/player/ui/state/work-storage.ts'
 
 export function UnreadableSavesNotice() {
   const records = useLectureStore((state) => state.unreadable)

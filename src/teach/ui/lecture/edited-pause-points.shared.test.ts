@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
-import { hasEditedPausePoints } from '#features/course/lesson/edited-pause-points.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { hasEditedPausePoints } from '#visualizer/lessons/ui/lesson/edited-pause-points.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 
 function isEdited({ player, origin }: Workspace): boolean {

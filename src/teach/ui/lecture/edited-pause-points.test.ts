@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
-import { setNarrationPreference } from '#features/course/lesson/progress.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { setNarrationPreference } from '#visualizer/lessons/ui/lesson/progress.ts'
 import { openLecturePart } from './part-workspace.ts'
-import { syncNarrationMode } from '#features/course/lesson/store.ts'
-import { hasEditedPausePoints } from '#features/course/lesson/edited-pause-points.ts'
+import { syncNarrationMode } from '#visualizer/lessons/ui/lesson/store.ts'
+import { hasEditedPausePoints } from '#visualizer/lessons/ui/lesson/edited-pause-points.ts'
 
 afterEach(() => setNarrationPreference('fading'))
 

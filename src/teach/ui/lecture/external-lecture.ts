@@ -1,8 +1,8 @@
-import { isSameLecture, type Lecture } from '#runtime/lecture/schema.ts'
-import { toAudienceLecture, withoutImages } from '#runtime/link/lecture-link.ts'
-import { buildCourseLectures, getPresetLectures } from '#features/course/catalog/preset-lectures.ts'
-import { universityCourses } from '#features/course/catalog/syllabi.ts'
-import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
+import { isSameLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
+import { toAudienceLecture, withoutImages } from '#visualizer/share/link/lecture-link.ts'
+import { buildCourseLectures, getPresetLectures } from '#course/ui/catalog/preset-lectures.ts'
+import { universityCourses } from '#course/ui/catalog/syllabi.ts'
+import { withoutSpeakerNotes } from '#visualizer/share/link/speaker-notes.ts'
 
 export const getBuiltInLectures = (): readonly Lecture[] => [
   ...getPresetLectures(),

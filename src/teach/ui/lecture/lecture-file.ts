@@ -1,13 +1,13 @@
-import { resolveNamesInLecture } from '#content/names.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { parseLecture, type Lecture, type LecturePart } from '#runtime/lecture/schema.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
-import { toFileError, parseJsonFile } from '#features/share/saved-work/workspace-file.ts'
+import { resolveNamesInLecture } from '#protocols/catalog/names.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { parseLecture, type Lecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import { toFileError, parseJsonFile } from '#visualizer/share/ui/saved-work/workspace-file.ts'
 import { preloadPartInfo } from './part-info.ts'
-import { forEachWithProgress } from '#ui/state/scheduling/time-slicing.ts'
+import { forEachWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { openCustomRun } from './part-workspace.ts'
-import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
+import { type LongTaskContext } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 
 const LATEST_VERSION = 1
 

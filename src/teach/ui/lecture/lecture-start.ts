@@ -1,7 +1,7 @@
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { presentSlides } from '#ui/state/actions/page-mode.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { WorkspaceOpener } from '#ui/state/workspace.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { presentSlides } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Starts presenting a lecture, switching this page to presentation mode. */
 export function startLecture(lecture: Lecture, opener: WorkspaceOpener, onStart: () => void): Promise<void> {

@@ -1,9 +1,9 @@
 import { create } from 'zustand'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { parseLecture, type Lecture } from '#runtime/lecture/schema.ts'
-import { parseLectureRecords, type SavedLectureRecord } from '#features/share/saved-work/records.ts'
-import { workspaceDb } from '#features/share/saved-work/database.ts'
-import { getSaveWarning, trackSave } from '#ui/state/work-storage.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { parseLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
+import { parseLectureRecords, type SavedLectureRecord } from '#visualizer/share/ui/saved-work/records.ts'
+import { workspaceDb } from '#visualizer/share/ui/saved-work/database.ts'
+import { getSaveWarning, trackSave } from '#visualizer/player/ui/state/work-storage.ts'
 
 interface SavedLecture extends SavedLectureRecord {
   readonly lecture: Lecture

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { encodeLectureLink } from '#runtime/link/lecture-link.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { withPartNumber, getLectureUrlHash } from './lecture-url.ts'
 import { useLectureStore } from './lecture-store.ts'
 import { openShareLinkBundle } from './link-bundle.ts'
 import { getEditedLecture, importLecture } from './editor/store.ts'
-import { activateLecturePosition, useLecturePosition } from '#ui/state/lecture-position.ts'
+import { activateLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 
 const lecture: Lecture = { lecture: 1, title: 'Mine', parts: [{ scenario: 'E3' }, { scenario: 'F1' }] }
 const link = encodeLectureLink(lecture)

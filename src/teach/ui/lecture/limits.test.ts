@@ -1,11 +1,11 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { encodeLinkBundle } from '#runtime/link/codec/bundle.ts'
-import { encodeLinkFormatA } from '#runtime/link/run-link.ts'
-import { isAbortError } from '#ui/state/scheduling/long-task.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { encodeLinkBundle } from '#visualizer/share/link/codec/bundle.ts'
+import { encodeLinkFormatA } from '#visualizer/share/link/run-link.ts'
+import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { readLectureFile } from './lecture-file.ts'
 import { openShareLinkBundle } from './link-bundle.ts'
 

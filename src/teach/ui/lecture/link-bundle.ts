@@ -1,19 +1,19 @@
-import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '#runtime/link/error.ts'
-import { isSameLecture, type Lecture } from '#runtime/lecture/schema.ts'
+import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from '#visualizer/share/link/error.ts'
+import { isSameLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
 import {
   decodeLectureWithProgress,
   encodeFittingLectureLink,
   isLectureLink,
   withoutImages,
-} from '#runtime/link/lecture-link.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
+} from '#visualizer/share/link/lecture-link.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { withPartNumber, parseLecturePartIndex } from './lecture-url.ts'
 import { openLectureAtSlide } from './part-workspace.ts'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { validateLecturePart } from './lecture-file.ts'
-import { yieldToBrowser, forEachWithProgress } from '#ui/state/scheduling/time-slicing.ts'
-import { runLongTask } from '#ui/state/scheduling/long-task.ts'
+import { yieldToBrowser, forEachWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { runLongTask } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 
 /** Opens a link whose hash starts with `C`, which holds a lecture or a run. Throws `ShareLinkError`. */
 export async function openShareLinkBundle(link: string): Promise<Workspace> {

@@ -1,5 +1,5 @@
-import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { isOwnLink, ownFullLinks, restoreFullLink } from '#features/share/link/link-checks.ts'
+import { openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { isOwnLink, ownFullLinks, restoreFullLink } from '#visualizer/share/ui/link/link-checks.ts'
 
 /** Returns true if the link's hash starts with `C`, as a lecture's does. Does not validate the link. */
 const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)

@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'react'
-import { createUnknownScenarioError, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { findAlgorithm } from '#content/algorithms.ts'
-import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
-import { enqueueBackgroundJob } from '#ui/state/scheduling/time-slicing.ts'
-import { omit } from '#lib/omit.ts'
+import { createUnknownScenarioError, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import type { TextSlide } from '#visualizer/share/lecture/text-slide.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { findAlgorithm } from '#protocols/catalog/algorithms.ts'
+import { scenarioCards, type ScenarioCard } from '#protocols/catalog/scenario-cards.ts'
+import { enqueueBackgroundJob } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 export interface PartInfo {
   /** The scenario's title. */
@@ -80,7 +80,7 @@ export async function loadPartScenario({ scenario: id = '', variant, run }: Lect
     return { id, scenario: variant === undefined ? origin : applyScenarioVariant(origin, variant) }
   }
 
-  const { openShareLink } = await import('#runtime/link/share-link.ts')
+  const { openShareLink } = await import('#visualizer/share/link/share-link.ts')
   const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
   const { origin, isPreset, scenario, authored } = await openShareLink(run, registry)
   return { ...(isPreset && scenarioCards.has(origin.id) && { id: origin.id }), scenario, authored }

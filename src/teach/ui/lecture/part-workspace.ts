@@ -1,26 +1,39 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
-import { addResultSlides } from '#runtime/lecture/demo-slides.ts'
-import { getSlides, locateSlideStops, type Slide, goToSlide } from '#runtime/lecture/slides.ts'
-import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#runtime/player/question-verdicts.ts'
-import { getApplicablePausePoints, getUserPausePoints, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
-import { openDefaultScenario, openPresetScenario, openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { addOriginalRun } from '#features/course/lesson/result/original-run.ts'
-import { addFixRun, findFixRunIndex } from '#features/course/lesson/ShowFixButton.tsx'
-import { resumeGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
-import { assignExercise } from '#features/course/lesson/goal/current-goal.ts'
-import { enablePausePoints, setLecturePosition, type LecturePosition } from '#ui/state/lecture-position.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { addResultSlides } from '#teach/lecture/demo-slides.ts'
+import { getSlides, locateSlideStops, type Slide, goToSlide } from '#teach/lecture/slides.ts'
+import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#visualizer/player/question-verdicts.ts'
+import {
+  getApplicablePausePoints,
+  getUserPausePoints,
+  type LocatedPausePoint,
+} from '#visualizer/player/pause-points.ts'
+import {
+  openDefaultScenario,
+  openPresetScenario,
+  openLinkedWorkspace,
+  type Workspace,
+} from '#visualizer/player/ui/state/workspace.ts'
+import { getRunWithFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { addOriginalRun } from '#visualizer/lessons/ui/lesson/result/original-run.ts'
+import { addFixRun, findFixRunIndex } from '#visualizer/lessons/ui/lesson/ShowFixButton.tsx'
+import { resumeGoalAttempt } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
+import { assignExercise } from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
+import {
+  enablePausePoints,
+  setLecturePosition,
+  type LecturePosition,
+} from '#visualizer/player/ui/state/lecture-position.ts'
 import { getPreparedRun, findPreparedRunIndex, rememberPreparedRun } from './prepared-run.ts'
-import { scheduler, simulateRunWithProgress } from '#ui/state/scheduling/time-slicing.ts'
-import { type LongTaskContext } from '#ui/state/scheduling/long-task.ts'
-import { toShareLinkError } from '#runtime/link/error.ts'
-import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getPresentedPlan } from '#features/course/lesson/result/caption-edit.ts'
+import { scheduler, simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { type LongTaskContext } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import { toShareLinkError } from '#visualizer/share/link/error.ts'
+import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPresentedPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
 
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {

@@ -1,9 +1,9 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { findAuthoredRunIndex } from '#runtime/lecture/slides.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { deriveRunWithoutEdits } from '#features/course/lesson/result/original-run.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { findAuthoredRunIndex } from '#teach/lecture/slides.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { deriveRunWithoutEdits } from '#visualizer/lessons/ui/lesson/result/original-run.ts'
 
 /** For each player, the run that the lecturer prepared, before any edits made while presenting. */
 const authoredRuns = new WeakMap<Player, Run>()

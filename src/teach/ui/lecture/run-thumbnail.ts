@@ -1,11 +1,11 @@
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { simulateRunTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
-import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
-import type { ThumbnailMarkup } from '#features/course/catalog/thumbnails/thumbnail-size.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { simulateRunTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
+import type { ThumbnailMarkup } from '#course/ui/catalog/thumbnails/thumbnail-size.ts'
 import { loadPartScenario } from './part-info.ts'
-import { renderThumbnail } from '#features/course/catalog/thumbnails/renderer.ts'
+import { renderThumbnail } from '#course/ui/catalog/thumbnails/renderer.ts'
 
 /** Renders a custom run's thumbnail. Returns `undefined` if the run is invalid or exceeds the simulation limits. */
 export async function renderPartThumbnail(part: LecturePart): Promise<ThumbnailMarkup | undefined> {

@@ -1,7 +1,7 @@
 import { useRef, type PointerEvent } from 'react'
 import { createPortal } from 'react-dom'
-import { Button } from '#ui/components/Button.tsx'
-import { useDismiss } from '#ui/hooks/useDismiss.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useDismiss } from '#visualizer/base/ui/hooks/useDismiss.ts'
 import { presentationStore } from './store.ts'
 
 const stopDrawing = () => presentationStore.setState({ isDrawing: false })

@@ -1,13 +1,13 @@
 import { useMemo, useState, type ReactNode } from 'react'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { usePartTitle } from '#features/teach/lecture/part-info.ts'
-import { createLecturePartLink, type LecturePartLink } from './short-links.ts'
-import { LargeQrCode } from './LargeQrCode.tsx'
-import { withoutImages } from '#runtime/link/lecture-link.ts'
-import { tryCreateAudienceLink } from '#features/share/link/useShareLink.ts'
-import { fitsInQrCode } from './encoder.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { usePartTitle } from '#teach/ui/lecture/part-info.ts'
+import { createLecturePartLink, type LecturePartLink } from '#visualizer/share/ui/qr/short-links.ts'
+import { LargeQrCode } from '#visualizer/share/ui/qr/LargeQrCode.tsx'
+import { withoutImages } from '#visualizer/share/link/lecture-link.ts'
+import { tryCreateAudienceLink } from '#visualizer/share/ui/link/useShareLink.ts'
+import { fitsInQrCode } from '#visualizer/share/ui/qr/encoder.ts'
 
 interface LectureQrCodeProps {
   readonly lecture: Lecture

@@ -1,31 +1,31 @@
-import { formatTime } from '#view-model/scene/text/format.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import {
   openNewPausePointForm,
   annotateRunOrToast,
   clearFocusRequest,
   useIsTitleFocusRequested,
   usePausePointDrafts,
-} from '#features/teach/pause-points/store.ts'
-import { PausePointList } from '#features/teach/pause-points/PausePointList.tsx'
+} from '#visualizer/lessons/ui/pause-points/store.ts'
+import { PausePointList } from '#visualizer/lessons/ui/pause-points/PausePointList.tsx'
 import { useMemo, useEffect, useRef } from 'react'
-import { CommitOnBlurTextField } from '#ui/components/form-fields.tsx'
-import { QrCodeButton, ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
-import { downloadScenario } from '#features/share/panel/scenario-download.ts'
-import { toShareUrl } from '#features/share/link/share-url.ts'
-import { useShareLink } from '#features/share/link/useShareLink.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { createRewoundCopy } from '#ui/state/shared-workspace.ts'
-import { presentFromStart } from '#features/teach/lecture/playback/slide-sync.ts'
+import { CommitOnBlurTextField } from '#visualizer/base/ui/components/form-fields.tsx'
+import { QrCodeButton, ShareLinkBox } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
+import { downloadScenario } from '#visualizer/share/ui/panel/scenario-download.ts'
+import { toShareUrl } from '#visualizer/share/ui/link/share-url.ts'
+import { useShareLink } from '#visualizer/share/ui/link/useShareLink.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { createRewoundCopy } from '#visualizer/player/ui/state/shared-workspace.ts'
+import { presentFromStart } from '#teach/ui/lecture/playback/slide-sync.ts'
 import { openSpeakerWindow } from './shortcuts.ts'
-import { withoutSpeakerNotes } from '#runtime/link/speaker-notes.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
-import { copyToClipboard } from '#ui/browser/clipboard.ts'
+import { withoutSpeakerNotes } from '#visualizer/share/link/speaker-notes.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { copyToClipboard } from '#visualizer/base/ui/browser/clipboard.ts'
 
 /** Lets a lecturer edit a run's title and pause points (stops), then share or present it. */
 export function PausePointsPanel() {

@@ -1,27 +1,27 @@
-import { createWorkspaceSwitcher } from '#features/teach/lecture/playback/navigation.ts'
+import { createWorkspaceSwitcher } from '#teach/ui/lecture/playback/navigation.ts'
 import { useWindowSync } from './speaker/WindowSync.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { isSimulatorPath } from '#ui/browser/page-url.ts'
-import { useNavigation } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { isSimulatorPath } from '#visualizer/base/ui/browser/page-url.ts'
+import { useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { ThirdPartyWarning } from '#teach/ui/lecture/ThirdPartyWarning.tsx'
 import { DrawingCanvas } from './DrawingCanvas.tsx'
 import { usePrefetch, type DownloadStatus } from './usePrefetch.ts'
 import { Spotlight } from './Spotlight.tsx'
 import { usePresentation, presentationStore } from './store.ts'
 import { TypedNumberOverlay } from './TypedNumberOverlay.tsx'
 import './presentation.css'
-import '#ui/slide/slide.css'
-import { Modal } from '#ui/components/FullPageDialog.tsx'
-import { useSlideScale } from '#ui/slide/useSlideScale.ts'
-import { useFadingControls } from '#ui/slide/useFadingControls.ts'
-import { useHasPresentationLayout } from '#ui/state/theme.ts'
+import '#visualizer/base/ui/slide/slide.css'
+import { Modal } from '#visualizer/base/ui/components/FullPageDialog.tsx'
+import { useSlideScale } from '#visualizer/base/ui/slide/useSlideScale.ts'
+import { useFadingControls } from '#visualizer/base/ui/slide/useFadingControls.ts'
+import { useHasPresentationLayout } from '#visualizer/player/ui/state/theme.ts'
 import { PresentationStatus } from './PresentationStatus.tsx'
 
 const MainWindowLectureMenu = lazyComponent<'MainWindowLectureMenu', { showsPartTitle: boolean }>(
-  () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
+  () => import('#teach/ui/lecture/playback/LectureMenu.tsx'),
   'MainWindowLectureMenu',
 )
 const PresentationMenu = lazyComponent<'PresentationMenu', { isSimulator: boolean }>(

@@ -1,16 +1,16 @@
 import { useEffect } from 'react'
 import { Button as AriaButton } from 'react-aria-components/Button'
 import { Menu, MenuItem, MenuTrigger, Popover, Separator } from 'react-aria-components/Menu'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useDropdown } from '#ui/hooks/useDropdown.ts'
-import { useTextSlide } from '#ui/state/lecture-position.ts'
-import { useOffers, useWorkspace } from '#ui/state/usePlayer.ts'
-import { navigate } from '#ui/state/navigation.ts'
-import { openExplore, toggleInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
-import { LIMITS_TITLE, openLimits } from '#features/algorithms/sandbox/limits.ts'
-import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useDropdown } from '#visualizer/base/ui/hooks/useDropdown.ts'
+import { useTextSlide } from '#visualizer/player/ui/state/lecture-position.ts'
+import { useOffers, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { openExplore, toggleInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore, type DrawerId } from '#visualizer/player/ui/state/ui-store.ts'
+import { LIMITS_TITLE, openLimits } from '#visualizer/sandbox/ui/controls/limits.ts'
+import { useAlgorithmSandbox } from '#visualizer/sandbox/ui/controls/useAlgorithmSandbox.ts'
 import {
   toggleAlgorithmPanel,
   toggleBlackout,
@@ -18,9 +18,9 @@ import {
   toggleSpotlight,
   openSpeakerWindow,
 } from './shortcuts.ts'
-import { canOpenDrawer, runOffers } from '#ui/state/selectors/capabilities.ts'
-import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
-import '#ui/components/stage-menu.css'
+import { canOpenDrawer, runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { isReachableFromPhones } from '#visualizer/share/ui/link/link-warnings.ts'
+import '#visualizer/base/ui/components/stage-menu.css'
 
 interface MenuEntry {
   readonly title: string

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
-import { useLogOrder } from '#features/simulator/logs/view-state.ts'
-import { isFreeSandbox } from '#features/teach/lecture/part-workspace.ts'
+import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { isFreeSandbox } from '#teach/ui/lecture/part-workspace.ts'
+import { getCurrentSlides, getShownSlidePosition, loadCurrentSlides } from '#teach/ui/lecture/playback/slide-sync.ts'
 import {
-  getCurrentSlides,
-  getShownSlidePosition,
-  loadCurrentSlides,
-} from '#features/teach/lecture/playback/slide-sync.ts'
-import { getLecturePosition, getRunningLecture, useLecturePosition } from '#ui/state/lecture-position.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+  getLecturePosition,
+  getRunningLecture,
+  useLecturePosition,
+} from '#visualizer/player/ui/state/lecture-position.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import type { DownloadStatus } from './usePrefetch.ts'
 
 const downloadTexts: Readonly<Record<DownloadStatus, string>> = {

@@ -1,11 +1,11 @@
-import { clickerKeyDirections } from '#features/teach/lecture/slide/slide-keys.ts'
+import { clickerKeyDirections } from '#visualizer/base/ui/slide/slide-keys.ts'
 import {
   focusedControlHandlesKey,
   getPointerFocus,
   isTextField,
   listenForShortcuts,
-} from '#ui/browser/keyboard-shortcuts.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+} from '#visualizer/base/ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { toggleBlackout } from './shortcuts.ts'
 
 /**

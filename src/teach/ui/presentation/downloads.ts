@@ -1,7 +1,7 @@
 /** Downloads the files of a presentation ahead of time, so that it continues without the network. */
 import pLimit from 'p-limit'
-import { getProtocolFolder, loadProtocolFor } from '#content/protocol-registry.ts'
-import { getSandboxProtocolId, sandboxSlugs } from '#content/sandbox-registry.ts'
+import { getProtocolFolder, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { getSandboxProtocolId, sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
 import {
   findScenarioId,
   recordingIds,
@@ -9,11 +9,11 @@ import {
   getScenarioProtocolId,
   loadScenario,
   scenarioIds,
-} from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { DEFAULT_SCENARIO_ID } from '#ui/state/workspace.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
+} from '#protocols/catalog/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { DEFAULT_SCENARIO_ID } from '#visualizer/player/ui/state/workspace.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
 
 /** The files by group. `scripts/build/plugins/presentation-files.js` writes this list. */
 type FileList = Readonly<Record<string, readonly string[]>>
@@ -70,7 +70,7 @@ async function downloadPart({ scenario = DEFAULT_SCENARIO_ID, slide, run }: Lect
 
 /** Each file is downloaded before its import, because a failed import shows a notice. */
 async function downloadLinkedRun(link: string): Promise<void> {
-  const { openShareLink } = await import('#runtime/link/share-link.ts')
+  const { openShareLink } = await import('#visualizer/share/link/share-link.ts')
   const loadProtocol = (spec: Scenario) => downloadGroups(getRunGroups(spec)).then(() => loadProtocolFor(spec))
   const { scenario } = await openShareLink(link, {
     ids: scenarioIds,

@@ -1,6 +1,6 @@
 import { createStore, useStore } from 'zustand'
-import { generateId } from '#features/share/saved-work/records.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 export interface PresentationState {
   /** The id shared by all windows of the same lecture. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import { setSlideDownloader } from '#features/teach/lecture/playback/navigation.ts'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { setSlideDownloader } from '#teach/ui/lecture/playback/navigation.ts'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { downloadPresentation, tryDownloadSlides } from './downloads.ts'
 
 export type DownloadStatus = 'loading' | 'failed' | 'ready'

@@ -1,13 +1,13 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { formatVersionedItem } from '#core/engine/protocol/visuals.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { NodeSnapshot } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getNodeRoleDisplay, getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
-import { formatTimeOffset } from '#view-model/scene/text/durations.ts'
-import { describeStoredItem } from '#view-model/scene/nodes/stored-items.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { formatVersionedItem } from '#engine/simulator/protocol/visuals.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getNodeRoleDisplay, getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
+import { formatNodeStatus } from '#visualizer/scene/nodes/node-look.ts'
+import { formatTimeOffset } from '#visualizer/scene/text/durations.ts'
+import { describeStoredItem } from '#visualizer/scene/nodes/stored-items.ts'
 
 export interface RunComparisonRow {
   readonly label: string

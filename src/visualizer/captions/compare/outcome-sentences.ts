@@ -1,15 +1,15 @@
 /** Each exported function describes one run by how it differs from the other, or returns `undefined` if it does not. */
-import { findDivergedWrites } from '#core/checkers/durability/write-durability.ts'
-import { createOpKindLookup } from '#core/checkers/operation-predicates.ts'
-import { msToMicros, type NodeId, type NodeState, type Value } from '#core/engine/protocol.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { durabilityLabels, getDurabilityStatus } from '#lib/durability-status.ts'
-import { capitalize, plural } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
-import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
-import { formatResponseValue } from '#view-model/scene/text/requests.ts'
+import { findDivergedWrites } from '#engine/checkers/durability/write-durability.ts'
+import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
+import { msToMicros, type NodeId, type NodeState, type Value } from '#engine/simulator/protocol.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { durabilityLabels, getDurabilityStatus } from '#engine/lib/durability-status.ts'
+import { capitalize, plural } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { getNodeRoleDisplay } from '#visualizer/scene/protocol-view-cache.ts'
+import { getNodeName, getNodeNameInSentence } from '#visualizer/scene/text/format.ts'
+import { formatResponseValue } from '#visualizer/scene/text/requests.ts'
 import {
   describeClientRequest,
   describeClientWrite,

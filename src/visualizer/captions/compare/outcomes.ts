@@ -1,7 +1,7 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 import { getVisibleState, type VisibleState } from '../visible-state.ts'
 import { shortenGuaranteeTitle } from '../phrases.ts'
 import {
@@ -13,8 +13,8 @@ import {
   describeWrites,
   type OutcomeText,
 } from './outcome-sentences.ts'
-import type { Run } from '#runtime/run.ts'
-import { metricsAt, verdictsAt } from '#runtime/verdicts.ts'
+import type { Run } from '#engine/run/run.ts'
+import { metricsAt, verdictsAt } from '#engine/run/verdicts.ts'
 import { getMetricName, formatNumber } from '../metrics.ts'
 import { formatVerdictTitle, omitDisclaimer } from '../verdict-summary.ts'
 

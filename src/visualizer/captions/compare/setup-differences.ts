@@ -1,17 +1,17 @@
-import { subtractInterventions, hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { subtractInterventions, hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import {
   describeIntervention,
   describeInterventionGroup,
   getKnobName,
   formatKnobValue,
   formatKnobValueWithUnit,
-} from '#view-model/scene/text/intervention-labels.ts'
+} from '#visualizer/scene/text/intervention-labels.ts'
 import type { RunComparisonRow } from './node-differences.ts'
-import { appliesWithSettings, type SettingDependent } from '#core/engine/protocol/settings.ts'
+import { appliesWithSettings, type SettingDependent } from '#engine/simulator/protocol/settings.ts'
 import { getRunTitle } from '../run-title.ts'
 
 /** Returns the differences in the inputs of two runs: scenario, protocol, knobs, rules, seed and script. */

@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 
 type Trace = readonly TraceEvent[]
 

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getSandboxProtocolId } from '#content/sandbox-registry.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { groupBy } from '#lib/lists.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { getSandboxProtocolId } from '#protocols/catalog/sandbox-registry.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { getProtocolPath, selectedSandboxSlugs } from '#testing/selection.ts'
 import { formatCaptions, formatSeconds, watch } from '../testing/watch-captions.ts'
 import { getEventKind } from './event-importance.ts'

@@ -1,9 +1,9 @@
 /** Turns sentences about events into steps: finds their messages and timers, and gives each its time. */
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { getReadingMs, type AwaitedTimer, type PlaybackStep, type StepKind } from '#runtime/player/steps.ts'
-import type { NarrationContext } from '#view-model/scene/text/event-sentences.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { getReadingMs, type AwaitedTimer, type PlaybackStep, type StepKind } from '#visualizer/player/steps.ts'
+import type { NarrationContext } from '#visualizer/scene/text/event-sentences.ts'
 import { findTrigger, getEventNodes, listCauses } from './causes.ts'
 import { getEndOfRest, timeStep, type Interval } from './timing.ts'
 

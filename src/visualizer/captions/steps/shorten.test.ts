@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { toActionStep, type Sentence } from './sequence.ts'
 import { fitSentences } from './shorten.ts'
-import { createTestRun } from '#runtime/player/testing/test-player.ts'
+import { createTestRun } from '#visualizer/player/testing/test-player.ts'
 
 const { plan } = createTestRun()
 

@@ -1,4 +1,4 @@
-import { getDurationMs, type PlaybackStep } from '#runtime/player/steps.ts'
+import { getDurationMs, type PlaybackStep } from '#visualizer/player/steps.ts'
 import type { Sentence } from './sequence.ts'
 
 /** The most steps between an action and its result, or in an opening. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
 import { getTestScenarios } from './edited-runs.ts'
 
 export const libraryTestCases = await Promise.all(

@@ -1,5 +1,5 @@
-import type { RunStepReducer, Micros, Protocol } from '#core/engine/protocol.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
+import type { RunStepReducer, Micros, Protocol } from '#engine/simulator/protocol.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
 
 /** The time of an invariant's first violation (`undefined` if none) and the invariant's own state. */
 export interface InvariantReducerState {

@@ -1,10 +1,10 @@
-import { msToMicros, microsToMs } from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import type { Intervention, InterventionKind, InterventionOf } from '#core/engine/faults/interventions.ts'
-import { scaleToIntegerRange, pickRandom, sampleUniform } from '#core/engine/primitives/random.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
+import { msToMicros, microsToMs } from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import type { Intervention, InterventionKind, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import { scaleToIntegerRange, pickRandom, sampleUniform } from '#engine/simulator/primitives/random.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
 
 /** Seeded random numbers for tests. Draws are keyed by name, so they are independent of call order. */
 export interface TestRng {

@@ -7,14 +7,14 @@ import type {
   OpOutcome,
   Protocol,
   Value,
-} from '#core/engine/protocol.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { unlimitedRunBudget } from '#core/engine/run/budget.ts'
-import { getExtendedRunEnd } from '#core/engine/run/extension.ts'
-import { createRunPlan, planWithInterventions, type RunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+} from '#engine/simulator/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { unlimitedRunBudget } from '#engine/simulator/run/budget.ts'
+import { getExtendedRunEnd } from '#engine/simulator/run/extension.ts'
+import { createRunPlan, planWithInterventions, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { createInvariantReducers, type InvariantReducerState } from './invariant-reducers.ts'
 
 interface StateRecord {

@@ -1,11 +1,11 @@
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { Run } from '#runtime/run.ts'
-import { openShareLink } from '#runtime/link/share-link.ts'
-import { simulateTestRunToEnd } from '#runtime/testing/finished-run.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { Run } from '#engine/run/run.ts'
+import { openShareLink } from '#visualizer/share/link/share-link.ts'
+import { simulateTestRunToEnd } from '#engine/run/testing/finished-run.ts'
 
 export const momentAtMs = (run: Run, ms: number): RunMoment => run.timeline.momentAt(ms * 1000)
 

@@ -1,5 +1,5 @@
-import type { Player } from '#runtime/player/player.ts'
-import type { PlaybackStep } from '#runtime/player/steps.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import { getPlayerCaption } from '../playback-caption.ts'
 import { createStepSource } from '../steps/source.ts'
 

@@ -1,5 +1,5 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 
 /** Detects a number at the start of a clause that disagrees with its verb, e.g. `two drones is`. */
 const hasAgreementError = (text: string): boolean =>

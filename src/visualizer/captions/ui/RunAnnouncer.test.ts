@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs, loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
-import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs, loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
+import { getRunVerdictSummary } from '#visualizer/captions/verdict-summary.ts'
 import { describeViolationChanges, describeRoleChange } from './RunAnnouncer.tsx'
 
 test('announces a violation once when it appears and when it disappears', () => {

@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util'
-import { findClosestMatch } from '#lib/closest-match.ts'
+import { findClosestMatch } from '#engine/lib/closest-match.ts'
 import { UsageError } from './command.ts'
 
 /** Parses an integer between `min` and `max` inclusive. Throws `UsageError` otherwise. */

@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs'
-import { offers } from '#core/engine/capabilities.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { headlessRunBudget } from '#core/engine/run/budget.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
-import { describeOriginalRun } from '#view-model/narration/original-run.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { headlessRunBudget } from '#engine/simulator/run/budget.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless, type HeadlessRunResult } from '#engine/run/verdicts.ts'
+import { describeOriginalRun } from '#visualizer/captions/original-run.ts'
 import { UsageError } from './command.ts'
 import type { LoadedScenario } from './input.ts'
 import { printError } from './output.ts'
@@ -21,7 +21,7 @@ export async function withSourceFile(input: LoadedScenario, file: string | undef
       `--source: '${file}' is not a file of code. Pass an edited copy of what faultline source prints.`,
     )
 
-  const { withCode } = await import('#content/changeable-registry.ts')
+  const { withCode } = await import('#protocols/catalog/changeable-registry.ts')
   const scenario = await withCode(input.scenario, readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))
   if (!scenario.codeChange && !scenario.module) printError(`${file} has no change, so the original algorithm runs.`)
   if (scenario === input.scenario) return input

@@ -1,15 +1,15 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { getScenarioReference, resolveNamesInScenario } from '#content/names.ts'
-import { loadScenario, findNearestScenarioId, scenarioIds } from '#content/scenario-registry.ts'
-import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { applyScenarioVariant, parseScenario } from '#core/engine/scenario/parser.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { parseJsonSource } from '#core/history/json/scanner.ts'
-import { loadProtocolFor, UnknownIdError } from '#content/protocol-registry.ts'
-import { createScenario } from '#core/engine/scenario/own-protocol.ts'
-import { openShareLink, type RunFingerprint } from '#runtime/link/share-link.ts'
+import { getScenarioReference, resolveNamesInScenario } from '#protocols/catalog/names.ts'
+import { loadScenario, findNearestScenarioId, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { withFileDefaults } from '#engine/simulator/scenario/defaults.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { applyScenarioVariant, parseScenario } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { parseJsonSource } from '#engine/formats/json-scanner.ts'
+import { loadProtocolFor, UnknownIdError } from '#protocols/catalog/protocol-registry.ts'
+import { createScenario } from '#engine/simulator/scenario/own-protocol.ts'
+import { openShareLink, type RunFingerprint } from '#visualizer/share/link/share-link.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { printOutdatedParts, UsageError } from './command.ts'
 import { getScenarioLabel, loadBuiltInRun } from './names.ts'
@@ -42,7 +42,7 @@ export async function loadScenarioArgument(name: string, variant?: string): Prom
 async function warnIfOutdated({ protocol, codeChange }: Scenario): Promise<void> {
   if (!codeChange) return
 
-  const { loadOutdatedParts } = await import('#content/changeable-registry.ts')
+  const { loadOutdatedParts } = await import('#protocols/catalog/changeable-registry.ts')
   const parts = await loadOutdatedParts(protocol, codeChange)
   if (parts.length > 0)
     printOutdatedParts(
@@ -66,7 +66,7 @@ async function openNamedInput(name: string, variant?: string): Promise<LoadedSce
 async function loadFile(name: string): Promise<Scenario> {
   if (!/\.m?[jt]s$/i.test(name)) return parseScenario(withFileDefaults(readScenarioFile(name)))
 
-  const { withModule } = await import('#content/changeable-registry.ts')
+  const { withModule } = await import('#protocols/catalog/changeable-registry.ts')
   return withModule(readTextFile(name, 'a file', 'a module', untrustedInputLimits.workFileBytes))
 }
 

@@ -1,20 +1,20 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { codingChallenges, getChallengeName } from '#content/challenges/registry.ts'
-import { getScenarioReference } from '#content/names.ts'
+import { codingChallenges, getChallengeName } from '#challenges/levels/registry.ts'
+import { getScenarioReference } from '#protocols/catalog/names.ts'
 import {
   getProtocolLabel,
   getProtocolName,
   loadProtocolById,
   protocolIds,
   toProtocolId,
-} from '#content/protocol-registry.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getScenarioPath, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { parseGradingAssignments } from '#grading/assignment-file.ts'
+} from '#protocols/catalog/protocol-registry.ts'
+import { sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { getScenarioPath, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { parseGradingAssignments } from '#teach/grading/assignment-file.ts'
 import { createTestTempFolder } from '#testing/cli-helpers.ts'
-import { loadAssignment } from '../judge/input.ts'
+import { loadAssignment } from '#teach/cli/judge/input.ts'
 import { runLinkCommand } from '../link/command.ts'
 import { runSimCommand } from '../sim/command.ts'
 import { loadBuiltInRun } from './names.ts'

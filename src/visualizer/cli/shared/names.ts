@@ -1,8 +1,13 @@
 import { existsSync, statSync } from 'node:fs'
-import { getScenarioReference } from '#content/names.ts'
-import { loadSandboxScenario } from '#content/sandbox-registry.ts'
-import { findScenarioId, getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { getScenarioReference } from '#protocols/catalog/names.ts'
+import { loadSandboxScenario } from '#protocols/catalog/sandbox-registry.ts'
+import {
+  findScenarioId,
+  getScenarioProtocolId,
+  loadScenario,
+  scenarioIds,
+} from '#protocols/catalog/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { printError } from './output.ts'
 
 /** Returns true if an argument names a file. A file takes precedence over a built-in name, but a folder does not. */

@@ -1,4 +1,4 @@
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 
 /** Escapes control and bidirectional override characters, so that untrusted text cannot affect the terminal. */
 export const escapeControlChars = (text: string): string =>

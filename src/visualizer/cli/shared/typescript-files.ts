@@ -1,12 +1,12 @@
 /** Prepares the TypeScript files of `--protocol` for Node.js, whose module hooks run in a thread without this program. */
-import { attempt } from '#lib/attempt.ts'
+import { attempt } from '#engine/lib/attempt.ts'
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { CodeChangeError } from '#core/code-change/error.ts'
-import { stripTypes } from '#core/code-change/module/strip-types.ts'
-import { parseScript } from '#core/code-change/parts.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+import { CodeChangeError } from '#engine/code-change/error.ts'
+import { stripTypes } from '#engine/code-change/module/strip-types.ts'
+import { parseScript } from '#engine/code-change/parts.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 
 export interface TypeScriptFiles {
   /** JavaScript, by the URL of its TypeScript file. */

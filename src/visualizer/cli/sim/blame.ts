@@ -1,12 +1,12 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { omit } from '#lib/omit.ts'
-import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
-import { findNeededFaults, isBlamable } from '#view-model/results/blame.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { getListedVerdicts, runScenarioHeadless, type HeadlessRunResult } from '#engine/run/verdicts.ts'
+import { findNeededFaults, isBlamable } from '#visualizer/results/blame.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 
 /** Finds the faults that a violation needs, by running the scenario again without the others. */
 

@@ -1,16 +1,16 @@
-import { getProtocolLabel } from '#content/protocol-registry.ts'
-import { checkBatchExpectations, type ExpectationResult } from '#core/checkers/expectations.ts'
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { formatHistoryAsEdn } from '#core/history/edn/writer.ts'
-import { formatHistoryAsJson } from '#core/history/json/writer.ts'
-import { getFaultBands } from '#view-model/scene/fault-intervals.ts'
-import { formatShiVizLog } from '#view-model/scene/shiviz-export.ts'
-import { getBatchChecksAndMetrics, toBatchRunOutcome } from '#runtime/batch/run-outcome.ts'
-import { computeBatchTotals } from '#runtime/batch/totals.ts'
-import { Run } from '#runtime/run.ts'
-import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRunResult } from '#runtime/verdicts.ts'
+import { getProtocolLabel } from '#protocols/catalog/protocol-registry.ts'
+import { checkBatchExpectations, type ExpectationResult } from '#engine/checkers/expectations.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { formatHistoryAsEdn } from '#engine/formats/edn-writer.ts'
+import { formatHistoryAsJson } from '#engine/formats/json-writer.ts'
+import { getFaultBands } from '#visualizer/scene/fault-intervals.ts'
+import { formatShiVizLog } from '#visualizer/scene/shiviz-export.ts'
+import { getBatchChecksAndMetrics, toBatchRunOutcome } from '#engine/batch/run-outcome.ts'
+import { computeBatchTotals } from '#engine/batch/totals.ts'
+import { Run } from '#engine/run/run.ts'
+import { runScenarioHeadless, getHistoryForExport, getCostOfFix, type HeadlessRunResult } from '#engine/run/verdicts.ts'
 import { runFaultSearchCommand, disableSafetyRules } from './fault-search.ts'
 import { parseEnumOption, parseArguments, parseIntegerOption } from '../shared/arguments.ts'
 import { compareWithOriginal, withSourceFile } from '../shared/changed-code.ts'
@@ -29,7 +29,7 @@ import {
   formatTraceLines,
   formatUndecidedChecks,
 } from './text-report.ts'
-import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '#core/engine/run/budget.ts'
+import { headlessRunBudget, unlimitedRunBudget, type RunBudget } from '#engine/simulator/run/budget.ts'
 
 const usage = `Runs a scenario and prints the results.
 

@@ -1,24 +1,24 @@
-import { getProtocolLabel } from '#content/protocol-registry.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
-import { disabledRuleUnderTest } from '#runtime/fault-search/setting-under-test.ts'
-import { isFailure } from '#runtime/fault-search/found-results.ts'
-import { searchForResults } from '#runtime/fault-search/result-search.ts'
-import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
+import { getProtocolLabel } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
+import { disabledRuleUnderTest } from '#engine/fault-search/setting-under-test.ts'
+import { isFailure } from '#engine/fault-search/found-results.ts'
+import { searchForResults } from '#engine/fault-search/result-search.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '#engine/fault-search/trial-runner.ts'
 import {
   buildCounterexampleReport,
   describeFaultSearchProgress,
   type FaultSearchReport,
-} from '#view-model/narration/counterexample-report.ts'
-import { describeRandomRuns, getRandomAnswer, type ResultRow } from '#view-model/narration/random-answer.ts'
+} from '#visualizer/captions/counterexample-report.ts'
+import { describeRandomRuns, getRandomAnswer, type ResultRow } from '#visualizer/captions/random-answer.ts'
 import { parseEnumOption } from '../shared/arguments.ts'
 import { compareCounterexample } from '../shared/changed-code.ts'
 import { UsageError, type ExitStatus } from '../shared/command.ts'
 import { writeDiagramFile } from '../shared/diagram-file.ts'
 import { printError, printEscapedLines, printEscapedText } from '../shared/output.ts'
 import type { LoadedScenario } from '../shared/input.ts'
-import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
+import { getApplicableRules } from '#engine/simulator/protocol/applicable-settings.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
 
 export function disableSafetyRules(input: LoadedScenario, ruleIds: readonly string[]): LoadedScenario {
   if (ruleIds.length === 0) return input

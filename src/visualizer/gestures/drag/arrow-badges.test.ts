@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { distance } from '../scene/layout/geometry.ts'
+import { distance } from '../../scene/layout/geometry.ts'
 import { placeArrowBadges } from './arrow-badges.ts'
 
 test('the numbers of arrows never cover each other', () => {

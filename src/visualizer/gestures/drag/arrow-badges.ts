@@ -1,4 +1,4 @@
-import { distance, lerpPoint, type Point } from '../scene/layout/geometry.ts'
+import { distance, lerpPoint, type Point } from '../../scene/layout/geometry.ts'
 
 /** Where a badge may lie on its arrow, from the best place to the worst. The tail is 0, and the tip is 1. */
 const STOPS = [0.6, 0.8, 0.4, 1, 0.2]

@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { resultLabels } from '#core/engine/protocol/results.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { resultLabels } from '#engine/simulator/protocol/results.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { drawCopy, getNewCrashTracks, whyNoMap, type CrashBand } from './fault-map.ts'
 import { createMap, openMap } from './testing/open-map.ts'
 

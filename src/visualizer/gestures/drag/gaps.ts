@@ -1,8 +1,8 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { groupBy } from '#lib/lists.ts'
-import { getMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { getMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
 
 /** The times between two steps, both ends included. Where a fault is within a gap makes no difference to those steps. */
 export interface Gap {

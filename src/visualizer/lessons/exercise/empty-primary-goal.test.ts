@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { crashAt, restartAt } from '#content/protocols/testing/intervention-builders.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { crashAt, restartAt } from '#testing/protocols/intervention-builders.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { gradeExerciseSolution } from './grade.ts'
 
 it.each([

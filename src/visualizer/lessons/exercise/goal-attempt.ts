@@ -1,21 +1,21 @@
-import { countLearnerEdits, type LearnerEditCounts } from '#core/checkers/learner-edits.ts'
+import { countLearnerEdits, type LearnerEditCounts } from '#engine/checkers/learner-edits.ts'
 import {
   evaluateLearnerGoal,
   type LearnerGoalEvaluation,
   type DisallowedEdit,
   type UnmetGoalCondition,
-} from '#core/checkers/learner-goal.ts'
-import { type RunPlan, createRunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
-import type { Run } from '#runtime/run.ts'
-import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '#runtime/verdicts.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { setupFields } from '#core/engine/scenario/fields.ts'
-import { joinWithAnd } from '#lib/format-text.ts'
-import { except } from '#lib/lists.ts'
+} from '#engine/checkers/learner-goal.ts'
+import { type RunPlan, createRunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import type { Run } from '#engine/run/run.ts'
+import { runScenarioHeadless, metricAt, metricsAt, verdictsAt } from '#engine/run/verdicts.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { setupFields } from '#engine/simulator/scenario/fields.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { except } from '#engine/lib/lists.ts'
 
 /** Adds the display name of the guarantee, metric, setting, operation or nodes concerned, if it has one. */
 type WithTitle<T> = T & { readonly title?: string | undefined }

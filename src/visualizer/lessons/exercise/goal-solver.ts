@@ -1,19 +1,24 @@
-import { countLearnerEdits, getInterventionName, type LearnerEditCounts } from '#core/checkers/learner-edits.ts'
-import { findDisallowedEdits, getMaxSettingChanges } from '#core/checkers/learner-goal.ts'
-import { subtractInterventions } from '#core/engine/scenario/user-edits.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { interventionKinds, isFaultKind, type Intervention } from '#core/engine/faults/interventions.ts'
-import { sortInterventionsByTime, createRunPlan } from '#core/engine/plan.ts'
-import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { gradeExerciseSolution, type ExerciseSpec } from '#runtime/exercise/grade.ts'
-import { stripNarration, TrialRunner, isLexicographicallyLess, SIM_STEPS_PER_CPU_SECOND } from './trial-runner.ts'
-import { pickRandomFaultAnchor, randomFault } from './fault-generator.ts'
-import { buildBaseline, type Baseline } from './baseline.ts'
-import { randomOperatorCommand, randomRequests } from './workload-generator.ts'
-import { randomKnobValue } from './scenario-generator.ts'
-import { ddmin, shrinkEachItem, createRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from './ddmin.ts'
+import { countLearnerEdits, getInterventionName, type LearnerEditCounts } from '#engine/checkers/learner-edits.ts'
+import { findDisallowedEdits, getMaxSettingChanges } from '#engine/checkers/learner-goal.ts'
+import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createKeyedRng, type KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { interventionKinds, isFaultKind, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { sortInterventionsByTime, createRunPlan } from '#engine/simulator/plan.ts'
+import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { gradeExerciseSolution, type ExerciseSpec } from './grade.ts'
+import {
+  stripNarration,
+  TrialRunner,
+  isLexicographicallyLess,
+  SIM_STEPS_PER_CPU_SECOND,
+} from '#engine/fault-search/trial-runner.ts'
+import { pickRandomFaultAnchor, randomFault } from '#engine/fault-search/fault-generator.ts'
+import { buildBaseline, type Baseline } from '#engine/fault-search/baseline.ts'
+import { randomOperatorCommand, randomRequests } from '#engine/fault-search/workload-generator.ts'
+import { randomKnobValue } from '#engine/fault-search/scenario-generator.ts'
+import { ddmin, shrinkEachItem, createRoundingShrinker, ROUNDABLE_FAULT_FIELDS } from '#engine/fault-search/ddmin.ts'
 
 type Script = Scenario['script']
 

@@ -1,13 +1,13 @@
-import { getNodeDisplayName, toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { microsToMs, msToMicros, type Protocol } from '#core/engine/protocol.ts'
-import { sortInterventionsByTime } from '#core/engine/plan.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { groupBy } from '#lib/lists.ts'
+import { getNodeDisplayName, toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { microsToMs, msToMicros, type Protocol } from '#engine/simulator/protocol.ts'
+import { sortInterventionsByTime } from '#engine/simulator/plan.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { ExerciseSolution } from './grade.ts'
-import { withoutNarration } from '#core/engine/scenario/fields.ts'
+import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
 
 /** The difference between a student's variant and the original: permuted server names and a later script start. */
 export interface VariantTransform {

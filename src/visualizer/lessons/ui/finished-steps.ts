@@ -1,5 +1,5 @@
 /** The student's position, and the finished steps that no other store records. Static pages use it without React. */
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 export interface StoredPath {
   /** The path of the required step that the student opened last. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { OpenState } from '#runtime/explore/search/outcomes.ts'
+import type { OpenState } from '#engine/explore/search/outcomes.ts'
 import { drawMoves, findAdjacentDot, findNearestDot, layOutStateGraph, placeRunPath, type Dot } from './graph-layout.ts'
 
 /** Returns a graph with this many states in each column after the start. The states of a column decide in turn. */

@@ -1,23 +1,29 @@
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import { withAutomaticDelivery } from '#core/engine/network/scheduler-moves.ts'
-import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Bounds } from '#core/engine/protocol/exploration.ts'
-import { ignoreScenarioError, ScenarioError } from '#core/engine/scenario/errors.ts'
-import { clusterFields } from '#core/engine/scenario/fields.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { uniqueBy } from '#lib/lists.ts'
-import { omit, pick } from '#lib/omit.ts'
-import { withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
-import { stripNarration } from '#runtime/fault-search/trial-runner.ts'
-import type { Inquiry } from '../inquiry.ts'
-import { listCasesForChange, listWithOtherOptions } from './changed-code.ts'
-import { listRaises, type CaseFamily } from './families.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { withAutomaticDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import { createRunPlan, resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Bounds } from '#engine/simulator/protocol/exploration.ts'
+import { ignoreScenarioError, ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { clusterFields } from '#engine/simulator/scenario/fields.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
+import { omit, pick } from '#engine/lib/omit.ts'
+import { withFixedSettings } from '#engine/fault-search/setting-under-test.ts'
+import { stripNarration } from '#engine/fault-search/trial-runner.ts'
+import type { Inquiry } from '#engine/explore/inquiry.ts'
+import { listCasesForChange, listWithOtherOptions } from '#engine/explore/cases/changed-code.ts'
+import { listRaises, type CaseFamily } from '#engine/explore/cases/families.ts'
 import { loadProblem, withChosenBounds, type ProblemRequest } from './loader.ts'
-import { createOpening, isOwnProtocol, limitRequestStream, UnsupportedMomentError, type Problem } from './problem.ts'
+import {
+  createOpening,
+  isOwnProtocol,
+  limitRequestStream,
+  UnsupportedMomentError,
+  type Problem,
+} from '#engine/explore/cases/problem.ts'
 import { loadUserCase, loadUserVariants } from './user-case.ts'
 
 /** An inquiry as plain data, which can be passed to a worker. */

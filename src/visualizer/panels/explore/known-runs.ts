@@ -1,24 +1,24 @@
-import { loadWrittenRuns } from '#content/exploration-registry.ts'
-import { loadProtocolById, loadProtocolFor, protocolIds } from '#content/protocol-registry.ts'
-import { findCounterexampleLink } from '#content/rule-counterexamples.ts'
-import type { KnownRun } from '#content/sandbox-kit/known-run.ts'
-import type { Limit } from '#content/sandbox-kit/tasks.ts'
+import { loadWrittenRuns } from '#protocols/catalog/exploration-registry.ts'
+import { loadProtocolById, loadProtocolFor, protocolIds } from '#protocols/catalog/protocol-registry.ts'
+import { findCounterexampleLink } from '#protocols/catalog/rule-counterexamples.ts'
+import type { KnownRun } from '#protocols/sandbox-kit/known-run.ts'
+import type { Limit } from '#protocols/sandbox-kit/tasks.ts'
 import {
   getSandboxProtocolId,
   getSandboxScenarioId,
   loadAlgorithmSandbox,
   sandboxSlugs,
-} from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import { microsToMs, type Config, type Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { omit } from '#lib/omit.ts'
-import { stripNarration } from '#runtime/fault-search/trial-runner.ts'
-import { decodeRunLink } from '#runtime/link/run-link.ts'
-import { Run } from '#runtime/run.ts'
-import { demonstrateTask } from '#runtime/tasks/demonstration.ts'
-import { getLimits } from '#runtime/tasks/steps.ts'
+} from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import { microsToMs, type Config, type Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { stripNarration } from '#engine/fault-search/trial-runner.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
+import { Run } from '#engine/run/run.ts'
+import { demonstrateTask } from '#visualizer/sandbox/tasks/demonstration.ts'
+import { getLimits } from '#visualizer/sandbox/tasks/steps.ts'
 
 /**
  * Returns the runs that are known to expose mistakes in a protocol, with all its rules on. The cheapest kind comes first:

@@ -1,27 +1,27 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { loadExplorationSpec } from '#content/exploration-registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { loadExplorationSpec } from '#protocols/catalog/exploration-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import {
   getSandboxScenarioId,
   loadAlgorithmSandbox,
   loadSandboxScenario,
   sandboxSlugs,
-} from '#content/sandbox-registry.ts'
-import type { ExplorationCase } from '#content/sandbox-kit/definition.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
-import { msToMicros, type Protocol } from '#core/engine/protocol.ts'
-import { NO_BUDGETS, type Bounds, type ExplorationSpec } from '#core/engine/protocol/exploration.ts'
-import { ignoreScenarioError, invalidValueError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { withSettingChange } from '#core/engine/scenario/setting-change.ts'
-import { Simulation } from '#core/engine/simulation.ts'
-import { omit } from '#lib/omit.ts'
-import { toChangedExploration } from './changed-code.ts'
-import { createDefaultExploration } from './default-spec.ts'
-import type { Raise } from './families.ts'
-import type { Problem } from './problem.ts'
-import { createProgramExploration } from './program-spec.ts'
+} from '#protocols/catalog/sandbox-registry.ts'
+import type { ExplorationCase } from '#protocols/sandbox-kit/definition.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createRunPlan, resolveInitialConfig } from '#engine/simulator/plan.ts'
+import { msToMicros, type Protocol } from '#engine/simulator/protocol.ts'
+import { NO_BUDGETS, type Bounds, type ExplorationSpec } from '#engine/simulator/protocol/exploration.ts'
+import { ignoreScenarioError, invalidValueError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { withSettingChange } from '#engine/simulator/scenario/setting-change.ts'
+import { Simulation } from '#engine/simulator/simulation.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { toChangedExploration } from '#engine/explore/cases/changed-code.ts'
+import { createDefaultExploration } from '#engine/explore/cases/default-spec.ts'
+import type { Raise } from '#engine/explore/cases/families.ts'
+import type { Problem } from '#engine/explore/cases/problem.ts'
+import { createProgramExploration } from '#engine/explore/cases/program-spec.ts'
 
 /** A problem as plain data, which can be passed to a worker. What is omitted comes from the protocol's `exploration`. */
 export interface ProblemRequest

@@ -1,13 +1,13 @@
-import { InputLimitError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { InputLimitError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import {
   deriveStudentVariant,
   sampleStudentVariants,
   type ExerciseTemplate,
-} from '#runtime/exercise/student-variant.ts'
-import { runWithSeed, type BatchRunOutcome } from '#runtime/batch/run-outcome.ts'
-import { extendedRunBudget } from '#core/engine/run/budget.ts'
+} from '#visualizer/lessons/exercise/student-variant.ts'
+import { runWithSeed, type BatchRunOutcome } from '#engine/batch/run-outcome.ts'
+import { extendedRunBudget } from '#engine/simulator/run/budget.ts'
 
 /** How long the worker simulates before it returns the results so far. */
 const TIME_SLICE_MS = 80

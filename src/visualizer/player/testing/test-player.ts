@@ -1,6 +1,6 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { counterProtocol, counterScenario } from '#core/engine/testing/counter-protocol.ts'
-import { Run } from '#runtime/run.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '#engine/simulator/testing/counter-protocol.ts'
+import { Run } from '#engine/run/run.ts'
 import { createPlayer, type Player } from '../player.ts'
 
 /** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */

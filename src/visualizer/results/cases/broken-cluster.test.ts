@@ -1,7 +1,7 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadResultRules } from '#content/protocol-displays.ts'
-import { createPlayer } from '#runtime/player/player.ts'
+import { loadResultRules } from '#protocols/catalog/protocol-displays.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
 import type { Result } from '../result.ts'
 import { findFalseClaims } from '../testing/claim-checks.ts'
 import { createPinnedRun, parseRun } from '../testing/pinned-runs.ts'

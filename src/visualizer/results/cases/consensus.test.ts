@@ -1,6 +1,6 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'
 
 const open = async (id: string, seconds = 15, knobs = {}) => (await SandboxUser.open(id, knobs)).wait(seconds)

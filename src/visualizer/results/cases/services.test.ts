@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'
 
 async function openAt(id: string, ms: number) {

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 
 const getResult = ({ answer }: SandboxUser) => answer.results.at(-1)
 

@@ -1,4 +1,4 @@
-import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
+import type { UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
 import { toCandidate, withAside, type Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
 import { aboutAction, findFutileDrop, findNoOp } from '../finding/unchanged.ts'

@@ -1,4 +1,4 @@
-import { uniqueBy } from '#lib/lists.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
 import { isLasting, withAside, type Candidate } from '../candidate.ts'
 import { createContext, type Context } from '../context.ts'
 import { findCandidates } from '../finding/candidates.ts'

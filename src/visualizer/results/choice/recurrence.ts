@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Run } from '#runtime/run.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
 import { hasSameViolation, isBlamable } from '../blame.ts'
 import type { Candidate } from '../candidate.ts'
 import { createContext } from '../context.ts'

@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Run } from '#runtime/run.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
 import { hasSameSubject, isLasting, toCandidate, withAside, type Candidate } from '../candidate.ts'
 import { createContext, type Context } from '../context.ts'
 import { findCandidates } from '../finding/candidates.ts'

@@ -1,4 +1,4 @@
-import type { ResultKind } from '#core/engine/protocol/results.ts'
+import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { withAside, type Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
 import { findHitRequest } from '../finding/harmless.ts'

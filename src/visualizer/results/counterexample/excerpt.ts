@@ -1,8 +1,8 @@
 /** The lines of code that make a turn differ from the original's. */
-import { loadPseudocode } from '#content/protocol-displays.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { replayPseudocodeStep } from '#view-model/scene/pseudocode/executed-lines.ts'
-import { getPseudocodeLines, isLineApplicable } from '#view-model/scene/pseudocode/parser.ts'
+import { loadPseudocode } from '#protocols/catalog/protocol-displays.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { replayPseudocodeStep } from '#visualizer/scene/pseudocode/executed-lines.ts'
+import { getPseudocodeLines, isLineApplicable } from '#visualizer/scene/pseudocode/parser.ts'
 import { findDifference } from './decisive-turn.ts'
 import { Original } from './original.ts'
 import type { Turn } from './turns.ts'
@@ -24,8 +24,8 @@ export async function loadExcerpts(turn: Turn, plan: RunPlan): Promise<readonly 
 
 async function loadChangedLines(turn: Turn, { scenario }: RunPlan): Promise<readonly Excerpt[]> {
   const [{ loadCode }, { listChangedLines }] = await Promise.all([
-    import('#content/changeable-registry.ts'),
-    import('#core/code-change/changed-lines.ts'),
+    import('#protocols/catalog/changeable-registry.ts'),
+    import('#engine/code-change/changed-lines.ts'),
   ])
   const original = await loadCode({ protocol: scenario.protocol })
   const methods = [...replayPseudocodeStep(turn).facts].flatMap((fact) => /^(?:do|if|else):(.+)/.exec(fact)?.[1] ?? [])

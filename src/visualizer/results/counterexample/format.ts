@@ -1,4 +1,4 @@
-import type { Step } from '#view-model/results/why/steps.ts'
+import type { Step } from '#visualizer/results/why/steps.ts'
 import type { Excerpt } from './excerpt.ts'
 
 /** Returns the numbered lines that the command prints, and that the page copies. */

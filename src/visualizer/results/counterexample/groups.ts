@@ -1,7 +1,7 @@
 /** Joins routine turns, so that a list has one step for a broadcast or for a run of heartbeats. */
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { joinWithAnd, plural } from '#lib/format-text.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { findFirstArrival, findSender, type History } from './history.ts'
 import { describeTurn, ignoresMessage, isQuiet, toNamedSentence } from './sentences.ts'
 import type { Turn } from './turns.ts'

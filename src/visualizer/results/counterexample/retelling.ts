@@ -1,7 +1,7 @@
 /** A note often begins by telling its trigger in other words. A step then says both in one sentence. */
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isSameList } from '#lib/lists.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isSameList } from '#engine/lib/lists.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import type { Turn } from './turns.ts'
 
 /** Returns one sentence for the `opening` of a step and its first `note`, or undefined if they tell different things. */

@@ -1,8 +1,8 @@
 /** Chooses the events of a violation's list. */
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isCaptionWorthy, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isCaptionWorthy, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
 import { findCauses, type Causes } from './causes.ts'
 import { findEvidence, findReport } from './evidence.ts'
 import { findSender, listSentMessages, recordHistory, type History } from './history.ts'

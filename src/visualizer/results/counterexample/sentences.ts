@@ -1,20 +1,20 @@
 /** Says what a node receives in a turn, what it decides, and what it sends. */
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Message, NodeId, NodeState } from '#core/engine/protocol.ts'
-import { listChangedFields, listChanges } from '#core/engine/protocol/changes.ts'
-import { formatBareField } from '#core/engine/protocol/field-text.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import { omit } from '#lib/omit.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Message, NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import { listChangedFields, listChanges } from '#engine/simulator/protocol/changes.ts'
+import { formatBareField } from '#engine/simulator/protocol/field-text.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { omit } from '#engine/lib/omit.ts'
 import {
   formatMessageText,
   narrateEvent,
   toSentence,
   withNodeDisplayNames,
-} from '#view-model/scene/text/event-sentences.ts'
+} from '#visualizer/scene/text/event-sentences.ts'
 import { findFirstArrival, listSentMessages, type History } from './history.ts'
 import { mergeOpening } from './retelling.ts'
 import { getEarlierState, type listSends, type Reaction, type Replay, type Turn } from './turns.ts'

@@ -4,18 +4,18 @@ import {
   isRepair,
   type Intervention,
   type InterventionKind,
-} from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import type { DelayedMessage, ResultRules } from '#core/engine/protocol/results.ts'
+} from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import type { DelayedMessage, ResultRules } from '#engine/simulator/protocol/results.ts'
 import {
   getAddedInterventions,
   getEditInterventions,
   getEditTime,
   subtractInterventions,
   type UserScriptEdit,
-} from '#core/engine/scenario/user-edits.ts'
-import type { Run } from '#runtime/run.ts'
+} from '#engine/simulator/scenario/user-edits.ts'
+import type { Run } from '#engine/run/run.ts'
 import { findDelayedMessage, observeRun, type Observation } from './observed-run.ts'
 import { withoutEdit } from './run-pair.ts'
 

@@ -1,15 +1,15 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import type { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { isForComparison } from '#view-model/narration/verdict-summary.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
+import type { Run } from '#engine/run/run.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
+import { isForComparison } from '#visualizer/captions/verdict-summary.ts'
 import {
   getHarmBeyondThreshold,
   getImpactMetricAt,
   getWritesWithDurability,
-} from '#view-model/narration/visible-state.ts'
+} from '#visualizer/captions/visible-state.ts'
 import { withoutEdit } from './run-pair.ts'
 
 /** Compares how a scenario ends with and without an edit. Some checks are decided only then. */

@@ -1,6 +1,6 @@
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { AppliedAction, Finding, UndeliveredMessage } from '#core/engine/protocol/results.ts'
+import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { AppliedAction, Finding, UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
 import type { Context } from '../context.ts'
 import type { Comparison } from './comparison.ts'
 

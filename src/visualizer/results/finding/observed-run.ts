@@ -1,16 +1,16 @@
-import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type Micros, type NodeState } from '#core/engine/protocol.ts'
+import { isFaultOrRepair, isRepair, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { msToMicros, type Micros, type NodeState } from '#engine/simulator/protocol.ts'
 import type {
   AppliedAction,
   DelayedMessage,
   LateMessage,
   ObservedRun,
   UndeliveredMessage,
-} from '#core/engine/protocol/results.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { hasJoinedCluster } from '#core/protocol-kit/unjoined-node.ts'
-import type { Run } from '#runtime/run.ts'
+} from '#engine/simulator/protocol/results.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { hasJoinedCluster } from '#engine/protocol-kit/unjoined-node.ts'
+import type { Run } from '#engine/run/run.ts'
 
 export interface Observation extends ObservedRun {
   readonly source: Run

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
-import { getRunPairAt } from '#view-model/results/finding/run-pair.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
+import { getRunPairAt } from './run-pair.ts'
 
 test('there is no run with a removed fault whose server is gone too', async () => {
   const authored = await loadLibraryRunForTest('F1')

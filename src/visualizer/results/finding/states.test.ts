@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { splitByRegion } from './states.ts'
 
 const change = {

@@ -1,6 +1,6 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import { resultLabels, type NodeLabel } from '#core/engine/protocol/results.ts'
-import type { LabelLook, LabelMark, Mark } from '#view-model/scene/highlight.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import { resultLabels, type NodeLabel } from '#engine/simulator/protocol/results.ts'
+import type { LabelLook, LabelMark, Mark } from '#visualizer/scene/highlight.ts'
 import type { Candidate } from '../candidate.ts'
 import { UNSAFE_KINDS } from '../result.ts'
 

@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { LabelMark, Mark } from '#view-model/scene/highlight.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { LabelMark, Mark } from '#visualizer/scene/highlight.ts'
 import type { Candidate } from '../candidate.ts'
 import type { Context } from '../context.ts'
 import { getTenures, type Tenure } from '../finding/leaders.ts'

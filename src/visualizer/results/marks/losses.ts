@@ -1,10 +1,10 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
-import { getWritesWithDurability } from '#view-model/narration/visible-state.ts'
-import type { LossMark } from '#view-model/scene/highlight.ts'
-import { formatQuotedRequest } from '#view-model/scene/text/requests.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
+import { getWritesWithDurability } from '#visualizer/captions/visible-state.ts'
+import type { LossMark } from '#visualizer/scene/highlight.ts'
+import { formatQuotedRequest } from '#visualizer/scene/text/requests.ts'
 
 /** Returns a mark for each acknowledged write that is lost at `moment`. */
 export function getLossMarks(run: Run, moment: RunMoment): readonly LossMark[] {

@@ -1,7 +1,7 @@
-import type { MissingMessage, ResultKind, UndeliveredMessage } from '#core/engine/protocol/results.ts'
-import { getField } from '#core/protocol-kit/results/messages.ts'
-import { groupBy } from '#lib/lists.ts'
-import type { MessageMark } from '#view-model/scene/highlight.ts'
+import type { MissingMessage, ResultKind, UndeliveredMessage } from '#engine/simulator/protocol/results.ts'
+import { getField } from '#engine/protocol-kit/results/messages.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { MessageMark } from '#visualizer/scene/highlight.ts'
 import type { Candidate } from '../candidate.ts'
 import { getStoppedMessages } from '../finding/finding.ts'
 

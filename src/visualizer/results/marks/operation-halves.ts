@@ -1,13 +1,13 @@
-import type { VerdictEvidence } from '#core/checkers/verdict.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Value, ViolationHalf } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
+import type { VerdictEvidence } from '#engine/checkers/verdict.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Value, ViolationHalf } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
 import {
   formatOperationRecord,
   formatOpValue,
   formatRequest,
   formatTransactionSteps,
-} from '#view-model/scene/text/requests.ts'
+} from '#visualizer/scene/text/requests.ts'
 
 /** The halves of a violation that only the clients can see, such as a stale read and the write that it missed. */
 

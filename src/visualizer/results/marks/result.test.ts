@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { simulateToTime } from '#runtime/player/session.ts'
-import { isTrueAt } from '#view-model/scene/highlight.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import { isTrueAt } from '#visualizer/scene/highlight.ts'
 import { toHighlight } from '../highlight.ts'
 import { formatMarks } from '../testing/format-marks.ts'
 import { SandboxUser } from '../testing/sandbox-faults.ts'

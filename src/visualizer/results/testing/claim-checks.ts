@@ -1,10 +1,14 @@
-import { isFaultOrRepair, isRepair, type Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getAddedInterventions, getEditInterventions, type UserScriptEdit } from '#core/engine/scenario/user-edits.ts'
-import { lazy } from '#lib/memoize.ts'
-import type { Run } from '#runtime/run.ts'
-import { RunOracle } from '#view-model/narration/testing/run-oracle.ts'
+import { isFaultOrRepair, isRepair, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import {
+  getAddedInterventions,
+  getEditInterventions,
+  type UserScriptEdit,
+} from '#engine/simulator/scenario/user-edits.ts'
+import { lazy } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
+import { RunOracle } from '#visualizer/captions/testing/run-oracle.ts'
 import type { FaultAnswer } from '../result.ts'
 import { dataChecks, type Evidence } from './data-checks.ts'
 import { checkHiddenHarm } from './hidden-harm.ts'

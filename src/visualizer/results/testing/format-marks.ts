@@ -1,6 +1,6 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import { formatMessageMark, getMarkedNodes, isTrueAt, type Mark } from '#view-model/scene/highlight.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { formatMessageMark, getMarkedNodes, isTrueAt, type Mark } from '#visualizer/scene/highlight.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import type { Result } from '../result.ts'
 
 /** Returns the marks that appear with a result, and those of messages, which may end a moment later. */

@@ -1,8 +1,8 @@
-import { isMovable, type Intervention } from '#core/engine/faults/interventions.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { microsToMs, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
-import { createPlayer } from '#runtime/player/player.ts'
+import { isMovable, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import { microsToMs, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
 /** Faults in the middle of a sandbox's opening. No request follows them. */

@@ -1,8 +1,8 @@
-import { loadAlgorithmSandbox, getSandboxScenarioId } from '#content/sandbox-registry.ts'
-import { createKeyedRng, type KeyedRng } from '#core/engine/primitives/keyed-rng.ts'
-import { usesWallClock } from '#core/engine/protocol/clock-use.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { loadAlgorithmSandbox, getSandboxScenarioId } from '#protocols/catalog/sandbox-registry.ts'
+import { createKeyedRng, type KeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
+import { usesWallClock } from '#engine/simulator/protocol/clock-use.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import { SandboxUser } from './sandbox-faults.ts'
 
 /** A larger cluster takes long to simulate. */

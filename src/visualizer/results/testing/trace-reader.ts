@@ -1,9 +1,9 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import type { TraceEventKind, TraceEventOf } from '#core/engine/trace.ts'
-import type { Run } from '#runtime/run.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
+import type { TraceEventKind, TraceEventOf } from '#engine/simulator/trace.ts'
+import type { Run } from '#engine/run/run.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { getName } from '../context.ts'
 
 /** Answers questions from a run's raw trace. It shares no code with the reasons that it checks. */

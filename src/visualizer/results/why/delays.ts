@@ -1,5 +1,5 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { listCauses } from '#view-model/narration/steps/causes.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { listCauses } from '#visualizer/captions/steps/causes.ts'
 import type { Result } from '../result.ts'
 import { isDelayedByFault } from './faults.ts'
 import { getEvents, getLost, getMarkedSends, type History } from './history.ts'

@@ -1,6 +1,6 @@
-import type { ResultRules } from '#core/engine/protocol/results.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
-import type { Run } from '#runtime/run.ts'
+import type { ResultRules } from '#engine/simulator/protocol/results.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import type { Run } from '#engine/run/run.ts'
 import { getResultTime, type Result } from '../result.ts'
 import { listSteps, type Step } from './steps.ts'
 import { findListedViolation } from './listed-violation.ts'
@@ -10,7 +10,7 @@ export async function explainResult(result: Result, run: Run, rules: ResultRules
   const verdict = findListedViolation(result, run)
   if (!verdict) return { steps: listSteps(result, run, rules), remark: '' }
 
-  const { explainViolation } = await import('#view-model/counterexample/explanation.ts')
+  const { explainViolation } = await import('#visualizer/results/counterexample/explanation.ts')
   const { steps, remark } = await explainViolation(verdict, run.plan, { hidesOriginal })
   const conclusion: Step = {
     ...simulateToTime(run.timeline, getResultTime(result)),

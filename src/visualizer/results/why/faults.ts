@@ -1,10 +1,10 @@
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { isFaultActiveAtEvent, type FaultInterval } from '#view-model/scene/fault-intervals.ts'
-import type { Mark } from '#view-model/scene/highlight.ts'
+import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { isFaultActiveAtEvent, type FaultInterval } from '#visualizer/scene/fault-intervals.ts'
+import type { Mark } from '#visualizer/scene/highlight.ts'
 import { UNSAFE_KINDS, type Result } from '../result.ts'
 import {
   findRequest,

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { getEntry, getFate, isLost, type History, type LostMessage, type Note } from './history.ts'
 
 /** The events of one step, in order. They are of one kind. */

@@ -1,8 +1,8 @@
 /** A request that is open at a fault is what a student wonders about, even if the result is about the servers. */
-import type { TraceEvent } from '#core/engine/trace.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
-import { isReadOnlyOp } from '#view-model/scene/text/requests.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { isReadOnlyOp } from '#visualizer/scene/text/requests.ts'
 import type { Context } from '../context.ts'
 import { getVerdict } from '../finding/safety.ts'
 import { remark, type Remark, type Result } from '../result.ts'

@@ -1,8 +1,8 @@
 /** Chooses the events that show how an algorithm fails or copes after an action. */
-import { isCaptionWorthy, type TraceEvent } from '#core/engine/trace.ts'
-import { listKeyEvents } from '#view-model/counterexample/selection.ts'
-import { isRetry } from '#view-model/narration/steps/causes.ts'
-import { isFaultEvent } from '#view-model/narration/steps/event-importance.ts'
+import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
+import { listKeyEvents } from '#visualizer/results/counterexample/selection.ts'
+import { isRetry } from '#visualizer/captions/steps/causes.ts'
+import { isFaultEvent } from '#visualizer/captions/steps/event-importance.ts'
 import type { Context } from '../context.ts'
 import { hasCauses, UNSAFE_KINDS, type Result } from '../result.ts'
 import { groupEvents, type Group } from './groups.ts'

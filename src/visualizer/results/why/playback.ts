@@ -1,8 +1,8 @@
 /** The steps in which playback goes from an action of the user to its results. */
-import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import { getReadingMs, type PlaybackStep } from '#runtime/player/steps.ts'
-import { getEventNodes } from '#view-model/narration/steps/causes.ts'
+import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
+import { getReadingMs, type PlaybackStep } from '#visualizer/player/steps.ts'
+import { getEventNodes } from '#visualizer/captions/steps/causes.ts'
 import {
   findAwaitedTimer,
   getEndOfAction,
@@ -10,10 +10,10 @@ import {
   toSteps,
   type Ending,
   type Sentence,
-} from '#view-model/narration/steps/sequence.ts'
-import { fitSentences, getTotalMs, MAX_STEPS } from '#view-model/narration/steps/shorten.ts'
-import { toSentence } from '#view-model/scene/text/event-sentences.ts'
-import { getNodeName, getNodeNameInSentence } from '#view-model/scene/text/format.ts'
+} from '#visualizer/captions/steps/sequence.ts'
+import { fitSentences, getTotalMs, MAX_STEPS } from '#visualizer/captions/steps/shorten.ts'
+import { toSentence } from '#visualizer/scene/text/event-sentences.ts'
+import { getNodeName, getNodeNameInSentence } from '#visualizer/scene/text/format.ts'
 import type { Context } from '../context.ts'
 import type { Result } from '../result.ts'
 import { getEvents, getTrigger, readHistory, type History } from './history.ts'

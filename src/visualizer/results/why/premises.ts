@@ -1,6 +1,6 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { uniqueBy } from '#lib/lists.ts'
-import { isRetry } from '#view-model/narration/steps/causes.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { uniqueBy } from '#engine/lib/lists.ts'
+import { isRetry } from '#visualizer/captions/steps/causes.ts'
 import { getEffects, getParent, getStartOfWait, getTrigger, isLost, type History, type Note } from './history.ts'
 
 /** Goes back from an event to the decisions that it rests on. */

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { Result } from '../result.ts'
 import { findEvidence } from './evidence.ts'
 import { findFaultsOfEvent, findFaultsOfResult, findUnanswered, isUnrelatedLoss, withRepairs } from './faults.ts'

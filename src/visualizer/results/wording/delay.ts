@@ -1,6 +1,6 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { DelayedMessage, Statement } from '#core/engine/protocol/results.ts'
-import { countWithNoun, plural } from '#lib/format-text.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { DelayedMessage, Statement } from '#engine/simulator/protocol/results.ts'
+import { countWithNoun, plural } from '#engine/lib/format-text.ts'
 import type { Context } from '../context.ts'
 import { findCounterpart } from '../finding/requests.ts'
 

@@ -3,11 +3,11 @@ import {
   isRepair,
   type Intervention,
   type InterventionKind,
-} from '#core/engine/faults/interventions.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
+} from '#engine/simulator/faults/interventions.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
 import { getScriptEntry, isTaskSetting, type TaskAttempt, type TaskContext } from './attempts.ts'
 import { getTaskActions, isTaskAction } from './steps.ts'
 import { getUserEntries, getWorldBefore, hasFields, isActionEvent } from './user-actions.ts'

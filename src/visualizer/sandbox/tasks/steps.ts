@@ -1,4 +1,4 @@
-import type { AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type { AlgorithmSandbox, SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
 import type {
   Limit,
   MessageSelector,
@@ -6,12 +6,12 @@ import type {
   SandboxTask,
   TaskAction,
   TaskStep,
-} from '#content/sandbox-kit/tasks.ts'
-import { getInitialServerIds, type RunPlan } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
-import { except } from '#lib/lists.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import { getInitialServerIds, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
+import { except } from '#engine/lib/lists.ts'
 
 /** The parts that the demonstration of a task and the test of its completion have in common. */
 

@@ -1,6 +1,6 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** Where a script entry of a sandbox comes from, if the user did not put it there during this visit. */
 type Origin =

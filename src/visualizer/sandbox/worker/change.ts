@@ -1,7 +1,7 @@
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
-import { describeOriginalRun } from '#view-model/narration/original-run.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
+import { describeOriginalRun } from '#visualizer/captions/original-run.ts'
 
 export const api = {
   /** Says what the original algorithm does with the script of a changed one, if the changed run fails. */

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getAvailability } from '#core/checkers/metrics.ts'
+import { getAvailability } from '#engine/checkers/metrics.ts'
 import {
   getSuccessfulCallsBetween,
   getAvailabilityUpTo,
@@ -16,7 +16,7 @@ import {
   stubClientReturnEvent,
   binStubEventsByTime,
 } from '../testing/trace-event-stubs.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const bins = binStubEventsByTime(450, [
   stubClientCallEvent(0, 'a'),

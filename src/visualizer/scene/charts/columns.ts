@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import {
   countCallsEndedBy,
   countUndelivered,
@@ -6,7 +6,7 @@ import {
   type CompletedCall,
   type TimeBinnedRunStats,
 } from './time-bins.ts'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 
 /** The share of requests with each outcome in one time interval of a chart. `ok` is the availability. */
 interface OutcomeFractions {

@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 
 /** Rounds `value` up to `min` × 1, 2, 5, 10, 20, 50, and so on. */
 export function ceilToNiceNumber(value: number, min = 1): number {

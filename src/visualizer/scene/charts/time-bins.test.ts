@@ -8,7 +8,7 @@ import {
   stubClientReturnEvent,
   binStubEventsByTime,
 } from '../testing/trace-event-stubs.ts'
-import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 
 const binIndexes = (bins: TimeBinnedRunStats) => Array.from({ length: bins.lastBin + 1 }, (_, bin) => bin)
 

@@ -1,9 +1,9 @@
-import { partitionPoint } from '#lib/lists.ts'
-import type { Micros, NodeId, Op, OpOutcome } from '#core/engine/protocol.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import { messageLossReasons, type MessageLossReason, type TraceEvent } from '#core/engine/trace.ts'
-import { wasResponseAwaited } from '#core/engine/world.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
+import type { Micros, NodeId, Op, OpOutcome } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import { messageLossReasons, type MessageLossReason, type TraceEvent } from '#engine/simulator/trace.ts'
+import { wasResponseAwaited } from '#engine/simulator/world.ts'
 
 export interface ClientCall {
   readonly op: Op

@@ -1,7 +1,7 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 
 /** The recipients of the messages that a client sent at one instant. */
 interface SendBatch {

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { getNodeRect } from '../layout/nodes/extents.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { isStageRectUnoccupied, type OccupiedStageArea } from '../layout/occupied-areas.ts'

@@ -1,8 +1,8 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Micros, NodeId, RunStepReducer } from '#core/engine/protocol.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { FigureInput } from '#core/engine/world.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Micros, NodeId, RunStepReducer } from '#engine/simulator/protocol.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { FigureInput } from '#engine/simulator/world.ts'
 import { getNodeName } from '../text/format.ts'
 
 export function buildFigureInput(

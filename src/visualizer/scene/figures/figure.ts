@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { Highlight } from '../highlight.ts'
 import type { NodeLook } from '../nodes/node-look.ts'
 import type { Point, Rect } from '../layout/geometry.ts'

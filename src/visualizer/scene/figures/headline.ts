@@ -1,4 +1,4 @@
-import type { Headline } from '#core/engine/protocol/figures/headline.ts'
+import type { Headline } from '#engine/simulator/protocol/figures/headline.ts'
 import type { Rect } from '../layout/geometry.ts'
 import { wrapText } from '../text/text-wrapping.ts'
 import type { FigureCanvas, TextMark } from './figure.ts'

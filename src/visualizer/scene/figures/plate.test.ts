@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Card } from '#core/engine/protocol/figures/cards.ts'
-import type { Schedule } from '#core/engine/protocol/figures/schedule.ts'
+import type { Card } from '#engine/simulator/protocol/figures/cards.ts'
+import type { Schedule } from '#engine/simulator/protocol/figures/schedule.ts'
 import type { LabelMark, LossMark, Mark as HighlightMark } from '../highlight.ts'
 import { rectsOverlap } from '../layout/geometry.ts'
 import type { StageViewport } from '../layout/stage-sizes.ts'

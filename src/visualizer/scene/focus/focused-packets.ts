@@ -1,5 +1,5 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import { getLabelVariants } from '../network/label-variants.ts'
 import type { PacketModel } from '../network/packet-model.ts'
 import type { NodeNameLookup } from '../text/format.ts'

@@ -1,5 +1,5 @@
-import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
+import { MAX_NODE_COORDINATE, type DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { clamp, distance, type Point, type Rect } from './geometry.ts'
 import { reserveSpaceAroundNodes } from './nodes/reserved-space.ts'
 import type { NodeLayoutInput } from './partition/columns.ts'

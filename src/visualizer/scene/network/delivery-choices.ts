@@ -1,15 +1,15 @@
-import { microsToMs, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import type { InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import { microsToMs, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import type { InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import type {
   ManualDeliveryHint,
   ManualDeliveryHintInput,
   StateTableDefinition,
-} from '#core/engine/protocol/state-tables.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import type { InFlightMessage, NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
+} from '#engine/simulator/protocol/state-tables.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import type { InFlightMessage, NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
 import { getNodeName, type NodeNameLookup } from '../text/format.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import { isLinkBlocked } from './link-model.ts'
 import { messageIdToKey } from './packet-model.ts'
 import { formatMessageLabel, replaceNodeIdsWithNames } from '../protocol-view-cache.ts'

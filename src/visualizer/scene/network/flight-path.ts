@@ -1,5 +1,5 @@
 import { easeQuadInOut } from 'd3-ease'
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { findCurveCrossings } from '../layout/partition/zigzag.ts'
 import { lerpPoint, distance, type Point } from '../layout/geometry.ts'
 import type { StageLayout } from '../layout/stage-layout.ts'

@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import { distanceToRect, rectAround, rectsOverlap, type Point, type Rect } from '../layout/geometry.ts'
 import { isLineArea, isStageRectUnoccupied, type OccupiedStageArea } from '../layout/occupied-areas.ts'
 import type { ScenePacket } from '../stage-scene.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import { buildLinkModels, getEffectivePartition } from './link-model.ts'
 import { stubInFlightMessage, stubFaultyLink, stubNode, stubRunPlan, stubWorld } from '../testing/world-builders.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { InFlightMessage } from '#core/engine/world.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { InFlightMessage } from '#engine/simulator/world.ts'
 import { buildPacketModels, getPacketProgress, getReducedMotionProgress } from './packet-model.ts'
 import {
   stubInFlightMessage,

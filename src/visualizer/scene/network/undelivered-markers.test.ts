@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { buildUndeliveredMarkers, getUndeliveredEvents, type UndeliveredEvent } from './undelivered-markers.ts'
 import { stubUndeliveredEvent, stubProtocol } from '../testing/world-builders.ts'
 import type { MessageFlightPath } from './flight-path.ts'

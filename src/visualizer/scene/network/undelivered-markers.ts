@@ -1,5 +1,5 @@
-import type { Micros, Protocol } from '#core/engine/protocol.ts'
-import type { MessageLossReason, TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { Micros, Protocol } from '#engine/simulator/protocol.ts'
+import type { MessageLossReason, TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 import { formatMessageLabel } from '../protocol-view-cache.ts'
 import type { Mark } from '../highlight.ts'
 import type { Point } from '../layout/geometry.ts'

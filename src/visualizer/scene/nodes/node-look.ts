@@ -1,4 +1,4 @@
-import type { NodeRoleDisplay, NodeState } from '#core/engine/protocol.ts'
+import type { NodeRoleDisplay, NodeState } from '#engine/simulator/protocol.ts'
 import type { Point } from '../layout/geometry.ts'
 
 /** How a node stands out in a figure or a table. A paused node keeps the look of its role. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { NodeRoleDisplay } from '#core/engine/protocol.ts'
-import type { NodeSnapshot } from '#core/engine/world.ts'
+import type { NodeRoleDisplay } from '#engine/simulator/protocol.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
 import { formatNodeClock, buildNodeModels, getTimerFractionLeft } from './node-model.ts'
 import {
   stubNodeWithStatus,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { CollectionItemStatus, CollectionItem } from '#core/engine/protocol/visuals.ts'
+import type { CollectionItemStatus, CollectionItem } from '#engine/simulator/protocol/visuals.ts'
 import { groupIntoRanges } from './stored-items.ts'
 
 const items = (state: CollectionItemStatus, ...texts: readonly string[]): readonly CollectionItem[] =>

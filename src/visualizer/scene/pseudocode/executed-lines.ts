@@ -1,13 +1,13 @@
-import { compileStatechart } from '#core/engine/statechart/compiler.ts'
-import type { Micros, NodeId, NodeMachine, Op } from '#core/engine/protocol.ts'
+import { compileStatechart } from '#engine/simulator/statechart/compiler.ts'
+import type { Micros, NodeId, NodeMachine, Op } from '#engine/simulator/protocol.ts'
 import type {
   Pseudocode,
   PseudocodeHandledEvent,
   PseudocodeLineOutcome,
   PseudocodeReporter,
-} from '#core/engine/protocol/pseudocode.ts'
-import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+} from '#engine/simulator/protocol/pseudocode.ts'
+import type { DispatchedEvent } from '#engine/simulator/run/simulation-state.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getPseudocodeLines, isLineApplicable, isLineDisabled, type PseudocodeLine } from './parser.ts'
 
 /** The lines of pseudocode that one node ran for one event. */

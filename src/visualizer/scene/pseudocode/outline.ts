@@ -1,6 +1,6 @@
-import type { Config } from '#core/engine/protocol.ts'
-import type { Pseudocode } from '#core/engine/protocol/pseudocode.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import type { Pseudocode } from '#engine/simulator/protocol/pseudocode.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getPseudocodeLines, isLineApplicable, type PseudocodeLine, type PseudocodeSection } from './parser.ts'
 
 export interface PseudocodeHandler {

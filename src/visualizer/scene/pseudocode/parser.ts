@@ -1,6 +1,6 @@
-import type { Config } from '#core/engine/protocol.ts'
-import { isSettingOn, type Pseudocode } from '#core/engine/protocol/pseudocode.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import { isSettingOn, type Pseudocode } from '#engine/simulator/protocol/pseudocode.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 
 /** One line of pseudocode. `docs/pseudocode.md` describes the notation. */
 export interface PseudocodeLine {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { getMessageArrowPixels } from './coordinates.ts'
 import { getSpaceTimeDiagram } from './diagram-model.ts'
 

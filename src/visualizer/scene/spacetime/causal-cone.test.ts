@@ -6,8 +6,8 @@ import { getPartitionHealTime } from '../fault-intervals.ts'
 import { describeConcurrentEvents } from './concurrent-events.ts'
 import { buildTestDiagram, buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
 import { parseNodeGroups } from '../testing/world-builders.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { protocol as raft } from '#content/protocols/raft/protocol.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { protocol as raft } from '#protocols/raft/protocol.ts'
 
 const timeline = runDefaultScenario().timeline
 const diagram = buildTestDiagram(timeline)

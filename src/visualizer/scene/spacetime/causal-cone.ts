@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { MessageArrow } from './message-arrows.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import { getCausalFuture, getCausalPast } from './happens-before.ts'

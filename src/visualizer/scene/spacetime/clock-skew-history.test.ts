@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { buildTestRaftDiagram } from '../testing/diagram-fixtures.ts'
-import { protocol as raft } from '#content/protocols/raft/protocol.ts'
+import { protocol as raft } from '#protocols/raft/protocol.ts'
 
 const ms = 1000
 const clocksOf = (patch: Partial<Scenario>) => buildTestRaftDiagram(raft, patch).clocks

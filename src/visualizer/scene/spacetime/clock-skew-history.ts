@@ -7,10 +7,10 @@ import {
   withClockOffset,
   type ClockReading,
   type NodeClock,
-} from '#core/engine/nodes/clock.ts'
-import { msToMicros, type Micros, type NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+} from '#engine/simulator/nodes/clock.ts'
+import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 
 /** A node's clock settings from time `at` onward. */
 interface ClockChange {

@@ -1,10 +1,10 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { getNextColumn, type ColumnLayout, type LaneStop } from './columns.ts'
 import { distanceToPolyline, lerpPoint, type Point } from '../layout/geometry.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 import { isRoutineTimer } from './event-labels.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { getMessageArrowPath, type MessageArrow } from './message-arrows.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 

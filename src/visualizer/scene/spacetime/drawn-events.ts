@@ -1,6 +1,6 @@
-import type { NodeId, Protocol } from '#core/engine/protocol.ts'
-import { getInterventionTraits, type Intervention } from '#core/engine/faults/interventions.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { NodeId, Protocol } from '#engine/simulator/protocol.ts'
+import { getInterventionTraits, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 /** Returns the node at which an event happens, or `undefined` for network faults and undelivered messages. */
 export function getEventNode(event: TraceEvent, script: readonly Intervention[]): NodeId | undefined {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 import { getProtocolNoteLabel, getEventLabel, isRoutineTimer } from './event-labels.ts'
 
 const { timeline } = await runLibraryScenario('F2')

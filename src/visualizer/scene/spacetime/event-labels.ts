@@ -1,11 +1,11 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { LaneLabelSpec } from '#core/engine/protocol/visuals.ts'
-import { isSignificantEvent, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { LaneLabelSpec } from '#engine/simulator/protocol/visuals.ts'
+import { isSignificantEvent, isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes, narrateEvent } from '../text/event-sentences.ts'
-import { getStatechartEventLabel } from '#core/engine/protocol/labels.ts'
+import { getStatechartEventLabel } from '#engine/simulator/protocol/labels.ts'
 import { getMessageLabel } from '../protocol-view-cache.ts'
 
 interface TraceSource {

@@ -1,5 +1,5 @@
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { clamp } from '../layout/geometry.ts'
 import { getMedianServerDelay } from '../network/median-delay.ts'
 import { getNodeName } from '../text/format.ts'

@@ -1,6 +1,6 @@
-import { msToMicros, type Micros, type NodeId, type Protocol } from '#core/engine/protocol.ts'
-import type { LaneBarSpec } from '#core/engine/protocol/visuals.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import { msToMicros, type Micros, type NodeId, type Protocol } from '#engine/simulator/protocol.ts'
+import type { LaneBarSpec } from '#engine/simulator/protocol/visuals.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 
 /** An interval of one node, such as being in doubt or holding a lease. It has no `end` while it lasts. */
 export interface LaneBar {

@@ -1,5 +1,5 @@
 /** Zooms and scrolls a figure to the marked events, such as a commit and the abort that contradicts it. */
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Mark } from '../highlight.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import { getLatestX, type DiagramExtent, type DiagramLayout } from './figure-layout.ts'

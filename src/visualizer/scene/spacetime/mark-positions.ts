@@ -1,5 +1,5 @@
 /** Where the marks of a highlight are in the space-time diagram. No position depends on the playhead. */
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { Mark, MessageMark } from '../highlight.ts'
 import type { Point } from '../layout/geometry.ts'
 import { getEventX, getLaneY, getMessageArrowPixels, getStopX, type SpaceTimeCoordinates } from './coordinates.ts'

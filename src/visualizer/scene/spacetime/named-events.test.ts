@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 import { describeCutConsistency, findMessagesCrossingCut, getCutAfterEvents } from './consistent-cut.ts'
 import { describeCausalOrder, findCausalMessageChain, getNamedEvents, type NamedEvent } from './named-events.ts'
 import { buildTestDiagram } from '../testing/diagram-fixtures.ts'

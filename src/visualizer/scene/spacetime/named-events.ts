@@ -1,5 +1,5 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 import { formatList } from '../text/format.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 

@@ -1,5 +1,5 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 
 /**
  * The place in the columns to which the user has dragged a fault or the head of an arrow. Columns do not show time, so

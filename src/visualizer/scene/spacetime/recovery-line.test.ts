@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { buildTestDiagram, buildTestTimeline } from '../testing/diagram-fixtures.ts'
 import { getNamedEvents } from './named-events.ts'
 import { findRecoveryLine } from './recovery-line.ts'

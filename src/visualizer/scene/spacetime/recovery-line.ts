@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { SpaceTimeDiagramModel } from './diagram-model.ts'
 import { findNamedEvent, getNamedEvents } from './named-events.ts'
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { buildStatechartModel, formatTransitionTrigger, findStatechartTransition } from './model.ts'
-import { Run } from '#runtime/run.ts'
-import { scriptedCommands, scriptedSendCmd } from '#core/engine/testing/scripted-protocol.ts'
-import { runScripted } from '#core/engine/testing/test-run.ts'
+import { Run } from '#engine/run/run.ts'
+import { scriptedCommands, scriptedSendCmd } from '#engine/simulator/testing/scripted-protocol.ts'
+import { runScripted } from '#engine/simulator/testing/test-run.ts'
 import { getRecentStatechartEvents } from './handled-events.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 async function runUntil(id: string, untilMs: number) {
   const run = await loadLibraryRunForTest(id)

@@ -1,10 +1,10 @@
-import type { NodeMachine, NodeId } from '#core/engine/protocol.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { compileStatechart } from '#core/engine/statechart/compiler.ts'
-import type { DispatchedEvent } from '#core/engine/run/simulation-state.ts'
-import type { XStateTransitionDef } from '#core/engine/statechart/traversal.ts'
-import type { Timeline, RunMoment } from '#core/engine/timeline.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
+import type { NodeMachine, NodeId } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { compileStatechart } from '#engine/simulator/statechart/compiler.ts'
+import type { DispatchedEvent } from '#engine/simulator/run/simulation-state.ts'
+import type { XStateTransitionDef } from '#engine/simulator/statechart/traversal.ts'
+import type { Timeline, RunMoment } from '#engine/simulator/timeline.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 
 interface RecentEvents {
   /** The last event that the node handled since it last started. */

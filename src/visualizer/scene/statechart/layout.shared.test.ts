@@ -1,8 +1,8 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { nestedTestStatechart } from '#core/engine/testing/nested-machine.ts'
-import { parallelTestStatechart } from '#core/engine/testing/parallel-machine.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { nestedTestStatechart } from '#engine/simulator/testing/nested-machine.ts'
+import { parallelTestStatechart } from '#engine/simulator/testing/parallel-machine.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 import { getArrowLabelLines } from './transition-arrows.ts'
 import { buildStatechartModel } from './model.ts'

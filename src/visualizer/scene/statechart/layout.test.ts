@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { nestedParallelTestStatechart, parallelTestStatechart } from '#core/engine/testing/parallel-machine.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { nestedParallelTestStatechart, parallelTestStatechart } from '#engine/simulator/testing/parallel-machine.ts'
 import { getArrowLabelLines } from './transition-arrows.ts'
 import { buildStatechartModel, omitGuardedTransitions } from './model.ts'
 import { layOutStatechart } from './layout.ts'

@@ -1,13 +1,13 @@
-import type { NodeMachine, NodeState } from '#core/engine/protocol.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { getInitialDescendants, getDescendantStates } from '#core/engine/statechart/traversal.ts'
-import type { XStateTransitionDef, XStateNodeDef } from '#core/engine/statechart/traversal.ts'
+import type { NodeMachine, NodeState } from '#engine/simulator/protocol.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { getInitialDescendants, getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
+import type { XStateTransitionDef, XStateNodeDef } from '#engine/simulator/statechart/traversal.ts'
 import {
   camelCaseToWords,
   getStatechartEventLabel,
   getIdLabel,
   type ProtocolLabelSource,
-} from '#core/engine/protocol/labels.ts'
+} from '#engine/simulator/protocol/labels.ts'
 
 type ActiveValue = NodeState['leaf']['value']
 

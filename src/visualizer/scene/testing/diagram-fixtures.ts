@@ -1,8 +1,8 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { getRoleChangeReducer } from '#core/engine/run/role-history.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Timeline } from '#core/engine/timeline.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { getRoleChangeReducer } from '#engine/simulator/run/role-history.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Timeline } from '#engine/simulator/timeline.ts'
 import { SpaceTimeDiagramModel } from '../spacetime/diagram-model.ts'
 
 export function buildTestTimeline(scenario: Scenario, protocol: Protocol): Timeline {

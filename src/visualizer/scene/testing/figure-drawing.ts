@@ -1,4 +1,4 @@
-import type { WorldSnapshot } from '#core/engine/world.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Figure, FigureLayout } from '../figures/figure.ts'
 import { layOutRing } from '../layout/ring/ring-layout.ts'
 import { usesRingLayout } from '../layout/ring/threshold.ts'

@@ -1,5 +1,5 @@
-import type { OpOutcome } from '#core/engine/protocol.ts'
-import type { MessageLossReason, TraceEvent } from '#core/engine/trace.ts'
+import type { OpOutcome } from '#engine/simulator/protocol.ts'
+import type { MessageLossReason, TraceEvent } from '#engine/simulator/trace.ts'
 import { TimeBinnedRunStats } from '../charts/time-bins.ts'
 
 // Builders for hand-written traces in tests. Times are in milliseconds.

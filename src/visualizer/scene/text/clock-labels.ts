@@ -1,7 +1,7 @@
-import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
-import type { ClockReading } from '#core/engine/nodes/clock.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getRelevantOffset, usesWallClock } from '#core/engine/protocol/clock-use.ts'
+import { formatClockSpeed, isClockSpeed } from '#engine/lib/clock-speed.ts'
+import type { ClockReading } from '#engine/simulator/nodes/clock.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getRelevantOffset, usesWallClock } from '#engine/simulator/protocol/clock-use.ts'
 import { formatDuration, formatTimeOffset } from './durations.ts'
 import { formatTime } from './format.ts'
 

@@ -1,5 +1,5 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import { microsToMs, type Micros, type Protocol } from '#core/engine/protocol.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { microsToMs, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
 
 type TimeUnitSource = Pick<Protocol, 'timeUnit'>
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 import { describeIntervention, describeScriptEntry, withUnit } from './intervention-labels.ts'
 
 test('puts a unit that is a noun into the singular after 1', () => {

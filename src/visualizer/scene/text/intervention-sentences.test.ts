@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { narrateEvent } from './event-sentences.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 
 function narrateScript(...script: readonly Intervention[]): readonly string[] {
   const { plan, trace } = runDefaultScenario(script).timeline

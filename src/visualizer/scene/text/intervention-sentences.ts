@@ -1,13 +1,13 @@
-import { formatClockSpeed, isClockSpeed } from '#lib/clock-speed.ts'
-import { withOpDefaults } from '#core/engine/nodes/requests.ts'
+import { formatClockSpeed, isClockSpeed } from '#engine/lib/clock-speed.ts'
+import { withOpDefaults } from '#engine/simulator/nodes/requests.ts'
 import {
   isOnOffNodeFault,
   type Intervention,
   type InterventionKind,
   type InterventionOf,
-} from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
+} from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import type { DownOrPaused } from '../fault-intervals.ts'
 import { toggleFaultLabels } from './toggle-fault-labels.ts'
 import {
@@ -17,7 +17,7 @@ import {
   formatKnobValueWithUnit,
 } from './intervention-labels.ts'
 import { formatRequest } from './requests.ts'
-import { hasNodeInitiatedCommands } from '#core/engine/protocol/applicable-settings.ts'
+import { hasNodeInitiatedCommands } from '#engine/simulator/protocol/applicable-settings.ts'
 
 /** Intervention kinds that `event-sentences.ts` describes itself. */
 type NarratedElsewhere = 'crash' | 'restart' | 'wipe' | 'pause' | 'resume' | 'partition' | 'heal'

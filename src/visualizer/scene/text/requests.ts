@@ -1,8 +1,8 @@
-import type { Micros, Op, OpOutcome, Protocol, Value } from '#core/engine/protocol.ts'
-import type { ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { wasResponseAwaited, type OperationRecord } from '#core/engine/world.ts'
-import { fillTemplate } from '#lib/format-text.ts'
+import type { Micros, Op, OpOutcome, Protocol, Value } from '#engine/simulator/protocol.ts'
+import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { wasResponseAwaited, type OperationRecord } from '#engine/simulator/world.ts'
+import { fillTemplate } from '#engine/lib/format-text.ts'
 import { joinWithCommas, formatList, getNodeName, formatTime } from './format.ts'
 import { parseNodeIds } from './server-arguments.ts'
 

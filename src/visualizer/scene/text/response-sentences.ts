@@ -1,8 +1,8 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
-import type { TraceEvent, TraceEventOf } from '#core/engine/trace.ts'
-import { fillTemplate } from '#lib/format-text.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
+import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import { fillTemplate } from '#engine/lib/format-text.ts'
 import { getNodeName } from './format.ts'
 import {
   formatQuotedRequest,

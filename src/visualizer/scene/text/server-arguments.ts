@@ -1,6 +1,6 @@
-import type { Config, NodeId, Value } from '#core/engine/protocol.ts'
-import type { ServerIdArgumentSpec } from '#core/engine/protocol/operations.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { Config, NodeId, Value } from '#engine/simulator/protocol.ts'
+import type { ServerIdArgumentSpec } from '#engine/simulator/protocol/operations.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import { getNodeName } from './format.ts'
 import { areNodesLinked } from '../network/link-model.ts'
 

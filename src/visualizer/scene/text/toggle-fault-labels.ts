@@ -1,4 +1,4 @@
-import type { OnOffNodeFaultKind } from '#core/engine/faults/interventions.ts'
+import type { OnOffNodeFaultKind } from '#engine/simulator/faults/interventions.ts'
 
 interface ToggleFaultLabels {
   /** The node's status, as shown on the stage, in the panel and on the timeline. */

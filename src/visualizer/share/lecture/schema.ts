@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { isRecord, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import { parseWithSchema } from '#core/engine/scenario/parser.ts'
-import { interventionSchema } from '#core/engine/faults/interventions.ts'
-import { goalSpecSchema } from '#core/engine/scenario/schema.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { isRecord, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { parseWithSchema } from '#engine/simulator/scenario/parser.ts'
+import { interventionSchema } from '#engine/simulator/faults/interventions.ts'
+import { goalSpecSchema } from '#engine/simulator/scenario/schema.ts'
 import {
   countSchema,
   shortListSchema,
@@ -16,7 +16,7 @@ import {
   integerRangeSchema,
   uncheckedRecordSchema,
   type DeepReadonly,
-} from '#core/engine/scenario/schema-primitives.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
 import { textSlideSchema } from './text-slide.ts'
 
 /**

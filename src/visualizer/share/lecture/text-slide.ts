@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { boundedTextSchema, objectSchema } from '#core/engine/scenario/schema-primitives.ts'
+import { boundedTextSchema, objectSchema } from '#engine/simulator/scenario/schema-primitives.ts'
 
 /** The most text that a slide can have and still be read from the last row. */
 export const textSlideLimits = { titleChars: 120, textChars: 600, lines: 12 } as const

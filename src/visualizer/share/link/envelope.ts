@@ -1,4 +1,4 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { base64urlLength, fromBase64url, indexOfNonBase64url, toBase64url } from './codec/base64url.ts'
 import { COPY_LINK_AGAIN_HINT, ShareLinkError, RELOAD_PAGE_HINT, SAVE_AS_FILE_HINT } from './error.ts'
 

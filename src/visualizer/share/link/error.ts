@@ -1,5 +1,5 @@
-import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { InputLimitError, ScenarioError } from '#core/engine/scenario/errors.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
+import { InputLimitError, ScenarioError } from '#engine/simulator/scenario/errors.ts'
 
 /** An error in opening or creating a share link. No part of the link has been applied. */
 export class ShareLinkError extends Error {

@@ -1,16 +1,16 @@
-import { parseLecture, type Lecture } from '#runtime/lecture/schema.ts'
-import { withoutImageData } from '#runtime/lecture/text-slide.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { sum } from '#lib/lists.ts'
+import { parseLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
+import { withoutImageData } from '#visualizer/share/lecture/text-slide.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { unwrapLinkBody } from './envelope.ts'
 import { COPY_LINK_AGAIN_HINT, toShareLinkError, ShareLinkError } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { bundleHasLecture, encodeLinkBundle, decodeLinkBundle } from './codec/bundle.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { LinkPayload } from './codec/payload.ts'
 import { stripPausePointAnswers } from './pause-point-diff.ts'
 import type { LinkOptions } from './speaker-notes.ts'
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 /** Encodes a lecture as a link. Throws `ShareLinkError` if it is too large or contains an invalid run link. */
 export function encodeLectureLink(lecture: Lecture, options?: LinkOptions): string {

@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import { encodeLinkFormatA } from './run-link.ts'
 
 describe('20 interventions on a built-in scenario fit in 200 characters after the #', () => {

@@ -1,4 +1,4 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { HEADER_CHARS, PREFIX_CHARS, readLinkHeader, unwrapLinkBody } from './envelope.ts'
 import { ShareLinkError } from './error.ts'
 

@@ -1,4 +1,4 @@
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { codePayload, type LinkPayload, type StudentDetails } from './codec/payload.ts'
 import { unwrapLinkBody } from './envelope.ts'
 import { toShareLinkError, ShareLinkError } from './error.ts'

@@ -1,9 +1,9 @@
-import { subtractInterventions } from '#core/engine/scenario/user-edits.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { applyJsonMergePatch, createMergePatch, parseScenario } from '#core/engine/scenario/parser.ts'
-import type { Scenario, PausePoint } from '#core/engine/scenario/schema.ts'
+import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { applyJsonMergePatch, createMergePatch, parseScenario } from '#engine/simulator/scenario/parser.ts'
+import type { Scenario, PausePoint } from '#engine/simulator/scenario/schema.ts'
 import { hashIntervention } from './codec/interventions.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 
 export interface ScenarioEdits {
   readonly seed?: number

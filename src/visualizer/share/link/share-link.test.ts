@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { counterProtocol, counterScenario } from '#core/engine/testing/counter-protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { counterProtocol, counterScenario } from '#engine/simulator/testing/counter-protocol.ts'
 import { ShareLinkError } from './error.ts'
 import type { ScenarioEdits } from './scenario-diff.ts'
 import { encodeLinkFormatA } from './run-link.ts'

@@ -1,8 +1,8 @@
-import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
-import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { formatValueForError } from '#core/engine/scenario/errors.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
+import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
+import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
 import {
   toStandaloneScenario,
   createPausePointMatcher,
@@ -10,16 +10,16 @@ import {
   withoutPausePoints,
   withoutCaptions,
   scenarioWithoutLesson,
-} from '#core/engine/scenario/parser.ts'
-import { listFields, type Scenario } from '#core/engine/scenario/schema.ts'
+} from '#engine/simulator/scenario/parser.ts'
+import { listFields, type Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { StudentDetails, LinkPayload, LinkMoment } from './codec/payload.ts'
 import { applyScenarioEdits, diffScenarios, type ScenarioEdits } from './scenario-diff.ts'
 import { toShareLinkError, ShareLinkError, RELOAD_PAGE_HINT } from './error.ts'
 import { decodeRunLink, encodeRunLink } from './run-link.ts'
 import { applyPausePointDiff, diffPausePoints } from './pause-point-diff.ts'
-import { RecordingEditError } from '#core/engine/tape.ts'
-import { narrationFields } from '#core/engine/scenario/fields.ts'
-import { pick } from '#lib/omit.ts'
+import { RecordingEditError } from '#engine/simulator/tape.ts'
+import { narrationFields } from '#engine/simulator/scenario/fields.ts'
+import { pick } from '#engine/lib/omit.ts'
 import { isDefaultView, type LinkView } from './codec/view.ts'
 import type { LinkOptions } from './speaker-notes.ts'
 

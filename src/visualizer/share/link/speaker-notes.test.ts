@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { decodeLectureLink, encodeLectureLink } from './lecture-link.ts'
 import { decodeRunLink } from './run-link.ts'
 import { createShareLink } from './share-link.ts'

@@ -1,4 +1,4 @@
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 
 export interface LinkOptions {
   /** True only for the author's own storage, and for a link that is labelled as the full link. */

@@ -1,11 +1,11 @@
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getUserScriptEdits, getEditInterventions } from '#core/engine/scenario/user-edits.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { Intervention, InterventionKind } from '#core/engine/faults/interventions.ts'
-import { getRoleChanges } from '#core/engine/run/role-history.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { getUserScriptEdits, getEditInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { Intervention, InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import { getRoleChanges } from '#engine/simulator/run/role-history.ts'
+import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
 import {
   getFaultBoundaryEvents,
   isFaultMaskedByDowntime,
@@ -13,10 +13,10 @@ import {
   getDownOrPausedAtEvent,
   getPartitionIntervals,
   type PartitionInterval,
-} from '#view-model/scene/fault-intervals.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getViolatedProperties, isForComparison } from '#view-model/narration/verdict-summary.ts'
-import type { SpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+} from '#visualizer/scene/fault-intervals.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getViolatedProperties, isForComparison } from '#visualizer/captions/verdict-summary.ts'
+import type { SpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
 import { getViolationMarkers, type ViolationMarker } from './violation-marks.ts'
 import { getClientCalls, type TimelineClientCall } from './client-calls.ts'
 import { getRoleBands, type NodeRoleTimelineBand } from './role-bands.ts'

@@ -1,7 +1,7 @@
-import { groupBy } from '#lib/lists.ts'
-import type { Micros, NodeId, Protocol } from '#core/engine/protocol.ts'
-import { startTimesToIntervals, type RoleChange } from '#core/engine/run/role-history.ts'
-import { getNodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Micros, NodeId, Protocol } from '#engine/simulator/protocol.ts'
+import { startTimesToIntervals, type RoleChange } from '#engine/simulator/run/role-history.ts'
+import { getNodeLook } from '#visualizer/scene/nodes/node-look.ts'
 
 /** An interval of a server's lane with a single role. */
 export interface NodeRoleTimelineBand {

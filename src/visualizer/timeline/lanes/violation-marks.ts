@@ -1,8 +1,8 @@
-import type { DurabilityByWrite } from '#core/checkers/durability/write-durability.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
+import type { DurabilityByWrite } from '#engine/checkers/durability/write-durability.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { ReadableVerdict } from '#visualizer/captions/verdict-summary.ts'
 import type { NodeRoleTimelineBand } from './role-bands.ts'
 
 /** A violated guarantee, drawn as an octagon on the lane of the responsible node. */

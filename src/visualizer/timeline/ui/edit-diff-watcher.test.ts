@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs } from '#visualizer/captions/testing/sample-runs.ts'
 import { isDiffUpToDate } from './edit-diff-watcher.ts'
 
 test('a result goes stale with age or after a newer edit, and lasts longer at high speed', () => {

@@ -1,6 +1,6 @@
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getRestingEnd, getRevealedEnd } from '#runtime/player/revealed-run.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getRestingEnd, getRevealedEnd } from '#visualizer/player/revealed-run.ts'
 
 /**
  * Returns the moment up to which the space-time diagram is drawn. A figure ends at the playhead, but shows all of a

@@ -1,7 +1,7 @@
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
 import type { RunPage } from '../run-page.ts'
 
-const CompareView = lazyComponent(() => import('#features/simulator/runs/compare/CompareView.tsx'), 'CompareView')
+const CompareView = lazyComponent(() => import('#visualizer/panels/ui/runs/compare/CompareView.tsx'), 'CompareView')
 
 /** Turns any page into one that shows two runs side by side. Each run has its own caption. */
 export const toComparisonPage = (page: RunPage): RunPage => ({

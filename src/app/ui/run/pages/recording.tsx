@@ -1,4 +1,4 @@
-import { ReadOnlyNotice } from '#features/algorithms/recordings/ReadOnlyNotice.tsx'
+import { ReadOnlyNotice } from '#visualizer/panels/ui/recording/ReadOnlyNotice.tsx'
 import { PanelButton } from '../parts/Toolbar.tsx'
 import type { RunPage } from '../run-page.ts'
 import { scenarioPage } from './scenario.tsx'

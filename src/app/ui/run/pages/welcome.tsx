@@ -1,6 +1,6 @@
-import { SiteNav } from '#ui/components/SiteLayout.tsx'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { DrawPartitionHint, WelcomeCaption } from '#features/course/onboarding/Welcome.tsx'
+import { SiteNav } from '#visualizer/base/ui/components/SiteLayout.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { DrawPartitionHint, WelcomeCaption } from '#visualizer/lessons/ui/onboarding/Welcome.tsx'
 import { Figure } from '../parts/Figure.tsx'
 import type { RunPage } from '../run-page.ts'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import { Icon, Logo } from '#ui/components/Icon.tsx'
+import { Icon, Logo } from '#visualizer/base/ui/components/Icon.tsx'
 
 export interface ParentPage {
   readonly href: string

@@ -1,5 +1,5 @@
-import { ExplorePanel as Panel } from '#features/simulator/explore/ExplorePanel.tsx'
-import { listProgramCases } from '#runtime/program-tests/challenge-case.ts'
+import { ExplorePanel as Panel } from '#visualizer/panels/ui/explore/ExplorePanel.tsx'
+import { listProgramCases } from '#challenges/program-tests/challenge-case.ts'
 
 /** Explore, with the cases that the challenges declare for their programs. */
 export const ExplorePanel = () => <Panel listProgramCases={listProgramCases} />

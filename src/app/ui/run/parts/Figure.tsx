@@ -1,23 +1,23 @@
 import { use, type ReactNode } from 'react'
-import { useLogOrder } from '#features/simulator/logs/view-state.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { ManualDeliveryControls } from '#features/simulator/manual-delivery/ManualDeliveryControls.tsx'
-import { Stage } from '#ui/stage/Stage.tsx'
-import { showGraphAsMain, showDiagramAsMain, showDiagnosticLog } from '#ui/state/actions/figure.ts'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import { useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { ManualDeliveryControls } from '#visualizer/panels/ui/manual-delivery/ManualDeliveryControls.tsx'
+import { Stage } from '#visualizer/drawing/ui/stage/Stage.tsx'
+import { showGraphAsMain, showDiagramAsMain, showDiagnosticLog } from '#visualizer/player/ui/state/actions/figure.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
+import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import { FiguresContext } from '../run-page.ts'
 import { FigureSwapButton } from './FigureSwapButton.tsx'
 
 const DiagnosticLogView = lazyComponent(
-  () => import('#features/simulator/logs/DiagnosticLogView.tsx'),
+  () => import('#visualizer/panels/ui/logs/DiagnosticLogView.tsx'),
   'DiagnosticLogView',
 )
-const MainDiagram = lazyComponent(() => import('#ui/timeline/views/MainDiagram.tsx'), 'MainDiagram')
-const SeparateFigure = lazyComponent(() => import('#ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
+const MainDiagram = lazyComponent(() => import('#visualizer/timeline/ui/views/MainDiagram.tsx'), 'MainDiagram')
+const SeparateFigure = lazyComponent(() => import('#visualizer/drawing/ui/stage/SeparateFigure.tsx'), 'SeparateFigure')
 const StateTablePanel = lazyComponent(
-  () => import('#features/simulator/state-table/StateTablePanel.tsx'),
+  () => import('#visualizer/panels/ui/state-table/StateTablePanel.tsx'),
   'StateTablePanel',
 )
 

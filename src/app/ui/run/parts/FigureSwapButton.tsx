@@ -1,5 +1,5 @@
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 
 /** Swaps the main figure with the small one. */
 export function FigureSwapButton({ isGraphMain, onClick }: { isGraphMain: boolean; onClick?: () => void }) {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { pageReady } from '#ui/browser/page-ready-marker.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { pageReady } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 const RunMenu = lazyComponent(() => import('./RunMenu.tsx'), 'RunMenu')
 

@@ -1,11 +1,11 @@
 import { Link } from 'wouter'
-import { openOutageSandbox } from '#features/algorithms/sandbox/workspaces.ts'
-import { ScenarioCitations } from '#features/course/lesson/ScenarioCitations.tsx'
-import { Button } from '#ui/components/Button.tsx'
-import { SideDrawer } from '#ui/components/SideDrawer.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { openOutageSandbox } from '#visualizer/sandbox/ui/controls/workspaces.ts'
+import { ScenarioCitations } from '#visualizer/lessons/ui/lesson/ScenarioCitations.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 import { getOutageTitle } from '../run-state.ts'
 
 const close = () => useUiStore.getState().openDrawer(null)

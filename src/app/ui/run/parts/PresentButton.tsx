@@ -1,9 +1,9 @@
-import { Button } from '#ui/components/Button.tsx'
-import { presentPage } from '#ui/state/actions/page-mode.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { describeOpenDraft, showPausePointEditor } from '#features/teach/pause-points/store.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { presentPage } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { describeOpenDraft, showPausePointEditor } from '#visualizer/lessons/ui/pause-points/store.ts'
 
 /** Warns about an unfinished pause point first, so that the warning is not projected. */
 export function startPresentation(player: Player): void {

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { useHasPresentationLayout } from '#ui/state/theme.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useHasPresentationLayout } from '#visualizer/player/ui/state/theme.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useIsExploring } from '../run-state.ts'
-import { WhySlot } from '#features/course/lesson/why/WhySlot.tsx'
+import { WhySlot } from '#visualizer/lessons/ui/lesson/why/WhySlot.tsx'
 
-const Inspector = lazyComponent(() => import('#features/simulator/inspector/Inspector.tsx'), 'Inspector')
+const Inspector = lazyComponent(() => import('#visualizer/panels/ui/inspector/Inspector.tsx'), 'Inspector')
 const ExplorePanel = lazyComponent(() => import('./Explore.tsx'), 'ExplorePanel')
 const StateGraphFigure = lazyComponent(
-  () => import('#features/simulator/explore/StateGraphFigure.tsx'),
+  () => import('#visualizer/panels/ui/explore/StateGraphFigure.tsx'),
   'StateGraphFigure',
 )
 

@@ -1,12 +1,12 @@
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { RunSwitcher } from '#features/simulator/runs/compare/RunSwitcher.tsx'
-import { PlaybackBar } from '#ui/timeline/transport/PlaybackBar.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { RunSwitcher } from '#visualizer/panels/ui/runs/compare/RunSwitcher.tsx'
+import { PlaybackBar } from '#visualizer/timeline/ui/transport/PlaybackBar.tsx'
 import { useIsComparing } from '../run-state.ts'
 import { TimelineSlot } from './TimelineSlot.tsx'
 
 const TimelineRunLabel = lazyComponent(
-  () => import('#features/simulator/runs/compare/CompareView.tsx'),
+  () => import('#visualizer/panels/ui/runs/compare/CompareView.tsx'),
   'TimelineRunLabel',
 )
 

@@ -1,23 +1,23 @@
 import type { ReactNode } from 'react'
-import { findScenarioChapter } from '#content/course/items.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { MenuButton, type MenuProps } from '#ui/components/MenuButton.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
-import { ThirdPartyWarning } from '#features/teach/lecture/ThirdPartyWarning.tsx'
+import { findScenarioChapter } from '#protocols/catalog/syllabus/items.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { MenuButton, type MenuProps } from '#visualizer/base/ui/components/MenuButton.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import { ThirdPartyWarning } from '#teach/ui/lecture/ThirdPartyWarning.tsx'
 import { Breadcrumbs, type ParentPage } from './Breadcrumbs.tsx'
-import { RunContinueLink } from '#features/course/progress/RunContinueLink.tsx'
+import { RunContinueLink } from '#course/ui/progress/RunContinueLink.tsx'
 import { getOutageTitle, useRunTitle } from '../run-state.ts'
 import { getScenarioParentLink } from './parent-pages.ts'
 import { PresentButton } from './PresentButton.tsx'
 
 const ToolsMenu = lazyComponent<'ToolsMenu', MenuProps>(() => import('./ToolsMenu.tsx'), 'ToolsMenu')
-const preloadShare = () => void import('#features/share/panel/SharePanel.tsx').catch(() => {})
+const preloadShare = () => void import('#visualizer/share/ui/panel/SharePanel.tsx').catch(() => {})
 const MainWindowLectureMenu = lazyComponent(
-  () => import('#features/teach/lecture/playback/LectureMenu.tsx'),
+  () => import('#teach/ui/lecture/playback/LectureMenu.tsx'),
   'MainWindowLectureMenu',
 )
 

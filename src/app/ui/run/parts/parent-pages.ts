@@ -1,5 +1,5 @@
-import { getChapterPath } from '#content/course/course.ts'
-import type { Chapter } from '#content/course/definition.ts'
+import { getChapterPath } from '#protocols/catalog/syllabus/course.ts'
+import type { Chapter } from '#protocols/catalog/syllabus/definition.ts'
 import type { ParentPage } from './Breadcrumbs.tsx'
 
 export const algorithmsPage: ParentPage = { href: '/algorithms/', title: 'Algorithms' }

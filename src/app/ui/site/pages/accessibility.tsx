@@ -1,7 +1,7 @@
 import statement from '#docs/accessibility.md?raw'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { MarkdownText } from '#features/course/essays/components/MarkdownText.tsx'
-import { PageHeading } from '#ui/components/PageHeading.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { MarkdownText } from '#course/ui/essays/components/MarkdownText.tsx'
+import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
 
 /** Shows the accessibility statement from the documentation, so that there is only one copy of it. */
 export const Page = () => (

@@ -1,3 +1,3 @@
-import { AlgorithmsPage } from '#features/algorithms/catalog/AlgorithmsPage.tsx'
+import { AlgorithmsPage } from '#course/ui/algorithms/AlgorithmsPage.tsx'
 
 export const Page = () => <AlgorithmsPage />

@@ -1,3 +1,3 @@
-import { ChallengesPage } from '#features/challenges/catalog/ChallengesPage.tsx'
+import { ChallengesPage } from '#challenges/ui/catalog/ChallengesPage.tsx'
 
 export const Page = () => <ChallengesPage />

@@ -1,4 +1,4 @@
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { HistoryCheckerPage } from '#features/algorithms/history-checker/HistoryCheckerPage.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { HistoryCheckerPage } from '#real-systems/ui/history-checker/HistoryCheckerPage.tsx'
 
 export const Page = () => <HistoryCheckerPage {...getTopLevelPage('check')} />

@@ -1,3 +1,3 @@
-import { OutagesPage } from '#features/course/catalog/OutagesPage.tsx'
+import { OutagesPage } from '#course/ui/catalog/OutagesPage.tsx'
 
 export const Page = () => <OutagesPage />

@@ -1,3 +1,3 @@
-import { TeachPage } from '#features/teach/lecture/TeachPage.tsx'
+import { TeachPage } from '#teach/ui/lecture/TeachPage.tsx'
 
 export const Page = () => <TeachPage />

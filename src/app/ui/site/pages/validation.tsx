@@ -1,3 +1,3 @@
-import { ValidationPage } from '#features/algorithms/validation/ValidationPage.tsx'
+import { ValidationPage } from '#real-systems/ui/validation/ValidationPage.tsx'
 
 export const Page = () => <ValidationPage />

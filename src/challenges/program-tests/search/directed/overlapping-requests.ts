@@ -1,4 +1,4 @@
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import { msToMicros, type NodeId } from '#engine/simulator/protocol.ts'
 import type { ElectionMethod } from '../forced-election.ts'
 import { sendRequestAndAwait, throwIfViolated } from '../probe-helpers.ts'
 import { probeReusedRequestIds } from '../probes.ts'

@@ -1,4 +1,4 @@
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
 import { getFaultModel } from '../fault-model.ts'
 import {
   answerEarlierTerm,

@@ -1,5 +1,5 @@
-import type { ReplayableMessage } from '#core/engine/faults/message-replay.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { ReplayableMessage } from '#engine/simulator/faults/message-replay.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { forceHeartbeat } from '../forced-election.ts'
 import { hasWriteInLog } from '../probe-helpers.ts'
 import type { BugSearchRun } from '../search-run.ts'

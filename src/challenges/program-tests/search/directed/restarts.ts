@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { probeRivalCandidates } from '../election-probes.ts'
 import { expireElectionTimeouts, forceHeartbeat, type ElectionMethod } from '../forced-election.ts'
 import { throwIfViolated } from '../probe-helpers.ts'

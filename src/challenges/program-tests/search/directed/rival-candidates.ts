@@ -1,5 +1,5 @@
-import type { ReplayableMessage } from '#core/engine/faults/message-replay.ts'
-import { msToMicros, type NodeId } from '#core/engine/protocol.ts'
+import type { ReplayableMessage } from '#engine/simulator/faults/message-replay.ts'
+import { msToMicros, type NodeId } from '#engine/simulator/protocol.ts'
 import { writeUntilOk } from '../../cases/helpers.ts'
 import { expireElectionTimeouts, forceHeartbeat } from '../forced-election.ts'
 import type { BugSearchRun } from '../search-run.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { expireElectionTimeouts, forceElection, forceHeartbeat, retryElectionUntil } from '../forced-election.ts'
 import type { ElectionMethod } from '../forced-election.ts'
 import { throwIfViolated } from '../probe-helpers.ts'

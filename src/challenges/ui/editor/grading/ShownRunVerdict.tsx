@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { runInWorker } from '#ui/browser/workers.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
+import type { GradedRun } from '#challenges/program-tests/grade.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 import type { GradingState } from './useGrading.ts'
 
 /** Shows whether the displayed run passed. Skips the minimal failing run, which has its own report. */

@@ -1,13 +1,13 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import type { GradedRun } from '#runtime/program-tests/grade.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import type { GradedRun } from '#challenges/program-tests/grade.ts'
 import {
   DEFAULT_BUG_SEARCH_EVENTS,
   startBugSearch,
   type BugSearchState,
-} from '#runtime/program-tests/search/bug-search.ts'
-import { runInWorker } from '#ui/browser/workers.ts'
+} from '#challenges/program-tests/search/bug-search.ts'
+import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 
 /** About a tenth of a second of work, so that a worker is soon free for the test runs of an edited program. */
 const SLICE_EVENTS = 1000

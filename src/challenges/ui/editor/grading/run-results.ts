@@ -1,7 +1,7 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { GRADING_RUN_COUNT, type GradedRun } from '#runtime/program-tests/grade.ts'
-import { getWorkerCount, runInWorker } from '#ui/browser/workers.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '#challenges/program-tests/grade.ts'
+import { getWorkerCount, runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 
 const MAX_WORKERS = 4
 

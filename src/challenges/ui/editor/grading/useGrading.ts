@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState } from 'react'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { GRADING_RUN_COUNT, type GradedRun } from '#runtime/program-tests/grade.ts'
-import { canSearchForBugs } from '#runtime/program-tests/search/bug-search.ts'
-import type { Run } from '#runtime/run.ts'
-import type { ProgramFailureReport } from '#view-model/narration/challenges/failure-report.ts'
-import { describeUndecidedChecks } from '#view-model/narration/challenges/undecided-checks.ts'
-import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
-import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { GRADING_RUN_COUNT, type GradedRun } from '#challenges/program-tests/grade.ts'
+import { canSearchForBugs } from '#challenges/program-tests/search/bug-search.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { ProgramFailureReport } from '#challenges/reports/failure-report.ts'
+import { describeUndecidedChecks } from '#challenges/reports/undecided-checks.ts'
+import { runTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { getBugSearchKey, useBugSearch } from './bug-search.ts'
-import { useFailedRuns } from './failed-runs.ts'
+import { useFailedRuns } from '#visualizer/panels/ui/runs/failed-runs.ts'
 import {
   countPassedRuns,
   PENDING_RESULTS,
@@ -19,7 +19,7 @@ import {
   prefetchFirstRunGrade,
   type ChallengeRunResults,
 } from './run-results.ts'
-import { runInWorker } from '#ui/browser/workers.ts'
+import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 
 export interface Counterexample extends ProgramFailureReport {
   readonly run: Run

@@ -1,15 +1,19 @@
 import { useEffect } from 'react'
 import { flushSync } from 'react-dom'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { clearRunSelection } from '#ui/state/actions/overlays.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { isLectureWorkspace, getLecturePosition, setLecturePosition } from '#ui/state/lecture-position.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
-import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { clearRunSelection } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import {
+  isLectureWorkspace,
+  getLecturePosition,
+  setLecturePosition,
+} from '#visualizer/player/ui/state/lecture-position.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { hasUserChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import {
   hasNoWorkloadOrScript,
   isOwnChallengeAttempt,
@@ -20,7 +24,7 @@ import {
 import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from '../programs/workspace.ts'
 import { showPane } from '../ui-state.ts'
 import { hasProgramPassedSoFar, type GradingState, type Counterexample } from './useGrading.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 
 /** Players whose run includes faults that the user added before the last change to the program. */
 const userEdited = new WeakSet<Player>()

@@ -1,16 +1,16 @@
 import { useRef } from 'react'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { SideDrawer } from '#ui/components/SideDrawer.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { formatTimeAgo } from '#features/share/saved-work/relative-time.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { formatChallengeFile } from '#runtime/program-tests/challenge-file.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { formatTimeAgo } from '#visualizer/share/ui/saved-work/relative-time.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { formatChallengeFile } from '#challenges/program-tests/challenge-file.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
 import {
   createChallengeContext,
   getProgramText,
@@ -30,7 +30,7 @@ import {
 import { SaveProgramButton } from '../sharing/SaveProgramButton.tsx'
 import { showEditorPanel } from '../ui-state.ts'
 import { ChallengeLinkBox } from '../sharing/ChallengeLinkBox.tsx'
-import { SaveStatus } from '#ui/notifications/SaveStatus.tsx'
+import { SaveStatus } from '#visualizer/base/ui/notifications/SaveStatus.tsx'
 
 export interface ProgramsPanelProps extends EditingProps {
   readonly onGrade: (challenge: CodingChallenge) => void

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import { runTestProgram } from '#core/interpreter/testing/program-run.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import { runTestProgram } from '#engine/interpreter/testing/program-run.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { adaptScenario } from './adapted-scenario.ts'
 
-const challengesDir = new URL('../../../../content/challenges/', import.meta.url)
+const challengesDir = new URL('../../../levels/', import.meta.url)
 const solutions = () =>
   readdirSync(challengesDir)
     .filter((name) => /^\d/.test(name))
@@ -15,7 +15,7 @@ const solutions = () =>
 const protocolServing = (op: string) =>
   loadProtocolFor(toProgramFields(`serve('${op}', () => {})\nevery('silence', 500, () => {})`))
 
-/** Slow, so it runs only with `LADDER=all`, like the full grading matrix in `content/challenges/registry.test.ts`. */
+/** Slow, so it runs only with `LADDER=all`, like the full grading matrix in `challenges/levels/registry.test.ts`. */
 it.runIf(process.env['LADDER'] === 'all')(
   'no reference solution throws or runs out of fuel in a library scenario',
   async () => {

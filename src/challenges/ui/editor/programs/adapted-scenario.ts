@@ -1,11 +1,11 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { createRunPlan } from '#core/engine/plan.ts'
-import { toProgramFields } from '#core/engine/program/user-program.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { omit, pick } from '#lib/omit.ts'
-import { portableFields } from '#core/engine/scenario/fields.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
+import { toProgramFields } from '#engine/simulator/program/user-program.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { omit, pick } from '#engine/lib/omit.ts'
+import { portableFields } from '#engine/simulator/scenario/fields.ts'
 
 export interface AdaptedScenario {
   readonly scenario: Scenario

@@ -1,12 +1,12 @@
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { parseScenario } from '#core/engine/scenario/parser.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { findChallengeForScenario, buildChallengeScenario } from '#runtime/program-tests/base-scenario.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { isLectureWorkspace } from '#ui/state/lecture-position.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { parseScenario } from '#engine/simulator/scenario/parser.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { findChallengeForScenario, buildChallengeScenario } from '#challenges/program-tests/base-scenario.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
 import { findPreviousProgram } from './previous-challenge.ts'
 import { challengeUrlParam } from '../url-param.ts'
 import {
@@ -17,7 +17,7 @@ import {
   useStoredPrograms,
   type StoredProgram,
 } from './storage.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 /** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
 export interface EditingContext {

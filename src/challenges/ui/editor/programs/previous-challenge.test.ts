@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
 import { findPreviousProgram } from './previous-challenge.ts'
 
 const getChallenge = (number: number) => codingChallenges[number - 1] as CodingChallenge

@@ -1,5 +1,5 @@
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
 import type { StoredProgram } from './storage.ts'
 
 /** Returns the challenge that this one builds on, if any. */

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
-import { readBuildId } from '#ui/browser/meta-tag.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
+import { readBuildId } from '#visualizer/base/ui/browser/meta-tag.ts'
 
 /** A user's program in `localStorage`. Each has its own key, so that tabs do not overwrite each other. */
 

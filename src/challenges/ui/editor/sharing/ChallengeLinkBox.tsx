@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
-import type { ShareLinkResult } from '#features/share/link/useShareLink.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { ShareLinkBox } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
+import type { ShareLinkResult } from '#visualizer/share/ui/link/useShareLink.ts'
 import { createChallengeLink } from './challenge-link.ts'
 
 /** Shows a link that opens `program` in a challenge, or the reason why there is none. */

@@ -1,4 +1,4 @@
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getEditingContext, getProgramText } from '../programs/editing-context.ts'
 import { useStoredPrograms } from '../programs/storage.ts'
 

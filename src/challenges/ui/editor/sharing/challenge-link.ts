@@ -1,8 +1,8 @@
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { buildChallengeScenario } from '#runtime/program-tests/base-scenario.ts'
-import { createUserWorkspace } from '#ui/state/user-workspace.ts'
-import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { buildChallengeScenario } from '#challenges/program-tests/base-scenario.ts'
+import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
+import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 
 /** Creates a link to a challenge with a program. Throws `ScenarioError` if it does not load, or `ShareLinkError`. */
 export async function createChallengeLink(challenge: CodingChallenge, program: string): Promise<string> {

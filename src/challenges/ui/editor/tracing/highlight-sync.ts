@@ -1,8 +1,8 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { NO_LINE_HIGHLIGHTS } from '../code/line-highlights.ts'
-import type { CodeEditorHandle } from '../code/codemirror.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { NO_LINE_HIGHLIGHTS } from '#visualizer/base/ui/code-editor/line-highlights.ts'
+import type { CodeEditorHandle } from '#visualizer/base/ui/code-editor/codemirror.ts'
 import {
   getLineEventsUpTo,
   getLastStepLineEvents,
@@ -12,7 +12,7 @@ import {
   type LineEvent,
 } from './line-events.ts'
 import { showPane, useChallengeEditorUi } from '../ui-state.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 /** How long a line stays highlighted during playback, in real seconds. */
 const GLOW_SECONDS = 0.35

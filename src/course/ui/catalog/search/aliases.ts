@@ -1,4 +1,4 @@
-import { algorithmAliases } from '#content/algorithm-aliases.ts'
+import { algorithmAliases } from '#protocols/catalog/algorithm-aliases.ts'
 
 /**
  * Search aliases: textbook names for a page's subject, by the page's path. They rank as high as its title.

@@ -1,4 +1,4 @@
-import { algorithmCatalog, getAlgorithmPath } from '#content/algorithms.ts'
+import { algorithmCatalog, getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
 import {
   chapters,
   getChapterNumber,
@@ -9,19 +9,19 @@ import {
   getTopicPracticePath,
   getWorksheetPath,
   topics,
-} from '#content/course/course.ts'
-import { findChapter, findTopic } from '#content/course/items.ts'
-import type { Chapter, Topic } from '#content/course/definition.ts'
-import { scenarioCards, type ScenarioCard } from '#content/scenario-cards.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
+} from '#protocols/catalog/syllabus/course.ts'
+import { findChapter, findTopic } from '#protocols/catalog/syllabus/items.ts'
+import type { Chapter, Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { scenarioCards, type ScenarioCard } from '#protocols/catalog/scenario-cards.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
 import type { WorksheetKindId } from '#practice/cases/kind-ids.ts'
 import { getQuestionTypePath } from '#practice/questions/catalog.ts'
-import { allSteps } from '#features/course/path/steps.ts'
-import { getChapterHeadings } from '#view-model/essay/book/headings.ts'
-import { getFaultDisplayNames } from '#view-model/narration/fault-names.ts'
-import { getGlossarySynonyms } from '#features/course/lesson/glossary/terms.ts'
+import { allSteps } from '#course/ui/path/steps.ts'
+import { getChapterHeadings } from '#course/essays/book/headings.ts'
+import { getFaultDisplayNames } from '#visualizer/captions/fault-names.ts'
+import { getGlossarySynonyms } from '#visualizer/lessons/ui/lesson/glossary/terms.ts'
 import { getSitePages } from '../site-pages.ts'
-import { type SitePage } from '../top-level-pages.ts'
+import { type SitePage } from '#visualizer/base/ui/components/top-level-pages.ts'
 import { getSyllabiWithTopic } from '../syllabi.ts'
 import { pageSearchAliases } from './aliases.ts'
 import type { PageKind } from './page-kinds.ts'

@@ -1,6 +1,6 @@
-import { commands } from '#ui/stage/commands.ts'
-import type { FaultTool } from '#ui/state/stage-targets.ts'
-import { faultTools } from '#view-model/scene/offered-tools.ts'
+import { commands } from '#visualizer/gestures/ui/tools/commands.ts'
+import type { FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
+import { faultTools } from '#visualizer/scene/offered-tools.ts'
 import type { LimitText, SandboxOffer } from './text/page-text.ts'
 import { getStem, toAllWords, toSearchWords } from './words.ts'
 

@@ -1,5 +1,5 @@
-import { lazy } from '#lib/memoize.ts'
-import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
+import { lazy } from '#engine/lib/memoize.ts'
+import { readInlinedAsset } from '#visualizer/base/ui/browser/inlined-asset.ts'
 import { searchSite, type SiteSearchResults } from './search.ts'
 import { createFullIndex, createNameIndex, type SiteIndex } from './site-index.ts'
 import type { PageText } from './text/page-text.ts'

@@ -1,4 +1,4 @@
-import type { SitePage } from '../top-level-pages.ts'
+import type { SitePage } from '#visualizer/base/ui/components/top-level-pages.ts'
 
 export type PageKind = SitePage['kind'] | 'handout' | 'worksheet'
 

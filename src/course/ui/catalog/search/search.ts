@@ -4,10 +4,10 @@ import {
   unsupportedAlgorithms,
   getAlgorithmPath,
   type UnsupportedAlgorithm,
-} from '#content/algorithms.ts'
-import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { findScenarioId, toScenarioId } from '#content/scenario-registry.ts'
-import { chapters, getChapterPath } from '#content/course/course.ts'
+} from '#protocols/catalog/algorithms.ts'
+import { algorithmsInCourseOrder } from '#protocols/catalog/algorithm-groups.ts'
+import { findScenarioId, toScenarioId } from '#protocols/catalog/scenario-registry.ts'
+import { chapters, getChapterPath } from '#protocols/catalog/syllabus/course.ts'
 import type { SiteSearchEntry } from './entries.ts'
 import { findExperiment, namesFaultOrFailure, type Experiment } from './experiment.ts'
 import { groupKinds, kindWords, type PageKind } from './page-kinds.ts'

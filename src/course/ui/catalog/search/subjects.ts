@@ -1,6 +1,6 @@
-import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { getAlgorithmPath, unsupportedAlgorithms } from '#content/algorithms.ts'
-import { glossary } from '#features/course/lesson/glossary/glossary.ts'
+import { algorithmsInCourseOrder } from '#protocols/catalog/algorithm-groups.ts'
+import { getAlgorithmPath, unsupportedAlgorithms } from '#protocols/catalog/algorithms.ts'
+import { glossary } from '#visualizer/lessons/ui/lesson/glossary/glossary.ts'
 import type { SiteSearchEntry } from './entries.ts'
 import { getStem, toAllWords, toQueryWords } from './words.ts'
 

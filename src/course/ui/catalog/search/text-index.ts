@@ -1,5 +1,5 @@
 import MiniSearch, { type SearchResult } from 'minisearch'
-import { parsePageUrl } from '#ui/browser/page-url.ts'
+import { parsePageUrl } from '#visualizer/base/ui/browser/page-url.ts'
 import type { PageText, Passage } from './text/page-text.ts'
 import { fuzzy, getStem, prefix, toQueryWords, toSearchWords } from './words.ts'
 

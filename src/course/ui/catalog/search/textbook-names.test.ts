@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { unsupportedAlgorithms } from '#content/algorithms.ts'
+import { unsupportedAlgorithms } from '#protocols/catalog/algorithms.ts'
 import { getSitePages } from '../site-pages.ts'
 import { pageSearchAliases } from './aliases.ts'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'

@@ -1,6 +1,6 @@
 import { Suspense, createContext, memo, use, useLayoutEffect, type CSSProperties } from 'react'
-import { readInlinedAsset } from '#ui/browser/inlined-asset.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { readInlinedAsset } from '#visualizer/base/ui/browser/inlined-asset.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
 import { thumbnailSize, type ThumbnailMarkup } from './thumbnail-size.ts'
 import './thumbnails.css'
 

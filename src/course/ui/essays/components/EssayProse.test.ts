@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { parseEssay } from '#view-model/essay/parser/essay.ts'
+import { parseEssay } from '#course/essays/parser/essay.ts'
 import { EssayProse } from './EssayProse.tsx'
 
 function renderLink(url: string): string {

@@ -6,14 +6,14 @@ import {
   type EssayInlineNode,
   type EssayLinkNode,
   type RichText,
-} from '#view-model/essay/ast.ts'
-import { formatControlValue, getNumberControlValues } from '#view-model/essay/figure/controls.ts'
-import { getEssayPath } from '#content/course/course.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
-import { getScenarioPath } from '#content/scenario-registry.ts'
+} from '#course/essays/ast.ts'
+import { formatControlValue, getNumberControlValues } from '#course/essays/figure/controls.ts'
+import { getEssayPath } from '#protocols/catalog/syllabus/course.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { getScenarioPath } from '#protocols/catalog/scenario-registry.ts'
 import { EssayPageContext } from './page-context.ts'
-import { ExternalLinkHostname } from '#ui/components/ExternalLinkHostname.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
+import { ExternalLinkHostname } from '#visualizer/base/ui/components/ExternalLinkHostname.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 
 /* oxlint-disable react/no-array-index-key -- an essay is rendered once and never reordered */
 

@@ -1,9 +1,9 @@
 import { createElement, type ReactNode } from 'react'
 import { Marked, type MarkedToken, type Token, type TokenizerExtension } from 'marked'
-import { EssayError } from '#view-model/essay/error.ts'
-import { parseInlineMarkdown } from '#view-model/essay/parser/inline.ts'
+import { EssayError } from '#course/essays/error.ts'
+import { parseInlineMarkdown } from '#course/essays/parser/inline.ts'
 import { EssayRichText } from './EssayProse.tsx'
-import './markdown-text.css'
+import '#visualizer/base/ui/components/markdown-text.css'
 
 /* oxlint-disable react/no-array-index-key -- the blocks have no state */
 

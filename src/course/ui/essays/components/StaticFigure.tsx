@@ -1,6 +1,6 @@
-import type { StaticStageMarkup } from '#ui/stage/static-stage.ts'
-import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
-import { Icon } from '#ui/components/Icon.tsx'
+import type { StaticStageMarkup } from '#visualizer/drawing/ui/stage/static-stage.ts'
+import type { EssayFigure, FigureCaption } from '#course/essays/figure/types.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { getEssayLinkUrl, longestString } from './EssayProse.tsx'
 import { StillImage } from './StillImage.tsx'
 

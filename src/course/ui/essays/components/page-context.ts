@@ -1,5 +1,5 @@
 import { createContext } from 'react'
-import type { EssayFigure } from '#view-model/essay/figure/types.ts'
+import type { EssayFigure } from '#course/essays/figure/types.ts'
 
 export interface EssayPageContextValue {
   readonly figures: readonly EssayFigure[]

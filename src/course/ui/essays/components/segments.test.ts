@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { essayChapters } from '#view-model/essay/book/chapters.ts'
-import type { EssayBlock } from '#view-model/essay/ast.ts'
-import { parseEssay } from '#view-model/essay/parser/essay.ts'
+import { essayChapters } from '#course/essays/book/chapters.ts'
+import type { EssayBlock } from '#course/essays/ast.ts'
+import { parseEssay } from '#course/essays/parser/essay.ts'
 import { splitIntoSegments } from './segments.ts'
 
 test.each(essayChapters)('the segments of $id contain every block once, in order', async ({ markdown }) => {

@@ -4,7 +4,7 @@ import {
   type EssayBlock,
   type Essay,
   type RichText,
-} from '#view-model/essay/ast.ts'
+} from '#course/essays/ast.ts'
 
 /** A piece of an essay with at most one figure. On phones, the figure stays on screen over the `pinned` text. */
 export interface EssaySegment {

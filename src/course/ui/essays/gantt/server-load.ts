@@ -1,7 +1,7 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { CollectionItem } from '#core/engine/protocol/visuals.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import { getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { CollectionItem } from '#engine/simulator/protocol/visuals.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import { getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
 
 export interface ServerBusyInterval {
   readonly from: Micros

@@ -1,7 +1,7 @@
-import { svgToStaticMarkup, type StaticStageMarkup } from '#ui/stage/static-stage.ts'
-import type { GanttChartSpec } from '#view-model/essay/figure/types.ts'
-import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import type { Run } from '#runtime/run.ts'
+import { svgToStaticMarkup, type StaticStageMarkup } from '#visualizer/drawing/ui/stage/static-stage.ts'
+import type { GanttChartSpec } from '#course/essays/figure/types.ts'
+import type { StageViewport } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { Run } from '#engine/run/run.ts'
 import { drawGanttChart } from './drawing.ts'
 import { buildGanttChart } from './model.ts'
 

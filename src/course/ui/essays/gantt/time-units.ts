@@ -1,6 +1,6 @@
-import { microsToMs, type Micros } from '#core/engine/protocol.ts'
-import type { GanttChartSpec } from '#view-model/essay/figure/types.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { microsToMs, type Micros } from '#engine/simulator/protocol.ts'
+import type { GanttChartSpec } from '#course/essays/figure/types.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 
 interface TimeUnit {
   readonly ms: number

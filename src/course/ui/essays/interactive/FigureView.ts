@@ -1,17 +1,17 @@
-import { splitAtNotation } from '#ui/browser/notation.ts'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
-import { mountEssayStageFigure, type MountedEssayFigure } from '#ui/stage/essay-figure.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
-import { getAuthoredCaption, getPrecomputedCaption } from '#view-model/essay/captions/authored.ts'
-import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
-import { mountGanttChart } from '#ui/timeline/gantt/essay-figure.ts'
-import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
-import { startAnimationLoop } from '#ui/state/scheduling/animation-loop.ts'
+import { splitAtNotation } from '#visualizer/base/ui/browser/notation.ts'
+import { hasMainDiagram } from '#engine/simulator/scenario/main-diagram.ts'
+import { mountEssayStageFigure, type MountedEssayFigure } from '#visualizer/drawing/ui/stage/essay-figure.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { EssayFigure, FigureCaption } from '#course/essays/figure/types.ts'
+import { getAuthoredCaption, getPrecomputedCaption } from '#course/essays/captions/authored.ts'
+import type { UntimedIntervention, Player } from '#visualizer/player/player.ts'
+import { mountGanttChart } from '#course/ui/essays/gantt/essay-figure.ts'
+import { subscribeThrottled } from '#visualizer/player/ui/state/scheduling/throttled-subscription.ts'
+import { startAnimationLoop } from '#visualizer/player/ui/state/scheduling/animation-loop.ts'
 import { FigureController, type FigureControllerOptions } from './FigureController.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getRulesLabel } from '#view-model/narration/rules-label.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getRulesLabel } from '#visualizer/captions/rules-label.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -188,7 +188,7 @@ export class FigureView {
 
 /** Most chapters have no space-time diagram, so its code loads on demand. */
 const mountDiagramLazily: typeof mountEssayStageFigure = (svg, player, { onError }) => {
-  const mounted = import('#ui/timeline/spacetime/picture.ts')
+  const mounted = import('#visualizer/timeline/ui/spacetime/picture.ts')
     .then(({ mountEssayDiagram }) => mountEssayDiagram(svg, player))
     .catch(onError)
   return {
@@ -209,7 +209,7 @@ function attachSimulatorLink(
   { simulatorUrl, origin, signal }: { simulatorUrl: string; origin: Scenario; signal: AbortSignal },
 ): void {
   const updateHref = async (): Promise<void> => {
-    const { createLinkWithoutChecksum } = await import('#features/share/link/workspace-link.ts')
+    const { createLinkWithoutChecksum } = await import('#visualizer/share/ui/link/workspace-link.ts')
     await controller.ensureLoaded()
     const player = controller.current?.player
     if (!player) return

@@ -1,15 +1,15 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
-import { essayChapters } from '#view-model/essay/book/chapters.ts'
-import { parseEssay } from '#view-model/essay/parser/essay.ts'
-import { buildFigureScenario } from '#view-model/essay/figure/scenario.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { shareLinkHasCustomText, openShareLink, hasOnlyKnownScenarioText } from '#runtime/link/share-link.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { Run } from '#runtime/run.ts'
-import { createLinkWithoutChecksum } from '#features/share/link/workspace-link.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.ts'
+import { essayChapters } from '#course/essays/book/chapters.ts'
+import { parseEssay } from '#course/essays/parser/essay.ts'
+import { buildFigureScenario } from '#course/essays/figure/scenario.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { shareLinkHasCustomText, openShareLink, hasOnlyKnownScenarioText } from '#visualizer/share/link/share-link.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { Run } from '#engine/run/run.ts'
+import { createLinkWithoutChecksum } from '#visualizer/share/ui/link/workspace-link.ts'
 
 const AT_US = 1000
 

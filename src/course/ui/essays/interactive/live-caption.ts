@@ -1,12 +1,12 @@
-import { enqueueResultJob, getRunKey, requestAnswer } from '#ui/state/result-worker.ts'
-import { getFigureCaption } from '#view-model/essay/captions/caption.ts'
-import type { FigureRunAtMoment } from '#view-model/essay/figure/metrics.ts'
-import type { EssayFigure, FigureCaption } from '#view-model/essay/figure/types.ts'
-import type { FaultAnswer } from '#view-model/results/result.ts'
-import { findExplainedEdit, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import { setHighlightSources } from '#ui/state/highlight.ts'
+import { enqueueResultJob, getRunKey, requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
+import { getFigureCaption } from '#course/essays/captions/caption.ts'
+import type { FigureRunAtMoment } from '#course/essays/figure/metrics.ts'
+import type { EssayFigure, FigureCaption } from '#course/essays/figure/types.ts'
+import type { FaultAnswer } from '#visualizer/results/result.ts'
+import { findExplainedEdit, type ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import { setHighlightSources } from '#visualizer/player/ui/state/highlight.ts'
 
 interface AnswerRequest {
   /** Identifies the run and the edit. */

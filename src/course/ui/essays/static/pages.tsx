@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { essayChapters, type EssayChapter } from '#view-model/essay/book/chapters.ts'
-import { EssayError } from '#view-model/essay/error.ts'
-import { compileEssay } from '#view-model/essay/compiler.ts'
-import { getEssayPath } from '#content/course/course.ts'
-import { SiteRouter } from '#ui/components/SiteLayout.tsx'
+import { essayChapters, type EssayChapter } from '#course/essays/book/chapters.ts'
+import { EssayError } from '#course/essays/error.ts'
+import { compileEssay } from '#course/essays/compiler.ts'
+import { getEssayPath } from '#protocols/catalog/syllabus/course.ts'
+import { SiteRouter } from '#visualizer/base/ui/components/SiteLayout.tsx'
 import { loadFigureData } from '../figure-loader.ts'
 import { getFigureScenario, type FigureData, type ParsedChapter } from '../figure-data.ts'
 import { EssayArticle } from '../components/EssayArticle.tsx'
@@ -34,7 +34,7 @@ async function parseChapter({ markdown, id }: EssayChapter): Promise<ParsedChapt
   try {
     return { id, essay: await compileEssay(await markdown()) }
   } catch (error) {
-    throw error instanceof EssayError ? new Error(`src/content/essays/${id}.md: ${error.message}`) : error
+    throw error instanceof EssayError ? new Error(`src/course/chapters/${id}.md: ${error.message}`) : error
   }
 }
 

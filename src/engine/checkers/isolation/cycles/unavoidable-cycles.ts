@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { IsolationAnomaly, BaseCycleAnomalyType, AnomalyNameSuffix } from '../anomalies.ts'
 import { cycleAnomalyFamilies } from '../anomalies.ts'
 import { createCycleAnomaly } from './description.ts'

@@ -1,5 +1,5 @@
-import { groupBy } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { IsolationAnomaly } from '../anomalies.ts'
 import { addListEdges, addKnownOrderEdges } from './version-order-edges.ts'
 import { inferListVersionOrder } from '../versions/list-order.ts'

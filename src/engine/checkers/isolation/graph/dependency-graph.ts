@@ -1,6 +1,6 @@
-import { partitionPoint, groupBy } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
-import type { RowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import { partitionPoint, groupBy } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { RowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 
 /** Adya's direct serialization graph: the nodes are transactions and the edges are their dependencies. */
 

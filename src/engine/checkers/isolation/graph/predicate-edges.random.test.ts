@@ -1,9 +1,9 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import { satisfiesIsolationLevel, checkIsolation } from '../check.ts'
-import type { RowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import type { RowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 import { hasSerialOrder } from '../testing/brute-force.ts'
 import { generatePredicateHistory, type TestPredicateTxnPlan } from '../testing/predicate-histories.ts'
 

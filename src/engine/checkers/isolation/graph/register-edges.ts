@@ -1,5 +1,5 @@
-import { groupBy } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { getUniqueUnabortedWrites, txnWritesToHubTargets } from '../versions/unaborted-writes.ts'
 import { lowerBound, dependencyFlags } from './dependency-graph.ts'
 import type { DependencyGraphBuilder, DependencyKind } from './dependency-graph.ts'

@@ -1,4 +1,4 @@
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory } from '../../history/history.ts'
 import type { TxnDataModel } from '../transactions.ts'
 import { checkIsolation } from '../check.ts'

@@ -1,5 +1,5 @@
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
-import { matchesRowPredicate, type RowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
+import { matchesRowPredicate, type RowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 import { parseElleNotation } from './elle-notation.ts'
 import type { GeneratedHistory } from './random-histories.ts'
 

@@ -1,5 +1,5 @@
-import { groupBy } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { OperationHistory } from '../../history/history.ts'
 import { valueAsList } from '../../linearizability/problem.ts'
 import { inferListVersionOrder, getListReadOutput } from './list-order.ts'

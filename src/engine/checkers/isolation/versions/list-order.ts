@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { ObservedTxnRead } from './observed-reads.ts'
 import { toComparableValueKey, type ComparableValueKey } from '../transactions.ts'
 

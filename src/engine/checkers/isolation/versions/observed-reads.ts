@@ -1,5 +1,5 @@
-import type { Value } from '#core/engine/protocol.ts'
-import { matchesRowPredicate } from '#core/engine/protocol/row-predicate.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import { matchesRowPredicate } from '#engine/simulator/protocol/row-predicate.ts'
 import { toComparableValueKey, type PredicateRead, type Txn } from '../transactions.ts'
 
 export interface ObservedTxnRead {

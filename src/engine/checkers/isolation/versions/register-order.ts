@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { findVersionWrites } from '../graph/version-order-edges.ts'
 import { mayHaveCommitted } from './unaborted-writes.ts'
 import { inferRegisterVersions } from '../graph/register-edges.ts'

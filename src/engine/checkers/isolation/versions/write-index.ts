@@ -1,5 +1,5 @@
-import { groupBy } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { toComparableValueKey, type ComparableValueKey, type Txn } from '../transactions.ts'
 
 export interface TxnWrite {

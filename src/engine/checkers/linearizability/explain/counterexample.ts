@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { createSequentialModel } from '../models/registry.ts'
 import { NO_EFFECT_MODEL_OP_ID } from '../models/sequential-model.ts'

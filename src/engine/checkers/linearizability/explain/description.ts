@@ -1,4 +1,4 @@
-import { joinWithAnd } from '#lib/format-text.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { explainCollectionViolation } from './collection-violation.ts'
 import { explainQueueViolation } from './queue-violation.ts'
 import { explainRegisterViolation } from './register-violation.ts'

@@ -1,5 +1,5 @@
-import { joinWithAnd } from '#lib/format-text.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import {
   getCasArgs,

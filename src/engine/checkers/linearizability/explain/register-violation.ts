@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { getCasArgs, isReadCall, isRejectedCasOrLockCall, isSameCallValue } from '../problem.ts'
 import {

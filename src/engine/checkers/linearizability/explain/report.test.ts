@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, HistoryInitialValue, HistoryModelName } from '../../history/history.ts'
 import { checkObjectLinearizability } from '../check.ts'
 import { buildTestCall } from '../../testing/history-builder.ts'

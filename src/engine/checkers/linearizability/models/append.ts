@@ -1,5 +1,5 @@
-import { partitionPoint } from '#lib/lists.ts'
-import type { Value } from '#core/engine/protocol.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { valueAsList, isReadCall, doesReadRevealState, valueAsText, type LinearizabilityProblem } from '../problem.ts'
 import { createInterner } from '../value-interner.ts'

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { pairsToMap, doesReadRevealState, getMultiRegisterOps } from '../problem.ts'
 import type { LinearizabilityProblem, MultiRegisterOp } from '../problem.ts'
 import { createInterner, ValueInterner } from '../value-interner.ts'

@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { getCasArgs, isReadCall, doesReadRevealState, isRejectedCasOrLockCall } from '../problem.ts'
 import type { LinearizabilityProblem } from '../problem.ts'

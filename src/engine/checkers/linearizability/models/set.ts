@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { valueAsList, isReadCall, doesReadRevealState, type LinearizabilityProblem } from '../problem.ts'
 import { createInterner, ValueInterner } from '../value-interner.ts'
 import { ILLEGAL_MODEL_STATE, NO_EFFECT_MODEL_OP_ID, ModelOpInterner, memoizeModelStep } from './sequential-model.ts'

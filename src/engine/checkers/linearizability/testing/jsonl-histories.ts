@@ -1,5 +1,5 @@
-import type { Value } from '#core/engine/protocol.ts'
-import type { OpSemantics } from '#core/engine/protocol/op-semantics.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { OpSemantics } from '#engine/simulator/protocol/op-semantics.ts'
 import type { HistoryCall, OperationHistory, HistoryInitialValue, HistoryModelName } from '../../history/history.ts'
 
 export interface HistoryWithExpectedResult {

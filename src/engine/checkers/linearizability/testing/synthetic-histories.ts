@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, OperationHistory, HistoryModelName } from '../../history/history.ts'
 
 /** A request generator with a sequential implementation of the object, for building test histories. */

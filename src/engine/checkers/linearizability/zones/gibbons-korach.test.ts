@@ -1,7 +1,7 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { findFirstViolatingResponse, createWingGongChecker, createFastChecker } from '../prefix-checkers.ts'
 import { createProblem, type PrefixChecker } from '../problem.ts'

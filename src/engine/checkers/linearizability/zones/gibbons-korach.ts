@@ -1,4 +1,4 @@
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 import { groupByCluster, findNonLinearizableSubset, findRealTimeInversion } from './cluster-order.ts'
 import type { WriteClusterMembers } from './cluster-order.ts'
 import { ANY_VALUE_CLUSTER, type NonLinearizableCalls, type ClusterAssignment } from './cluster-assignment.ts'

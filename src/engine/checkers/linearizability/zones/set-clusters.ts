@@ -1,10 +1,10 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall, HistoryInitialValue } from '../../history/history.ts'
 import { valueAsList, isReadCall } from '../problem.ts'
 import { ValueInterner } from '../value-interner.ts'
 import { OMITTABLE_CLUSTER, ANY_VALUE_CLUSTER, CALL_KIND_UPDATE, CALL_KIND_READ_ALL } from './cluster-assignment.ts'
 import type { NonLinearizableCalls, ClusterAssignment } from './cluster-assignment.ts'
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 
 /**
  * Ranks the calls on a grow-only set in the order in which they must be linearized, or returns a conflict.

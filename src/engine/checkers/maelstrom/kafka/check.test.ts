@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { OpOutcome, Value } from '#core/engine/protocol.ts'
+import type { OpOutcome, Value } from '#engine/simulator/protocol.ts'
 import type { HistoryCall } from '../../history/history.ts'
 import { checkKafkaCalls, checkKafkaHistory } from './check.ts'
 

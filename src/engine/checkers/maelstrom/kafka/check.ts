@@ -1,5 +1,5 @@
-import { capitalize, countWithNoun, joinWithAnd } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
+import { capitalize, countWithNoun, joinWithAnd } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { toCanonicalEdn } from '../../history/edn-literals.ts'
 import { groupCallsByKey, type HistoryCall } from '../../history/history.ts'
 import type { MaelstromCheckResult, WorkloadVerdict } from '../result.ts'

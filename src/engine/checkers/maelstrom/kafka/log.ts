@@ -1,4 +1,4 @@
-import type { Value } from '#core/engine/protocol.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
 import { describeInvocationTime } from '../../history/call-text.ts'
 import { toCanonicalEdn } from '../../history/edn-literals.ts'
 import type { HistoryCall } from '../../history/history.ts'

@@ -1,5 +1,5 @@
 import { createActor, SimulatedClock } from 'xstate'
-import type { Protocol } from '#core/engine/protocol.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
 import { fromProtocol, type ClusterOptions, type ClusterReply } from '../from-protocol.ts'
 
 export function startCluster(protocol: Protocol, options: ClusterOptions) {

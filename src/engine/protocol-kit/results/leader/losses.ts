@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Context } from '../context.ts'
 import { getArrivals, getField, type SentMessage } from '../messages.ts'
 import type { LossReason } from '../tolerance.ts'

@@ -1,5 +1,5 @@
-import type { Micros, NodeState } from '#core/engine/protocol.ts'
-import type { Revision, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { Micros, NodeState } from '#engine/simulator/protocol.ts'
+import type { Revision, Statement, Wording } from '#engine/simulator/protocol/results.ts'
 import { because, describeLossCause } from '../causes.ts'
 import { getNextActionTime, getServer, getServerIds, getTarget, type Context } from '../context.ts'
 import { getNewLosses } from '../messages.ts'

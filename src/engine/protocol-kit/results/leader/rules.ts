@@ -1,4 +1,4 @@
-import type { Finding, Revision, Statement, Wording } from '#core/engine/protocol/results.ts'
+import type { Finding, Revision, Statement, Wording } from '#engine/simulator/protocol/results.ts'
 import { because } from '../causes.ts'
 import { isClockFault, type Context } from '../context.ts'
 import { explainDelay, findUsualRequest } from '../requests.ts'

@@ -1,11 +1,11 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import { Link } from 'wouter'
-import { formatPracticeFile } from '#grading/practice/assignment-file.ts'
-import { countPracticeQuestions, practiceLimits, type PracticeAssignment } from '#grading/practice/assignment.ts'
-import { encodePracticeLink } from '#grading/practice/link.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { ReachabilityWarning } from '#features/share/link/ReachabilityWarning.tsx'
+import { formatPracticeFile } from '#practice/grading/assignment-file.ts'
+import { countPracticeQuestions, practiceLimits, type PracticeAssignment } from '#practice/grading/assignment.ts'
+import { encodePracticeLink } from '#practice/grading/link.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { ReachabilityWarning } from '#visualizer/share/ui/link/ReachabilityWarning.tsx'
 import { getAssignmentUrlPath, CopyableLinkField } from './CopyableLinkField.tsx'
 
 interface Props {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from '#grading/practice/answer.ts'
+import { gradePracticeAnswer, isQuestionAnswered, isWellFormedAnswer } from '#practice/grading/answer.ts'
 import { describeRightAnswer } from '#practice/assignments/answer-text.ts'
 import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
 import { describeUnreadableField } from '#practice/questions/answers.ts'

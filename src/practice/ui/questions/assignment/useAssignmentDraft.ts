@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
-import { getAssignmentFingerprint } from '#grading/practice/questions.ts'
-import { countPracticeQuestions, type PracticeAssignment } from '#grading/practice/assignment.ts'
-import { decodePracticeLink, encodePracticeLink } from '#grading/practice/link.ts'
-import { normalizeStudentId } from '#lib/student-id.ts'
+import { getAssignmentFingerprint } from '#practice/grading/questions.ts'
+import { countPracticeQuestions, type PracticeAssignment } from '#practice/grading/assignment.ts'
+import { decodePracticeLink, encodePracticeLink } from '#practice/grading/link.ts'
+import { normalizeStudentId } from '#engine/lib/student-id.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** Returns the contents of a link, or the reason why it cannot be read. */
 export function tryDecodePracticeLink(text: string) {

@@ -1,4 +1,4 @@
-import { gradePracticeAnswer, isQuestionAnswered } from '#grading/practice/answer.ts'
+import { gradePracticeAnswer, isQuestionAnswered } from '#practice/grading/answer.ts'
 import type { PosedQuestion } from '#practice/assignments/question-sheets.ts'
 import { describeUnreadableField } from '#practice/questions/answers.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'

@@ -1,10 +1,10 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
-import { sizeSchema } from '#grading/practice/link.ts'
+import { sizeSchema } from '#practice/grading/link.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'
 import type { GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** Unlike an answer in a link, this one can have the long text of a written question. */
 const answerSchema = v.record(v.string(), v.union([v.string(), v.array(v.string())]))

@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import { hashId } from '#core/engine/primitives/random.ts'
-import { sizeSchema } from '#grading/practice/link.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { sizeSchema } from '#practice/grading/link.ts'
 import type { Step } from '#practice/questions/executions/steps.ts'
 import { getQuestionUrlPath, type GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { EXECUTION_ID_PREFIX } from '#ui/state/selectors/execution.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { EXECUTION_ID_PREFIX } from '#visualizer/player/ui/state/selectors/execution.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** An execution that a question and the simulator pass to each other. It survives a reload of either page. */
 export interface ExecutionDraft {

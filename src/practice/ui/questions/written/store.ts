@@ -1,8 +1,8 @@
 import { getListAnswer, getSingleValueAnswer } from '#practice/questions/answers.ts'
 import type { QuestionAnswer } from '#practice/questions/question-type.ts'
 import { getQuestionUrlPath, type GeneratedQuestionRef } from '#practice/questions/url.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** The work on a written question outside a mock exam. It survives a reload. */
 export interface WrittenWork {

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   anyServer,
   atStart,
@@ -8,8 +8,8 @@ import {
   note,
   repeat,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../server.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../server.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ben-Or',

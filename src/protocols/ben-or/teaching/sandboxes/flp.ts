@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   note,
   repeat,
@@ -8,8 +8,8 @@ import {
   type LimitResultFinder,
   type MessageSelector,
   type TaskAction,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../server.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../server.ts'
 
 export const algorithm: Algorithm = {
   name: 'FLP impossibility',

@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, inState, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../nodes.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { click, crash, crashDuring, inState, note, succeeds, wait, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../nodes.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chain replication',

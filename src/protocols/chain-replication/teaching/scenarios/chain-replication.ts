@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../nodes.ts'
+import type { NoteName } from '../../nodes.ts'
 
 const crashThird = { atMs: 417, do: 'crash', node: 'n3' } as const
 

@@ -1,8 +1,8 @@
 import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { anyServer, click, crash, hold, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../protocol.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import { anyServer, click, crash, hold, note, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../protocol.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chandy–Lamport',

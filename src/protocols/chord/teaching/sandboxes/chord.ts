@@ -1,9 +1,9 @@
 import type { TraceEvent, TraceEventOf, WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { atTarget, click, crash, cutOff, note, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
-import { isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
-import type { NoteName } from '../protocol.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import { atTarget, click, crash, cutOff, note, repeat, succeeds, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import { isHealOrRestart } from '#protocols/sandbox-kit/fault-traffic.ts'
+import type { NoteName } from '../../protocol.ts'
 
 export const algorithm: Algorithm = {
   name: 'Chord',

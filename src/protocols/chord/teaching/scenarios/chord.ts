@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../protocol.ts'
+import type { NoteName } from '../../protocol.ts'
 
 /** The keys to look up. They are stored on S15, S10, S6 and S3. */
 const songs = ['Summertime', 'Africa', 'Photograph', 'Yesterday']

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const withDelays = (requestMs: number, responseMs: number): Scenario['network'] => ({
   delayMs: [responseMs, responseMs],

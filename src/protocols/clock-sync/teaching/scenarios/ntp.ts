@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const delayedResponse = { atMs: 1750, do: 'hold', from: 'n1', to: 'n2', type: 'time', nth: 1, forMs: 200 } as const
 

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, note, repeat, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../protocol.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { click, note, repeat, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../protocol.ts'
 
 export const algorithm: Algorithm = {
   name: 'Copysets',

@@ -1,7 +1,7 @@
 import { sum, type WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
+import { byFaultOrRepair } from '#protocols/sandbox-kit/fault-traffic.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
 import {
   click,
   cutOff,
@@ -13,8 +13,8 @@ import {
   listNotes,
   type Limit,
   type LimitResultFinder,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../replica.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../replica.ts'
 
 export const algorithm: Algorithm = {
   name: 'CRDTs',

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../replica.ts'
+import type { NoteName } from '../../replica.ts'
 
 const sides = [
   ['n1', 'c1'],

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../member.ts'
+import type { NoteName } from '../../member.ts'
 
 /** A partition that separates four drones from the command centre and the other two drones. */
 const partition: Scenario['script'] = [

@@ -1,5 +1,5 @@
 import type { Intervention, Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const crashCoordinator: Intervention = { atMs: 5, do: 'crash', node: 'n5' }
 const detectAt = (node: string): Intervention => ({ atMs: 10, do: 'op', node, op: 'detect' })

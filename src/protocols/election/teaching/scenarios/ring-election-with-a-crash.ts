@@ -1,5 +1,5 @@
 import type { Intervention, Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const delayMessageToD: Intervention = { atMs: 40, do: 'hold', from: 'n3', to: 'n4', type: 'election', forMs: 100 }
 

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const nodes = ['A', 'B', 'C', 'D', 'E'].map((name, i) => ({ id: `n${i + 1}`, name }))
 

@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
 import {
   anyServer,
   click,
@@ -10,8 +10,8 @@ import {
   type Limit,
   type LimitResultFinder,
   type TaskEvent,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../protocol.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../protocol.ts'
 
 export const algorithm: Algorithm = {
   name: 'Gossip',

@@ -1,7 +1,7 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { crash, cutOff, drop, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import { crash, cutOff, drop, note, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Failure detectors',

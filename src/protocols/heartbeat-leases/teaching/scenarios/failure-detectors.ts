@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Silences three workers just after their heartbeats at 5,000 ms: by a crash, a cut link and a pause. */
 const script: Scenario['script'] = [

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** A crash right after a heartbeat. The next heartbeat is due at 1,200 ms. */
 const crash: Scenario['script'][number] = { atMs: 1050, do: 'crash', node: 'C' }

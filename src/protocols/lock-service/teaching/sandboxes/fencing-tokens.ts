@@ -1,7 +1,7 @@
 import { msToMicros, type Intervention, type WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, note, wait, type Limit, type TaskStep } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { click, crash, note, wait, type Limit, type TaskStep } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Locks and fencing tokens',

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Ana gets the lock at 45 ms and writes at 2,225 ms. The clock jumps at 1,000 ms, and Ben reads the file at 1,160 ms. */
 export const scenario: Scenario<NoteName> = {

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const pauseAna = (fromMs: number, untilMs: number): Scenario['script'] => [
   { atMs: fromMs, do: 'pause', node: 'c1' },

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   CLUSTER_SIZES,
   createLogicalClocksSetup,
@@ -15,8 +15,8 @@ import {
   repeat,
   wait,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../process.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../process.ts'
 
 export const algorithm: Algorithm = {
   name: 'Lamport clocks',

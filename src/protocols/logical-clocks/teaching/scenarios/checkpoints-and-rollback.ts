@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../process.ts'
+import type { NoteName } from '../../process.ts'
 
 const script: Scenario['script'] = [
   { atMs: 880, do: 'crash', node: 'n1' },

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../rack.ts'
+import type { NoteName } from '../../rack.ts'
 
 const YEAR_MS = 365_250
 

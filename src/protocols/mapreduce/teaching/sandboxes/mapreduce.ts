@@ -1,6 +1,14 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, note, repeat, type Limit, type NodeSelector, type TaskStep } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import {
+  click,
+  crash,
+  note,
+  repeat,
+  type Limit,
+  type NodeSelector,
+  type TaskStep,
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'MapReduce',

@@ -1,6 +1,6 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, cutOff, drop, note, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { atStart, click, cutOff, drop, note, repeat, succeeds, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retries and idempotency',

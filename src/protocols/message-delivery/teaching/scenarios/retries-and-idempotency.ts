@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Drops the bank's first response. It is selected by send time, so that no later response is dropped instead. */
 const dropResponse: Scenario['script'][number] = {

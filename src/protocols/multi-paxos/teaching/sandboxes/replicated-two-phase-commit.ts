@@ -1,8 +1,8 @@
 import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
-import { ADDED_TRANSFER_AMOUNT } from '#content/sandbox-kit/fault-traffic.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { click, crash, crashDuring, note, oneOf, repeat, succeeds, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import { ADDED_TRANSFER_AMOUNT } from '#protocols/sandbox-kit/fault-traffic.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Two-phase commit over Paxos',

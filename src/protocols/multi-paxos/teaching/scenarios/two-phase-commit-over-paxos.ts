@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** The coordinator's leader crashes just after the last vote. Its messages reach only G2's leader and the client. */
 const crash: Scenario['script'][number] = { atMs: 165, do: 'crash', node: 'n1', reaching: ['n4', 'c1'] }

@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const skew = (node: string, offsetMs: number) => ({ atMs: 50, do: 'skew', node, offsetMs }) as const
 

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
 import {
   createMutexSetup,
   getReleasedMutexNodes,
@@ -15,8 +15,8 @@ import {
   crashDuring,
   note,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Maekawa',

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   allNodesRequest,
   createContendedSetup,
@@ -7,8 +7,8 @@ import {
   requestOnce,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { atTarget, click, crash, inState, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import { atTarget, click, crash, inState, note, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Ricart–Agrawala',

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   allNodesRequest,
   createMutexSetup,
@@ -7,8 +7,8 @@ import {
   requestOnce,
   MORE_MUTEX_CASES,
 } from './shared/mutex.ts'
-import { allReleased, click, drop, hold, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import { allReleased, click, drop, hold, note, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Token ring',

@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import { click, cutOff, heal, note, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../miner.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
+import { click, cutOff, heal, note, wait, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../miner.ts'
 
 export const algorithm: Algorithm = {
   name: 'Nakamoto consensus',

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../miner.ts'
+import type { NoteName } from '../../miner.ts'
 
 export const scenario: Scenario<NoteName> = {
   v: 1,

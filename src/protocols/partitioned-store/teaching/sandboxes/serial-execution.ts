@@ -1,7 +1,7 @@
-import type { State } from '../host.ts'
-import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { click, crash, cutOff, note, oneOf, repeat, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { State } from '../../host.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#protocols/sandbox-kit/definition.ts'
+import { click, crash, cutOff, note, oneOf, repeat, succeeds, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Serial execution',

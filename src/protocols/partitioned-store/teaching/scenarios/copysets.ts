@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const crash = (...nodes: readonly string[]): Scenario['script'] =>
   nodes.map((node) => ({ atMs: 2005, do: 'crash', node }))

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const crash = (atMs: number, node: string) => ({ atMs, do: 'crash', node }) as const
 

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const partition = (atMs: number, untilMs: number): Scenario['script'] => [
   { atMs, do: 'partition', sides: [['n1', 'c1'], ['n2', 'c2']] }, // prettier-ignore

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const servers = [
   { id: 'n1', at: [0.5, 0.3] },

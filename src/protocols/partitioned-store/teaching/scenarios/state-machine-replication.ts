@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const calls = (op: string, ...times: readonly number[]): readonly WorkloadOpSpec[] =>
   times.map((atMs) => ({ atMs, client: 'c1', op, key: 'ticket', to: 'n1' }))

@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from '#kit'
-import type { NoteName, State } from '../protocol.ts'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { NoteName, State } from '../../protocol.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   atStart,
   click,
@@ -11,7 +11,7 @@ import {
   repeat,
   type Limit,
   type TaskStep,
-} from '#content/sandbox-kit/tasks.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
 
 export const algorithm: Algorithm = {
   name: 'Paxos',

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../protocol.ts'
+import type { NoteName } from '../../protocol.ts'
 
 /** Cuts the link between the two proposers, so that only S2 receives messages from both. */
 const cut: Scenario['script'][number] = { atMs: 50, do: 'cut', from: 'n1', to: 'n3' }

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   anyServer,
   atStart,
@@ -10,8 +10,8 @@ import {
   repeat,
   succeeds,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'PBFT',

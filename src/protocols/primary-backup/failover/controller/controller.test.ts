@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   crashAndRestart,
   crashAt,
@@ -8,9 +8,9 @@ import {
   healAt,
   partitionNetworkAt,
   restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
-import { workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { runPrimaryBackupTest } from '../../testing/harness.ts'
+} from '#testing/protocols/intervention-builders.ts'
+import { workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { runPrimaryBackupTest } from '../../tests/harness.ts'
 import type { ControllerState } from './controller.ts'
 
 /** Runs the brokers n1 to n3 with the controller n4. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { crashAndRestart, crashAt, cutLinkAt } from '#content/protocols/testing/intervention-builders.ts'
-import { clusterTestScenario, workloadWriteOp } from '#content/protocols/testing/scenario-builders.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { crashAndRestart, crashAt, cutLinkAt } from '#testing/protocols/intervention-builders.ts'
+import { clusterTestScenario, workloadWriteOp } from '#testing/protocols/scenario-builders.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { protocol } from '../../protocol.ts'
-import { promoteToPrimaryAt, runPrimaryBackupTest } from '../../testing/harness.ts'
+import { promoteToPrimaryAt, runPrimaryBackupTest } from '../../tests/harness.ts'
 
 const createScenario = (knobs: object, script: Scenario['script'], overrides: Partial<Scenario> = {}) =>
   clusterTestScenario(protocol, {

@@ -10,7 +10,7 @@ import {
   type PseudocodeHandledEvent,
   type StateTableInput,
 } from '#kit'
-import { formatEntry, getLogTable } from '../../log-table.ts'
+import { formatEntry, getLogTable } from '../../teaching/log-table.ts'
 import { getEpochAt, type Entry } from '../../replicated-log.ts'
 import { DEFAULT_KEY } from '../../server.ts'
 import type { Config, Message, NoteName, On } from '../../spec.ts'

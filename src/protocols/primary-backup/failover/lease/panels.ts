@@ -1,5 +1,5 @@
 import { defineMessageCards, getServerRows, type StateTable, type StateTableInput } from '#kit'
-import { getLogTable } from '../../log-table.ts'
+import { getLogTable } from '../../teaching/log-table.ts'
 import type { Message } from '../../spec.ts'
 import type { FailoverPanels } from '../failover.ts'
 import { getHolder, isStore } from './store.ts'

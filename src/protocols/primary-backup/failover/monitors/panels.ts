@@ -5,7 +5,7 @@ import {
   type StateTable,
   type StateTableInput,
 } from '#kit'
-import { getLogTable } from '../../log-table.ts'
+import { getLogTable } from '../../teaching/log-table.ts'
 import type { Config, Message, On } from '../../spec.ts'
 import type { FailoverPanels } from '../failover.ts'
 import { getVotesNeeded } from './cluster.ts'

@@ -1,14 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import {
-  crashAndRestart,
-  crashAt,
-  cutLinkAt,
-  healAt,
-  restartAt,
-} from '#content/protocols/testing/intervention-builders.ts'
+import { crashAndRestart, crashAt, cutLinkAt, healAt, restartAt } from '#testing/protocols/intervention-builders.ts'
 import type { Intervention, Scenario } from '#kit'
 import { protocol } from '../../protocol.ts'
-import { isolateAt, runExperiment } from '../../testing/redis-experiment.ts'
+import { isolateAt, runExperiment } from '../../tests/redis-experiment.ts'
 
 const simulate = (script: readonly Intervention[], knobs: Scenario['knobs'] = {}, forMs = 40_000) =>
   runExperiment(script, knobs, { forMs, every: 1000 })

@@ -1,7 +1,17 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, crash, cutOff, heal, leader, note, restart, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import {
+  click,
+  crash,
+  cutOff,
+  heal,
+  leader,
+  note,
+  restart,
+  succeeds,
+  type Limit,
+} from '#protocols/sandbox-kit/tasks.ts'
 import type { WorldSnapshot } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'In-sync replicas',

@@ -1,6 +1,16 @@
-import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
-import { click, crash, cutOff, heal, inState, leader, note, succeeds, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#protocols/sandbox-kit/definition.ts'
+import {
+  click,
+  crash,
+  cutOff,
+  heal,
+  inState,
+  leader,
+  note,
+  succeeds,
+  type Limit,
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Leader lease',

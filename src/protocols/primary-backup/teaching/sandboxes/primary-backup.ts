@@ -1,5 +1,5 @@
-import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
-import { byFaultOrRepair } from '#content/sandbox-kit/fault-traffic.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#protocols/sandbox-kit/definition.ts'
+import { byFaultOrRepair } from '#protocols/sandbox-kit/fault-traffic.ts'
 import {
   atTarget,
   click,
@@ -12,8 +12,8 @@ import {
   succeeds,
   wait,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Primary-backup',

@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox, SandboxSetup } from '#protocols/sandbox-kit/definition.ts'
 import {
   anyServer,
   click,
@@ -11,8 +11,8 @@ import {
   wait,
   type Limit,
   type TaskEvent,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Redis Sentinel',

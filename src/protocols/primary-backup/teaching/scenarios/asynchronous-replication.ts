@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** One write every 10 ms, spread over three clients so that no write waits for the previous one. */
 const writes = ['c1', 'c2', 'c3'].map((client, i) => ({

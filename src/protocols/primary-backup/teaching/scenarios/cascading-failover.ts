@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Overloads the primary briefly. If a failover happens, the new primary is slow for longer (cold cache). */
 const overload: Scenario['script'] = [

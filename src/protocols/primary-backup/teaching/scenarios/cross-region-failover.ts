@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const cut: Scenario['script'][number] = {
   atMs: 5105,

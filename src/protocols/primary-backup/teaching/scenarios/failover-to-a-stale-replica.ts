@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Stops replication to S3, which still receives heartbeats from S1. */
 const stopReplication = { atMs: 1500, do: 'cut', from: 'n1', to: 'n3', oneWay: true, type: 'ship' } as const

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const inboundFaults: Scenario['script'] = ['n2', 'n3', 'c1'].map((from) => ({
   atMs: 5105,

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const storeOutage: Scenario['script'] = [
   { atMs: 2200, do: 'crash', node: 'dcs' },

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const crash: Scenario['script'][number] = { atMs: 3000, do: 'crash', node: 'n1' }
 

@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const servers = ['n1', 'n2', 'n3']
 const clientIds = ['c1', 'c2', 'c3', 'c4', 'c5']

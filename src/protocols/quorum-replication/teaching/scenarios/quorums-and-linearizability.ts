@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Adds 300 ms of delay in one direction to the messages sent between `atMs` and `untilMs`. */
 const slow = (from: string, to: string, atMs: number, untilMs: number): Scenario['script'] => [

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Returns the links from a client to the replicas, with the given one-way delays in ms. */
 const clientLinks = (client: string, ms: readonly number[]) =>

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const partition = (sideA: string[], sideB: string[]) =>
   ({ atMs: 1005, do: 'partition', sides: [sideA, sideB] }) as const

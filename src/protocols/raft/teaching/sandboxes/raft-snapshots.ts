@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   anyServer,
   click,
@@ -9,8 +9,8 @@ import {
   succeeds,
   wait,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Raft snapshots',

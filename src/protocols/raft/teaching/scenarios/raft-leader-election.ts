@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const script: Scenario['script'] = [
   { atMs: 10, do: 'timeout', node: 'n5', timer: 'election' },

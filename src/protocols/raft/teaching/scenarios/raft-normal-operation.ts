@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Raft without faults. The links from n1 to n4 and n5 are slow, which shows that the leader needs only a majority. */
 export const scenario: Scenario<NoteName> = {

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const others = ['n1', 'n3', 'n4', 'n5']
 /** Cuts every link except those to and from S2. */

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../protocol.ts'
+import type { NoteName } from '../../protocol.ts'
 
 const droppedPut = { atMs: 1100, do: 'drop', from: 'n1', to: 'n3', type: 'put', nth: 1 } as const
 

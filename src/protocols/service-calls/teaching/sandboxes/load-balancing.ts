@@ -1,8 +1,8 @@
 import type { WorldSnapshot } from '#kit'
-import type { State } from '../server.ts'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { atStart, click, crash, type Limit, type TaskAction } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { State } from '../../server.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { atStart, click, crash, type Limit, type TaskAction } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Load balancing',

@@ -1,6 +1,6 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { click, cutOff, heal, note, succeeds, wait, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { click, cutOff, heal, note, succeeds, wait, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Retry storms',

@@ -1,5 +1,5 @@
 import type { Scenario, WorkloadOpSpec } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const END_MS = 19_000
 /** Shop names with their opening times in ms. The number of open shops doubles every ten seconds. */

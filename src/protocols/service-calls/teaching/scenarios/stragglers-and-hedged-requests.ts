@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const workers = ['w1', 'w2', 'w3', 'w4']
 const PARTS = 12

@@ -1,10 +1,10 @@
 import type { WorldSnapshot } from '#kit'
-import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import type { ControllerState, State } from '../nodes.ts'
-import { click, crash, note, listNotes, type Limit, type LimitResultFinder } from '#content/sandbox-kit/tasks.ts'
-import { findFaultTarget } from '#content/sandbox-kit/fault-traffic.ts'
-import type { NoteName } from '../spec.ts'
+import type { Algorithm, AlgorithmSandbox, TrafficRound } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import type { ControllerState, State } from '../../nodes.ts'
+import { click, crash, note, listNotes, type Limit, type LimitResultFinder } from '#protocols/sandbox-kit/tasks.ts'
+import { findFaultTarget } from '#protocols/sandbox-kit/fault-traffic.ts'
+import type { NoteName } from '../../spec.ts'
 
 export const algorithm: Algorithm = {
   name: 'Consistent hashing',

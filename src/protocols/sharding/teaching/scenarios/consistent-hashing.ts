@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const join = { atMs: 105.3, do: 'op', node: 'keeper', op: 'join', key: 'd4' } as const
 const leave = { atMs: 105.3, do: 'op', node: 'keeper', op: 'leave', key: 'd4' } as const

@@ -1,8 +1,8 @@
 import type { TraceEvent, TraceEventOf } from '#kit'
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, cutOff, note, type Limit } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../member.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import { click, cutOff, note, type Limit } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../member.ts'
 
 export const algorithm: Algorithm = {
   name: 'SWIM',

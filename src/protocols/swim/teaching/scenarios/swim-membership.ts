@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../member.ts'
+import type { NoteName } from '../../member.ts'
 
 const positions: readonly [number, number][] = [
   [0.5, 0.12],

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const sellTicket = (client: string, atMs: number, evening: string): NonNullable<Scenario['workload']>[number] => ({
   atMs,

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 type Workload = NonNullable<Scenario['workload']>
 type Steps = NonNullable<Workload[number]['txn']>

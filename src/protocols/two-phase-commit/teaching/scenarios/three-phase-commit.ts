@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const script: Scenario['script'] = [{ atMs: 1305, do: 'crash', node: 'n1', reaching: ['n2'] }]
 

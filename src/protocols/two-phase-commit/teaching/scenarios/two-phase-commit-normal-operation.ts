@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 /** Two-phase commit without faults: one transfer commits, and one aborts. The link to n3 is slow. */
 export const scenario: Scenario<NoteName> = {

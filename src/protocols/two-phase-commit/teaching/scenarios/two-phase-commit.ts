@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../spec.ts'
+import type { NoteName } from '../../spec.ts'
 
 const lostDecision: Scenario['script'] = [
   { atMs: 1195, do: 'drop', from: 'n1', to: 'n3', type: 'verdict', nth: 1 },

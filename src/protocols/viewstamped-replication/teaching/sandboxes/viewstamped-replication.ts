@@ -1,4 +1,4 @@
-import type { Algorithm, AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
+import type { Algorithm, AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import {
   anyServer,
   click,
@@ -11,8 +11,8 @@ import {
   succeeds,
   wait,
   type Limit,
-} from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../server.ts'
+} from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '../../server.ts'
 
 export const algorithm: Algorithm = {
   name: 'Viewstamped Replication',

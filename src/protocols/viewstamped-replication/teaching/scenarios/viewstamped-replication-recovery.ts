@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../server.ts'
+import type { NoteName } from '../../server.ts'
 
 const isolatePrimary = (atMs: number): Scenario['script'][number] => ({
   atMs,

@@ -1,5 +1,5 @@
 import type { Scenario } from '#kit'
-import type { NoteName } from '../server.ts'
+import type { NoteName } from '../../server.ts'
 
 /**
  * Normal operation and two view changes. n1 collects uncommitted writes in view 0 while view 1 commits another write, so

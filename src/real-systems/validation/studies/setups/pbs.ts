@@ -1,5 +1,5 @@
-import type { DelayMixture } from '#core/engine/network/delay-distribution.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { DelayMixture } from '#engine/simulator/network/delay-distribution.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { StudySeries, StudySweepPoint } from '../../study.ts'
 import { studyScenarioDefaults } from './scenario-defaults.ts'
 

@@ -1,9 +1,9 @@
 /** Generates the files that an LMS exports for a class that did scenario E2's own goal. */
 import { strToU8, zipSync, type Zippable } from 'fflate'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createShareLink } from '#runtime/link/share-link.ts'
-import { createSubmissionLink } from '#runtime/link/run-link.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createShareLink } from '#visualizer/share/link/share-link.ts'
+import { createSubmissionLink } from '#visualizer/share/link/run-link.ts'
 import type { GoalAssignment } from '../../goal/grader.ts'
 import type { UploadedLmsFile } from '../uploads.ts'
 import { DEFAULT_CSV_DIALECT, formatCsv } from '../csv.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState, type SyntheticEvent } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { textFieldClass } from '#ui/components/TextArea.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { textFieldClass } from '#visualizer/base/ui/components/TextArea.tsx'
 import { loadMqtt } from '../broker-connection.ts'
 import { mqttBrokerConfig } from '../room-config.ts'
 import { saveBrokerLogin, loadBrokerLogin } from './room-storage.ts'

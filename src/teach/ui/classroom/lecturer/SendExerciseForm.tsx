@@ -1,15 +1,15 @@
 import { useState } from 'react'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
 import { asksForExecution, questionCatalog } from '#practice/questions/catalog.ts'
 import { getLatestQuestionVersion } from '#practice/questions/question-registry.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FilePickerButton } from '#ui/components/FilePickerButton.tsx'
-import { SingleFieldForm } from '#ui/components/SingleFieldForm.tsx'
-import { textFieldClass } from '#ui/components/TextArea.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FilePickerButton } from '#visualizer/base/ui/components/FilePickerButton.tsx'
+import { SingleFieldForm } from '#visualizer/base/ui/components/SingleFieldForm.tsx'
+import { textFieldClass } from '#visualizer/base/ui/components/TextArea.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { sendExerciseToPhones } from './broadcast.ts'
 import { assignmentToExercise } from './room-exercises.ts'
 
@@ -27,7 +27,7 @@ const listBuiltInAssignments = (): readonly GradingAssignment[] => [
 ]
 
 async function readAssignment(text: string, name: string): Promise<GradingAssignment> {
-  const { parseGradingAssignments } = await import('#grading/assignment-file.ts')
+  const { parseGradingAssignments } = await import('#teach/grading/assignment-file.ts')
   const [assignment, other] = await parseGradingAssignments(text, name)
   if (!assignment || other)
     throw new Error(

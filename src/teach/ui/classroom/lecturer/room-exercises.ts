@@ -1,17 +1,17 @@
-import { parseScenario } from '#core/engine/scenario/parser.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import type { GradingAssignment } from '#grading/assignment.ts'
-import { decodePracticeLink, encodePracticeLink } from '#grading/practice/link.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { truncate } from '#lib/truncate.ts'
+import { parseScenario } from '#engine/simulator/scenario/parser.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import type { GradingAssignment } from '#teach/grading/assignment.ts'
+import { decodePracticeLink, encodePracticeLink } from '#practice/grading/link.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { truncate } from '#engine/lib/truncate.ts'
 import { asksForExecution } from '#practice/questions/catalog.ts'
-import { findChallengeForScenario } from '#runtime/program-tests/base-scenario.ts'
-import { classroomLimits } from '#runtime/classroom/messages.ts'
-import { hashToUint32 } from '#runtime/classroom/room-code.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { encodeLectureLink, toAudienceLecture } from '#runtime/link/lecture-link.ts'
-import { decodeRunLink } from '#runtime/link/run-link.ts'
+import { findChallengeForScenario } from '#challenges/program-tests/base-scenario.ts'
+import { classroomLimits } from '#teach/classroom/messages.ts'
+import { hashToUint32 } from '#teach/classroom/room-code.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { encodeLectureLink, toAudienceLecture } from '#visualizer/share/link/lecture-link.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
 import type { RoomExercise } from './room-storage.ts'
 
 /** A room's exercise is a lecture part with a goal, a lecture part with a challenge, or a practice assignment. */
@@ -58,7 +58,7 @@ export const partToExercise = memoizeWeak((part: LecturePart): RoomExercise | un
 export async function assignmentToExercise(assignment: GradingAssignment): Promise<RoomExercise | undefined> {
   if (assignment.kind === 'goal') return partToExercise(assignment.part)
   if (assignment.kind === 'challenge') {
-    const { createChallengeLink } = await import('#features/challenges/editor/sharing/challenge-link.ts')
+    const { createChallengeLink } = await import('#challenges/ui/editor/sharing/challenge-link.ts')
     return partToExercise({
       run: await createChallengeLink(assignment.challenge, assignment.challenge.starter),
     })

@@ -1,5 +1,5 @@
-import type { LecturerInbox } from '#runtime/classroom/lecturer-inbox.ts'
-import { deriveMqttClientId, getLecturerMqttTopic, getPhoneMqttTopic } from '#runtime/classroom/room-code.ts'
+import type { LecturerInbox } from '#teach/classroom/lecturer-inbox.ts'
+import { deriveMqttClientId, getLecturerMqttTopic, getPhoneMqttTopic } from '#teach/classroom/room-code.ts'
 import {
   hasSessionEnded,
   reduceLecturerSession,
@@ -7,9 +7,9 @@ import {
   type LecturerMqttEffect,
   type LecturerSessionEvent,
   type MqttMessage,
-} from '#runtime/classroom/lecturer.ts'
-import type { BroadcastContent } from '#runtime/classroom/messages.ts'
-import { createBrokerPassword } from '#runtime/classroom/signatures.ts'
+} from '#teach/classroom/lecturer.ts'
+import type { BroadcastContent } from '#teach/classroom/messages.ts'
+import { createBrokerPassword } from '#teach/classroom/signatures.ts'
 import { connectToBroker, generateSecret, type MqttBrokerLogin } from '../broker-connection.ts'
 
 /** Why a voting room is not open: no connection, login rejected, or the broker drops the lecturer's messages. */

@@ -1,16 +1,16 @@
 import * as v from 'valibot'
-import { pausePointSchema } from '#core/engine/scenario/schema.ts'
+import { pausePointSchema } from '#engine/simulator/scenario/schema.ts'
 import {
   countSchema,
   shortListSchema,
   numberSchema,
   type DeepReadonly,
-} from '#core/engine/scenario/schema-primitives.ts'
-import type { LecturerSessionState } from '#runtime/classroom/lecturer.ts'
-import { parseClassroomMessage } from '#runtime/classroom/messages.ts'
-import { lecturePartSchema } from '#runtime/lecture/schema.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import type { LecturerSessionState } from '#teach/classroom/lecturer.ts'
+import { parseClassroomMessage } from '#teach/classroom/messages.ts'
+import { lecturePartSchema } from '#visualizer/share/lecture/schema.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import type { MqttBrokerLogin } from '../broker-connection.ts'
 
 /** Returns the schema for stored student responses, grouped by question or exercise id and then by phone id. */

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { clearInboxResponses, countVotesByOption, type LecturerInbox } from '#runtime/classroom/lecturer-inbox.ts'
-import { hasSessionEnded, createLecturerState, type LecturerSessionState } from '#runtime/classroom/lecturer.ts'
+import { clearInboxResponses, countVotesByOption, type LecturerInbox } from '#teach/classroom/lecturer-inbox.ts'
+import { hasSessionEnded, createLecturerState, type LecturerSessionState } from '#teach/classroom/lecturer.ts'
 import { generateSecret, type MqttBrokerLogin } from '../broker-connection.ts'
 import { mqttBrokerConfig, lecturerRoomStorage, useClassroomRoleStore } from '../room-config.ts'
 import { hostVotingRoom, type VotingRoomHost, type RoomHostError } from './room-host.ts'

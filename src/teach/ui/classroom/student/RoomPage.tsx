@@ -1,19 +1,19 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react'
-import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '#runtime/classroom/room-code.ts'
-import { getCurrentVoteChoice, isStudentVoteCounted, type StudentPhoneState } from '#runtime/classroom/student.ts'
-import { decodePollQuestionLink } from '#runtime/classroom/poll-links.ts'
-import type { TextSlide } from '#runtime/lecture/text-slide.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Logo } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { Modal } from '#ui/components/FullPageDialog.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { plural } from '#lib/format-text.ts'
-import { getTextSlideTitle } from '#features/teach/lecture/part-info.ts'
+import { SHORT_ROOM_CODE_LENGTH, shortRoomCode } from '#teach/classroom/room-code.ts'
+import { getCurrentVoteChoice, isStudentVoteCounted, type StudentPhoneState } from '#teach/classroom/student.ts'
+import { decodePollQuestionLink } from '#teach/classroom/poll-links.ts'
+import type { TextSlide } from '#visualizer/share/lecture/text-slide.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Logo } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { Modal } from '#visualizer/base/ui/components/FullPageDialog.tsx'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { getTextSlideTitle } from '#teach/ui/lecture/part-info.ts'
 import { mqttBrokerConfig, roomCodeUrlParam } from '../room-config.ts'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
-import { sum } from '#lib/lists.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { PollChart, formatCorrectVotes } from '../PollChart.tsx'
 import { JoinRoomForm } from './JoinRoomForm.tsx'
 import { findRoomExercise, openRoomExercise } from './exercise.ts'
@@ -26,7 +26,7 @@ const RoomQuestions = lazyComponent<'RoomQuestions', RoomQuestionsProps>(
 )
 
 const SlideText = lazyComponent<'SlideText', { text: string }>(
-  () => import('#features/teach/lecture/slide/SlideText.tsx'),
+  () => import('#teach/ui/lecture/slide/SlideText.tsx'),
   'SlideText',
 )
 

@@ -1,21 +1,21 @@
 import { useEffect } from 'react'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Run } from '#runtime/run.ts'
-import { decodeLectureLink, encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { getLecturePosition } from '#ui/state/lecture-position.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
-import { openLectureAtSlide } from '#features/teach/lecture/part-workspace.ts'
-import { lecturePositionSync } from '#features/teach/lecture/playback/position-sync.ts'
-import { serializeWorkspace } from '#features/share/saved-work/serializer.ts'
-import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
+import { decodeLectureLink, encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { getLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Workspace, WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import { openLectureAtSlide } from '#teach/ui/lecture/part-workspace.ts'
+import { lecturePositionSync } from '#teach/ui/lecture/playback/position-sync.ts'
+import { serializeWorkspace } from '#visualizer/share/ui/saved-work/serializer.ts'
+import { markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
-import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
+import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -69,8 +69,8 @@ async function loadExercise({ id, link }: ReceivedRoomExercise): Promise<Workspa
   const lecture = decodeLectureLink(link)
   const file = readStoredWork()[id]
   if (file !== undefined) {
-    const { restoreWorkspace } = await import('#features/share/saved-work/deserializer.ts')
-    const { parseWorkspaceFile } = await import('#features/share/saved-work/workspace-file.ts')
+    const { restoreWorkspace } = await import('#visualizer/share/ui/saved-work/deserializer.ts')
+    const { parseWorkspaceFile } = await import('#visualizer/share/ui/saved-work/workspace-file.ts')
     try {
       const workspace = await restoreWorkspace(parseWorkspaceFile(file, 'Your earlier work'), 'Your earlier work', true)
       await lecturePositionSync.apply(workspace, { lecture, part: 0 })
@@ -97,7 +97,7 @@ function addToList(exercise: ReceivedRoomExercise, title: string): void {
 }
 
 async function openPractice(exercise: ReceivedRoomExercise): Promise<void> {
-  const { tryDecodePracticeLink } = await import('#features/practice/questions/assignment/useAssignmentDraft.ts')
+  const { tryDecodePracticeLink } = await import('#practice/ui/questions/assignment/useAssignmentDraft.ts')
   const payload = tryDecodePracticeLink(exercise.link)
   addToList(exercise, payload.kind === 'assignment' ? payload.assignment.title : 'Practice questions')
   useStudentViewStore.setState(({ lab }) => ({

@@ -1,12 +1,12 @@
 import { create } from 'zustand'
-import { deriveMqttClientId, parseRoomCode, shortRoomCode } from '#runtime/classroom/room-code.ts'
-import type { BroadcastContent } from '#runtime/classroom/messages.ts'
-import { createPhoneState, type StudentPhoneState } from '#runtime/classroom/student.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { deriveMqttClientId, parseRoomCode, shortRoomCode } from '#teach/classroom/room-code.ts'
+import type { BroadcastContent } from '#teach/classroom/messages.ts'
+import { createPhoneState, type StudentPhoneState } from '#teach/classroom/student.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { generateSecret } from '../broker-connection.ts'
 import { mqttBrokerConfig, roomCodeUrlParam, useClassroomRoleStore } from '../room-config.ts'
 import { createRoomClient, type RoomClient } from './room-client.ts'
-import { createStoredState } from '#ui/state/stored-state.ts'
+import { createStoredState } from '#visualizer/player/ui/state/stored-state.ts'
 
 interface PhoneStore {
   /** `null` until a room code has been entered. */

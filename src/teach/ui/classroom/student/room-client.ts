@@ -1,5 +1,5 @@
-import { getLecturerMqttTopic, getPhoneMqttTopic } from '#runtime/classroom/room-code.ts'
-import { reduceStudentPhone, type StudentPhoneState, type StudentPhoneEvent } from '#runtime/classroom/student.ts'
+import { getLecturerMqttTopic, getPhoneMqttTopic } from '#teach/classroom/room-code.ts'
+import { reduceStudentPhone, type StudentPhoneState, type StudentPhoneEvent } from '#teach/classroom/student.ts'
 import { connectToBroker } from '../broker-connection.ts'
 
 export interface RoomClient {

@@ -1,19 +1,24 @@
 import { useEffect, useRef } from 'react'
-import type { LecturerBroadcast } from '#runtime/classroom/messages.ts'
-import { getCurrentVoteChoice } from '#runtime/classroom/student.ts'
-import { locateAllPausePoints } from '#runtime/player/position.ts'
-import { isMomentAfter } from '#runtime/player/stepping.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { setPlayhead, showPausePoint, simulateToTimeAndStep, type PausePointAnswer } from '#runtime/player/session.ts'
-import { getPausePointAnswerKey, type LocatedPausePoint } from '#runtime/player/pause-points.ts'
-import { getVerdictKey, toVerdictStop } from '#runtime/player/question-verdicts.ts'
-import { decodePollQuestionLink } from '#runtime/classroom/poll-links.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { openLinkedWorkspace, type Workspace } from '#ui/state/workspace.ts'
-import { leaveLecture } from '#ui/state/lecture-position.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
+import type { LecturerBroadcast } from '#teach/classroom/messages.ts'
+import { getCurrentVoteChoice } from '#teach/classroom/student.ts'
+import { locateAllPausePoints } from '#visualizer/player/position.ts'
+import { isMomentAfter } from '#visualizer/player/stepping.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import {
+  setPlayhead,
+  showPausePoint,
+  simulateToTimeAndStep,
+  type PausePointAnswer,
+} from '#visualizer/player/session.ts'
+import { getPausePointAnswerKey, type LocatedPausePoint } from '#visualizer/player/pause-points.ts'
+import { getVerdictKey, toVerdictStop } from '#visualizer/player/question-verdicts.ts'
+import { decodePollQuestionLink } from '#teach/classroom/poll-links.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { leaveLecture } from '#visualizer/player/ui/state/lecture-position.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore } from './phone-store.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */

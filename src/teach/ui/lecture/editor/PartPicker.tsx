@@ -1,32 +1,32 @@
 import { useEffect, useState, type DragEvent, type RefObject } from 'react'
-import { scenarioGroups } from '#content/scenario-cards.ts'
-import { algorithmCatalog, getAlgorithmPath } from '#content/algorithms.ts'
-import { ScenarioThumbnail } from '#features/course/catalog/thumbnails/ScenarioThumbnail.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
+import { scenarioGroups } from '#protocols/catalog/scenario-cards.ts'
+import { algorithmCatalog, getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
+import { ScenarioThumbnail } from '#course/ui/catalog/thumbnails/ScenarioThumbnail.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { getPartScenarioId, getTextSlideTitle, preloadPartInfo, findPartCard, type PartCard } from '../part-info.ts'
 import { TextSlideThumbnail } from '../PartThumbnail.tsx'
-import { textSlideLimits } from '#runtime/lecture/text-slide.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { createRewoundCopy, getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
-import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
-import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { type Workspace, openPresetScenario } from '#ui/state/workspace.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import { codingChallenges } from '#content/challenges/registry.ts'
-import type { CodingChallenge } from '#content/challenges/challenge.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { compareNatural } from '#ui/browser/natural-sort.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FilePickerButton } from '#ui/components/FilePickerButton.tsx'
-import { createChallengeLink } from '#features/challenges/editor/sharing/challenge-link.ts'
-import type { SiteSearchResults } from '#features/course/catalog/search/search.ts'
+import { textSlideLimits } from '#visualizer/share/lecture/text-slide.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { createRewoundCopy, getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
+import { hasUserChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
+import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { type Workspace, openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
+import type { CodingChallenge } from '#challenges/levels/challenge.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { compareNatural } from '#visualizer/base/ui/browser/natural-sort.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FilePickerButton } from '#visualizer/base/ui/components/FilePickerButton.tsx'
+import { createChallengeLink } from '#challenges/ui/editor/sharing/challenge-link.ts'
+import type { SiteSearchResults } from '#course/ui/catalog/search/search.ts'
 import { addAndEditPart, PART_DRAG_TYPE, type DraggedPart } from './PartList.tsx'
 import { addLecturePart, useLectureEditor } from './store.ts'
 import { readSlideImage } from './image-file.ts'
 import { PartNumberBadge } from './PartRow.tsx'
-import { getScenarioPath, recordingIds } from '#content/scenario-registry.ts'
+import { getScenarioPath, recordingIds } from '#protocols/catalog/scenario-registry.ts'
 
 const sandboxSlugsByPath = new Map(algorithmCatalog.map((entry) => [getAlgorithmPath(entry), entry.slug]))
 
@@ -263,7 +263,7 @@ async function addChallenge(challenge: CodingChallenge): Promise<void> {
 }
 
 async function addChallengeFiles(files: readonly File[]): Promise<void> {
-  const { readChallengeFile } = await import('#features/challenges/editor/sharing/challenge-file.ts')
+  const { readChallengeFile } = await import('#challenges/ui/editor/sharing/challenge-file.ts')
   for (const file of files) {
     const content = await file.slice(0, untrustedInputLimits.workFileBytes).text()
     await addChallenge(await readChallengeFile(content, file.name))
@@ -308,8 +308,8 @@ function useSiteSearch(query: string): SiteSearchResults | undefined {
     let isCurrent = true
     const runSearch = async () => {
       const [{ searchSite }, { loadSiteIndex, searchNames }] = await Promise.all([
-        import('#features/course/catalog/search/search.ts'),
-        import('#features/course/catalog/search/loader.ts'),
+        import('#course/ui/catalog/search/search.ts'),
+        import('#course/ui/catalog/search/loader.ts'),
       ])
       const named = searchNames(trimmed)
       if (isCurrent && named.hits.length > 0) setResult(named)

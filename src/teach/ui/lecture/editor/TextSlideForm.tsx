@@ -1,10 +1,15 @@
 import { useEffect, useRef } from 'react'
 import { create } from 'zustand'
-import { countSlideLines, slideImageLimits, textSlideLimits, type TextSlide } from '#runtime/lecture/text-slide.ts'
-import { omit } from '#lib/omit.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FilePickerButton } from '#ui/components/FilePickerButton.tsx'
-import { TextArea, textFieldClass } from '#ui/components/TextArea.tsx'
+import {
+  countSlideLines,
+  slideImageLimits,
+  textSlideLimits,
+  type TextSlide,
+} from '#visualizer/share/lecture/text-slide.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FilePickerButton } from '#visualizer/base/ui/components/FilePickerButton.tsx'
+import { TextArea, textFieldClass } from '#visualizer/base/ui/components/TextArea.tsx'
 import { TextSlideView } from '../slide/TextSlideView.tsx'
 import { readSlideImage } from './image-file.ts'
 import { updateLecturePart } from './store.ts'

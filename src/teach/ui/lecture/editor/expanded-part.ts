@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { openPausePointForm, hasPausePointDrafts } from '#features/teach/pause-points/store.ts'
-import { listPausePoints } from '#features/teach/pause-points/placement.ts'
-import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { openPausePointForm, hasPausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
+import { listPausePoints } from '#visualizer/lessons/ui/pause-points/placement.ts'
+import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { preloadPartInfo, getPartMinutes } from '../part-info.ts'
 import { openLecturePart } from '../part-workspace.ts'
 import { type PartItem, updateLecturePart, useLectureEditor } from './store.ts'
-import { showOpenError } from '#features/share/link/link-checks.ts'
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 
 interface ExpandedPart {
   readonly key: string | null

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '#runtime/lecture/schema.ts'
-import { generateId } from '#features/share/saved-work/records.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { deleteLecture, saveLecture, refreshLectures, useLectureStore } from '../lecture-store.ts'
 
 interface EditorState {

@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { ExerciseGoal } from '#runtime/lecture/schema.ts'
-import { Select } from '#ui/components/Select.tsx'
-import { TextArea } from '#ui/components/TextArea.tsx'
-import { getMetricLabel } from '#view-model/narration/metrics.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { ExerciseGoal } from '#visualizer/share/lecture/schema.ts'
+import { Select } from '#visualizer/base/ui/components/Select.tsx'
+import { TextArea } from '#visualizer/base/ui/components/TextArea.tsx'
+import { getMetricLabel } from '#visualizer/captions/metrics.ts'
 import {
   toGoalExpectation,
   isMetricGoal,

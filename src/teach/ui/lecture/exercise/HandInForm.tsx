@@ -1,26 +1,30 @@
 import { useEffect, useId, useState, type ComponentType } from 'react'
-import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '#runtime/link/codec/payload.ts'
-import { createSubmissionLink } from '#runtime/link/run-link.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { textFieldClass, TextArea } from '#ui/components/TextArea.tsx'
-import { ShareLinkBox } from '#features/share/link/ShareLinkBox.tsx'
-import { useShareLink } from '#features/share/link/useShareLink.ts'
-import { getCurrentGoal, needsStudentId, type GoalWithScenario } from '#features/course/lesson/goal/current-goal.ts'
-import { SideDrawer } from '#ui/components/SideDrawer.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { gradeSubmissionInWorker } from '#features/teach/gradebook/grading-jobs.ts'
+import { MAX_STUDENT_NAME_LENGTH, MAX_EXPLANATION_LENGTH } from '#visualizer/share/link/codec/payload.ts'
+import { createSubmissionLink } from '#visualizer/share/link/run-link.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { textFieldClass, TextArea } from '#visualizer/base/ui/components/TextArea.tsx'
+import { ShareLinkBox } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
+import { useShareLink } from '#visualizer/share/ui/link/useShareLink.ts'
+import {
+  getCurrentGoal,
+  needsStudentId,
+  type GoalWithScenario,
+} from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
+import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { gradeSubmissionInWorker } from '#teach/ui/gradebook/grading-jobs.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
-import { createStoredState } from '#ui/state/stored-state.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { createStoredState } from '#visualizer/player/ui/state/stored-state.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 const SaveProgramButton = lazyComponent(
-  () => import('#features/challenges/editor/sharing/SaveProgramButton.tsx'),
+  () => import('#challenges/ui/editor/sharing/SaveProgramButton.tsx'),
   'SaveProgramButton',
 )
 const OutdatedProgramWarning = lazyComponent(
-  () => import('#features/challenges/editor/sharing/OutdatedProgramWarning.tsx'),
+  () => import('#challenges/ui/editor/sharing/OutdatedProgramWarning.tsx'),
   'OutdatedProgramWarning',
 )
 

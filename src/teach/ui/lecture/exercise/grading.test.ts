@@ -1,14 +1,14 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { gradeGoalSubmission } from '#grading/goal/grader.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import { toAudienceLecture, decodeLectureLink, encodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { createSubmissionLink } from '#runtime/link/run-link.ts'
-import { createShareLink } from '#runtime/link/share-link.ts'
-import { createWorkspaceLink } from '#features/share/link/workspace-link.ts'
-import { getGoalAttemptStatus, startGoalAttempt } from '#features/course/lesson/goal/attempt.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { gradeGoalSubmission } from '#teach/grading/goal/grader.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { toAudienceLecture, decodeLectureLink, encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { createSubmissionLink } from '#visualizer/share/link/run-link.ts'
+import { createShareLink } from '#visualizer/share/link/share-link.ts'
+import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import { getGoalAttemptStatus, startGoalAttempt } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
 import { openLecturePart } from '../part-workspace.ts'
 
 const origin = await loadScenario('E3')

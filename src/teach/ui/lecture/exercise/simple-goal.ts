@@ -1,7 +1,7 @@
-import type { ScenarioExpectation, LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
-import type { RunVerdictsAndMetrics } from '#core/checkers/expectations.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { getMetricLabel } from '#view-model/narration/metrics.ts'
+import type { ScenarioExpectation, LearnerGoalSpec } from '#engine/simulator/scenario/schema.ts'
+import type { RunVerdictsAndMetrics } from '#engine/checkers/expectations.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { getMetricLabel } from '#visualizer/captions/metrics.ts'
 
 export type SimpleGoal =
   | { readonly kind: 'breaks' | 'holds'; readonly id: string }

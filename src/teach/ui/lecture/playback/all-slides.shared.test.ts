@@ -1,8 +1,8 @@
 // @module-tag slow
 import { afterEach, expect, test } from 'vitest'
-import { getSandboxProtocolId } from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { getSandboxProtocolId } from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { selectedSandboxSlugs, selectedScenarioIds } from '#testing/selection.ts'
 import { findPreparedRunIndex } from '../prepared-run.ts'
 import { lecturePositionSync } from './position-sync.ts'

@@ -1,23 +1,23 @@
-import type { Player } from '#runtime/player/player.ts'
-import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
-import { getSlideAction, reopenSlideStop, type Slide } from '#runtime/lecture/slides.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { WorkspaceOpener, Workspace } from '#ui/state/workspace.ts'
-import { stepLogOrder } from '#features/simulator/logs/view-state.ts'
-import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
-import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
-import { updateLessonState } from '#features/course/lesson/store.ts'
-import { getLimitTime } from '#features/algorithms/sandbox/limits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
+import { getSlideAction, reopenSlideStop, type Slide } from '#teach/lecture/slides.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { WorkspaceOpener, Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { stepLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
+import { findEditedAttemptIndex } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
+import { updateLessonState } from '#visualizer/lessons/ui/lesson/store.ts'
+import { getLimitTime } from '#visualizer/sandbox/ui/controls/limits.ts'
 import { openLectureAtSlide, isFreeSandbox, showSlide } from '../part-workspace.ts'
 import {
   getLecturePosition,
   getRunningLecture,
   useLecturePosition,
   type LecturePosition,
-} from '#ui/state/lecture-position.ts'
+} from '#visualizer/player/ui/state/lecture-position.ts'
 import { closeVote, loadVerdictTimes } from './questions.ts'
 import { getCurrentSlides, getShownSlidePosition, presentOpenRun, presentOriginalIfShown } from './slide-sync.ts'
-import { stepThroughWhy, useWhyStore } from '#ui/state/why.ts'
+import { stepThroughWhy, useWhyStore } from '#visualizer/player/ui/state/why.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 

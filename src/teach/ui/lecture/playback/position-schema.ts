@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { integerRangeSchema } from '#core/engine/scenario/schema-primitives.ts'
+import { integerRangeSchema } from '#engine/simulator/scenario/schema-primitives.ts'
 
 const indexSchema = integerRangeSchema(0, Number.MAX_SAFE_INTEGER)
 const answerSchema = v.union([indexSchema, v.literal('skip')])

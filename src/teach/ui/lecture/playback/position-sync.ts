@@ -1,7 +1,7 @@
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { parseScenario } from '#core/engine/scenario/parser.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { parseLecture, type LecturePart } from '#runtime/lecture/schema.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { parseScenario } from '#engine/simulator/scenario/parser.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { parseLecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
 import { isFreeSandbox, openPartAtStart } from '../part-workspace.ts'
 import {
   getRunningLecture,
@@ -9,17 +9,17 @@ import {
   setLecturePosition,
   useLecturePosition,
   activateLecturePosition,
-} from '#ui/state/lecture-position.ts'
+} from '#visualizer/player/ui/state/lecture-position.ts'
 import { rememberPreparedRun, getPreparedRun, findPreparedRunIndex } from '../prepared-run.ts'
 import { isPresentedAlone, loadCurrentSlides, syncSlideFromPlayer, trackCurrentSlide } from './slide-sync.ts'
 import * as v from 'valibot'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { areBrokenAndFixedRuns } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
 import { lecturePositionSchema, type StoredLecturePosition } from './position-schema.ts'
 import { returnToSlide } from './navigation.ts'
-import { findEditedAttemptIndex } from '#features/course/lesson/goal/attempt.ts'
-import { assignExercise, getCurrentGoal } from '#features/course/lesson/goal/current-goal.ts'
-import { savePresentationState } from '#features/share/saved-work/reload-state.ts'
+import { findEditedAttemptIndex } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
+import { assignExercise, getCurrentGoal } from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
+import { savePresentationState } from '#visualizer/share/ui/saved-work/reload-state.ts'
 
 /** Reattaches a lecture's prepared run and exercise to a restored workspace, as they are not serialized. */
 async function restorePartContext(workspace: Workspace, part: LecturePart | undefined): Promise<void> {

@@ -1,11 +1,11 @@
 /** Leads from a question to its verdict, on every kind of page. */
-import { isDemoQuestion } from '#runtime/player/pause-points.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { answerPausePoint, type PausePointAnswer } from '#runtime/player/session.ts'
-import type { Run } from '#runtime/run.ts'
-import { getLecturePosition, getRunningLecture } from '#ui/state/lecture-position.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { getPresentedPlan } from '#features/course/lesson/result/caption-edit.ts'
+import { isDemoQuestion } from '#visualizer/player/pause-points.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { answerPausePoint, type PausePointAnswer } from '#visualizer/player/session.ts'
+import type { Run } from '#engine/run/run.ts'
+import { getLecturePosition, getRunningLecture } from '#visualizer/player/ui/state/lecture-position.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { getPresentedPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
 import { loadDemoSlides } from '../part-workspace.ts'
 
 /** Records an answer and plays on. Under live voting, it closes the vote instead. */

@@ -1,13 +1,17 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#runtime/lecture/slides.ts'
-import { getApplicablePausePoints, getUserPausePoints, isSamePausePoint } from '#runtime/player/pause-points.ts'
-import { listPausePoints } from '#runtime/player/session.ts'
-import { presentSlides } from '#ui/state/actions/page-mode.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { areBrokenAndFixedRuns, findBrokenAndFixedRuns, hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { getCurrentGoal, isGoalAttemptRun } from '#features/course/lesson/goal/current-goal.ts'
-import { leaveOpeningCrash } from '#features/course/lesson/opening-crash.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { getFractionalSlideIndex, getResumeSlide, type Slide } from '#teach/lecture/slides.ts'
+import { getApplicablePausePoints, getUserPausePoints, isSamePausePoint } from '#visualizer/player/pause-points.ts'
+import { listPausePoints } from '#visualizer/player/session.ts'
+import { presentSlides } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import {
+  areBrokenAndFixedRuns,
+  findBrokenAndFixedRuns,
+  hasFixApplied,
+} from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { getCurrentGoal, isGoalAttemptRun } from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
+import { leaveOpeningCrash } from '#visualizer/lessons/ui/lesson/opening-crash.ts'
 import { getPartSlides, isFreeSandbox, loadDemoSlides } from '../part-workspace.ts'
 import {
   activateLecturePosition,
@@ -17,7 +21,7 @@ import {
   leaveLecture,
   setLecturePosition,
   useLecturePosition,
-} from '#ui/state/lecture-position.ts'
+} from '#visualizer/player/ui/state/lecture-position.ts'
 import { findPreparedRunIndex, getPreparedRun, rememberPreparedRun } from '../prepared-run.ts'
 import { loadVerdictTimes } from './questions.ts'
 

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { sum } from '#lib/lists.ts'
-import { getPartMinutes } from '#features/teach/lecture/part-info.ts'
-import { useLecturePosition } from '#ui/state/lecture-position.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { sum } from '#engine/lib/lists.ts'
+import { getPartMinutes } from '#teach/ui/lecture/part-info.ts'
+import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import {
   saveTalkTimer,
   loadTalkTimer,

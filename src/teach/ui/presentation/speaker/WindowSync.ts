@@ -1,13 +1,13 @@
 import type { StoreApi } from 'zustand'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { applyPlayerPosition, getPlayerPosition } from '#runtime/player/position.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { applyPlayerPosition, getPlayerPosition } from '#visualizer/player/position.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { type PresentationState, presentationStore } from '../store.ts'
-import { FileOpenError } from '#features/share/saved-work/file-open-error.ts'
-import { parseWorkspaceFile, type WorkspaceFile } from '#features/share/saved-work/workspace-file.ts'
-import { areRunListsEqual, markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
-import { isAbortError } from '#ui/state/scheduling/long-task.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import { parseWorkspaceFile, type WorkspaceFile } from '#visualizer/share/ui/saved-work/workspace-file.ts'
+import { areRunListsEqual, markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
+import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import {
   parseSyncMessage,
   type SyncMessage,
@@ -16,10 +16,10 @@ import {
   type SyncChannel,
   openSyncChannel,
 } from './sync-messages.ts'
-import { generateId } from '#features/share/saved-work/records.ts'
+import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
 import { useEffect, useMemo } from 'react'
-import { lecturePositionSync, type LecturePositionSync } from '#features/teach/lecture/playback/position-sync.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { lecturePositionSync, type LecturePositionSync } from '#teach/ui/lecture/playback/position-sync.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 
 interface SyncOptions {
   readonly role: WindowRole
@@ -236,7 +236,7 @@ function isInSync(player: Player, { standing, isPlaying }: StateMessage): boolea
 
 /** Serializes a workspace for another window. Loads the serializer lazily, as most windows never need it. */
 async function pack(workspace: Workspace): Promise<WorkspaceFile> {
-  const { serializeWorkspaceAsync } = await import('#features/share/saved-work/serializer.ts')
+  const { serializeWorkspaceAsync } = await import('#visualizer/share/ui/saved-work/serializer.ts')
   return serializeWorkspaceAsync(workspace)
 }
 
@@ -246,8 +246,8 @@ async function pack(workspace: Workspace): Promise<WorkspaceFile> {
  */
 async function unpack(packed: unknown, current: Workspace | undefined): Promise<Workspace | undefined> {
   const [{ isSameWorkspaceFile }, { restoreWorkspace }] = await Promise.all([
-    import('#features/share/saved-work/serializer.ts'),
-    import('#features/share/saved-work/deserializer.ts'),
+    import('#visualizer/share/ui/saved-work/serializer.ts'),
+    import('#visualizer/share/ui/saved-work/deserializer.ts'),
   ])
   try {
     const file = parseWorkspaceFile(packed, '')

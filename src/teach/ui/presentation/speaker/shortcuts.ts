@@ -1,9 +1,9 @@
-import type { Player } from '#runtime/player/player.ts'
-import { toggleRunComparison } from '#features/simulator/runs/compare/compared-runs.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { toggleRunComparison } from '#visualizer/panels/ui/runs/compare/compared-runs.ts'
 import { digitKeyBindings, toggleBlackout } from '../shortcuts.ts'
-import { listenForShortcuts, isTextField } from '#ui/browser/keyboard-shortcuts.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { setLoopBoundAtPlayhead } from '#ui/timeline/stepping/loop-range.ts'
+import { listenForShortcuts, isTextField } from '#visualizer/base/ui/browser/keyboard-shortcuts.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { setLoopBoundAtPlayhead } from '#visualizer/timeline/ui/stepping/loop-range.ts'
 
 /** Plays or pauses. Does nothing at the end of a run, because only the audience window may start a new run. */
 export function togglePlaybackUnlessEnded(player: Player): void {

@@ -1,8 +1,8 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { joinWindowToLecture } from '../store.ts'
 import * as v from 'valibot'
-import { integerRangeSchema } from '#core/engine/scenario/schema-primitives.ts'
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { integerRangeSchema } from '#engine/simulator/scenario/schema-primitives.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 /** Stores the talk timer in `localStorage`, so that it survives closing any window. */
 const storage = webStorageItem('localStorage', 'faultline.talk')

@@ -1,4 +1,4 @@
-import { CLIENT_NAMES } from '#core/engine/scenario/node-names.ts'
+import { CLIENT_NAMES } from '#engine/simulator/scenario/node-names.ts'
 
 /** `S1`, `m2`, `nextIndex`, `AppendEntries` or `PRE-PREPARE` */
 const IDENTIFIER = String.raw`[A-Za-z]\d+|[A-Z]?[a-z]+[A-Z]\w*|[A-Z]{2,}(?:-[A-Z]+)*`

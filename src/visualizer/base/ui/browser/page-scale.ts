@@ -3,7 +3,7 @@
  * window's pixels, and these functions convert them to the page's.
  */
 import { createStore } from 'zustand/vanilla'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 /** The number of window pixels per page pixel. It is 1 outside a presentation. */
 export const pageScale = createStore(() => 1)

@@ -1,6 +1,6 @@
 import { wrap, type Remote } from 'comlink'
 import pLimit, { type LimitFunction } from 'p-limit'
-import type { CallService, Service, ServiceName } from '#worker/main.ts'
+import type { CallService, Service, ServiceName } from '#app/worker/main.ts'
 import { reportIfDownloadError } from './load-error.ts'
 
 /** The page's pool of Web Workers. Any worker can run any service of `src/worker`. */
@@ -22,7 +22,7 @@ export type WorkerApi<Name extends ServiceName> = Remote<Service<Name>>
 class PoolWorker {
   static readonly #idle = new Set<PoolWorker>()
 
-  readonly #worker = new Worker(new URL('../../worker/main.ts', import.meta.url), { type: 'module' })
+  readonly #worker = new Worker(new URL('../../../../app/worker/main.ts', import.meta.url), { type: 'module' })
   readonly #call = wrap<CallService>(this.#worker)
   readonly #crash = new AbortController()
   #idleTimer: ReturnType<typeof setTimeout> | undefined

@@ -1,4 +1,4 @@
-import { plural } from '#lib/format-text.ts'
+import { plural } from '#engine/lib/format-text.ts'
 import { RangeSet, StateEffect, StateField, type EditorState } from '@codemirror/state'
 import { Decoration, EditorView, gutter, GutterMarker } from '@codemirror/view'
 

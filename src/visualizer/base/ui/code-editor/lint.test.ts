@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { codingChallenges } from '#content/challenges/registry.ts'
+import { codingChallenges } from '#challenges/levels/registry.ts'
 import { lintProgram, getSendCallStartLines } from './lint.ts'
 
 const flaggedLines = (...lines: readonly string[]) => lintProgram(lines.join('\n')).map(({ line }) => line)
@@ -57,7 +57,7 @@ describe('lintProgram', () => {
   })
 
   it("reports nothing for the challenges' starters and solutions", () => {
-    const folder = new URL('../../../../content/challenges/', import.meta.url)
+    const folder = new URL('../../../../challenges/levels/', import.meta.url)
     const programs = readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /(?:starter|solution|right-.*)\.js$/.test(name))
       .map((name) => readFileSync(new URL(name, folder), 'utf8'))

@@ -1,4 +1,4 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { lintUnknownFields, lintReservedTypeField } from './message-lint.ts'
 import {
   findCallArguments,

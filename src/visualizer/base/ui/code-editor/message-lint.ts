@@ -1,4 +1,4 @@
-import { formatList } from '#view-model/scene/text/format.ts'
+import { formatList } from '#visualizer/scene/text/format.ts'
 import {
   findCallArguments,
   countDefinitions,

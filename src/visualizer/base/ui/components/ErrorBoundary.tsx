@@ -1,7 +1,7 @@
 import { Component, createContext, use, useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
-import { WorkspaceContext } from '#ui/state/workspace-context.ts'
-import { removePrerenderedPage } from '#ui/browser/prerendered-page.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
+import { WorkspaceContext } from '#visualizer/player/ui/state/workspace-context.ts'
+import { removePrerenderedPage } from '#visualizer/base/ui/browser/prerendered-page.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
 import { Button } from './Button.tsx'
 import { viewNames } from './view-names.ts'
 

@@ -1,6 +1,6 @@
 import { use, useRef, type ComponentProps, type Ref } from 'react'
 import { Button } from './Button.tsx'
-import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
+import { WorkspaceOpenerContext } from '#visualizer/player/ui/state/workspace-context.ts'
 
 interface FileInputProps {
   readonly label?: string | undefined

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { useDismiss } from '#ui/hooks/useDismiss.ts'
-import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
+import { useDismiss } from '#visualizer/base/ui/hooks/useDismiss.ts'
+import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
 
 const MAX_NAME_LENGTH = 60
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { Button } from './Button.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 export function LongTaskProgress() {
   const isRunning = useUiStore((ui) => ui.longTask !== null)

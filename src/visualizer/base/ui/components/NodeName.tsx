@@ -1,4 +1,4 @@
-import { nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { nodeLooks, type NodeLook } from '#visualizer/scene/nodes/node-look.ts'
 
 /** A node's name, with the look that the node has in the graph. */
 export const NodeName = ({ name, look }: { name: string; look: NodeLook }) => (

@@ -1,4 +1,4 @@
-import { splitAtNotation } from '#ui/browser/notation.ts'
+import { splitAtNotation } from '#visualizer/base/ui/browser/notation.ts'
 
 /** Renders text so that the browser's translation leaves its node names, identifiers and formulas unchanged. */
 export function Prose({ text }: { text: string | undefined }) {

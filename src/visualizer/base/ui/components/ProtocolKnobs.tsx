@@ -1,7 +1,7 @@
 import { useId, useState, type ReactNode } from 'react'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Config } from '#core/engine/protocol.ts'
-import type { ProtocolKnob, SafetyRule } from '#core/engine/protocol/settings.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import type { ProtocolKnob, SafetyRule } from '#engine/simulator/protocol/settings.ts'
 
 const inputClass =
   'h-11 rounded-cell border-[1.5px] border-border bg-bg px-2 text-end font-mono text-14 text-ink invalid:border-lost'

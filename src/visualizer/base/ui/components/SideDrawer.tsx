@@ -2,8 +2,8 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
 import { IsInDrawerContext } from './TitledSection.tsx'
-import { useDismiss } from '#ui/hooks/useDismiss.ts'
-import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
+import { useDismiss } from '#visualizer/base/ui/hooks/useDismiss.ts'
+import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
 
 interface DrawerPanelProps {
   readonly title: string

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { Link, Router, useLocation, type BaseLocationHook } from 'wouter'
-import { skipToContent } from '#ui/browser/focus.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
-import { navigate, useNavigation } from '#ui/state/navigation.ts'
-import { handleSearchLinkClick } from '#ui/state/search.ts'
+import { skipToContent } from '#visualizer/base/ui/browser/focus.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { navigate, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { handleSearchLinkClick } from '#visualizer/player/ui/state/search.ts'
 import { Icon, Logo } from './Icon.tsx'
 
 const usePageLocation: BaseLocationHook = ({ ssrPath }: { ssrPath?: string }) => {

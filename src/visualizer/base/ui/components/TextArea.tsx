@@ -1,5 +1,5 @@
 import { useId, type Ref } from 'react'
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 
 interface TextAreaProps {
   readonly label: string

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ComponentType, type ReactNode } from 'react'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { viewNames } from './view-names.ts'
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react'
-import { isSameJsonValue } from '#lib/json-equality.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 
 /** An element's inner size and its font size, in px. */
 export type AreaSize = Readonly<Record<'width' | 'height' | 'smallPx', number>>

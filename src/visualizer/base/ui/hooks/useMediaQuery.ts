@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react'
-import { pageScale, toWindowQuery } from '#ui/browser/page-scale.ts'
+import { pageScale, toWindowQuery } from '#visualizer/base/ui/browser/page-scale.ts'
 
 /** Returns whether a media query matches the page, which a presentation scales. */
 export const useMediaQuery = (query: string): boolean =>

@@ -1,6 +1,6 @@
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 export function NoticeBar() {
   const notice = useUiStore((ui) => ui.notice)

@@ -1,8 +1,8 @@
 import { use, useEffect, useSyncExternalStore } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { WorkspaceContext } from '#ui/state/workspace-context.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { WorkspaceContext } from '#visualizer/player/ui/state/workspace-context.ts'
 
 /** Toasts with an Undo button stay longer, to give the user time to decide. */
 const UNDO_TOAST_MS = 8000

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react'
-import { pageScale, toWindowQuery } from '#ui/browser/page-scale.ts'
+import { pageScale, toWindowQuery } from '#visualizer/base/ui/browser/page-scale.ts'
 import './slide-scale.css'
 
 /** At this height, the smallest text of a presentation (20 px) is 1/40 of the slide. */

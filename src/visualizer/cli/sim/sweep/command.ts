@@ -1,13 +1,13 @@
-import { createRunPlan } from '#core/engine/plan.ts'
+import { createRunPlan } from '#engine/simulator/plan.ts'
 import {
   getSweepParameterScale,
   getDefaultSweepValues,
   type SweepParameter,
   type SweepParameterValue,
-} from '#runtime/batch/sweep-parameters.ts'
-import { hasConstantDelay, withJitter } from '#runtime/batch/jitter.ts'
-import { getBatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
-import { DEFAULT_SWEEP_STEPS, getSweepRangeValues } from '#runtime/batch/sweep-values.ts'
+} from '#engine/batch/sweep-parameters.ts'
+import { hasConstantDelay, withJitter } from '#engine/batch/jitter.ts'
+import { getBatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
+import { DEFAULT_SWEEP_STEPS, getSweepRangeValues } from '#engine/batch/sweep-values.ts'
 import { parseEnumOption, parseShardOption, type Shard } from '../../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../../shared/command.ts'
 import { printEscapedLines, printEscapedText, formatCountWithNoun } from '../../shared/output.ts'

@@ -1,15 +1,15 @@
-import { getProtocolLabel } from '#content/protocol-registry.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getDefaultSweepValues, type SweepParameter } from '#runtime/batch/sweep-parameters.ts'
+import { getProtocolLabel } from '#protocols/catalog/protocol-registry.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getDefaultSweepValues, type SweepParameter } from '#engine/batch/sweep-parameters.ts'
 import {
   getBatchChecksAndMetrics,
   type BatchChecksAndMetrics,
   type BatchRunOutcome,
-} from '#runtime/batch/run-outcome.ts'
-import { getBatchMetricId, getPlottableMetricIds, getDefaultPlotMetric } from '#runtime/batch/plottable-metrics.ts'
-import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '#runtime/batch/metric-sample.ts'
-import { summarizeSample } from '#runtime/batch/statistics.ts'
-import { countVerdicts, wasTested } from '#runtime/batch/totals.ts'
+} from '#engine/batch/run-outcome.ts'
+import { getBatchMetricId, getPlottableMetricIds, getDefaultPlotMetric } from '#engine/batch/plottable-metrics.ts'
+import { findRunAtPercentile, buildMetricSample, type MetricOrCheckRef } from '#engine/batch/metric-sample.ts'
+import { summarizeSample } from '#engine/batch/statistics.ts'
+import { countVerdicts, wasTested } from '#engine/batch/totals.ts'
 import {
   formatValueOrLowerBound,
   getSweepParameterName,
@@ -17,8 +17,8 @@ import {
   describeSweepSetting,
   formatSweepValue,
   formatCurrentSweepValue,
-} from '#view-model/narration/sweep-labels.ts'
-import { getMetricLabel } from '#view-model/narration/metrics.ts'
+} from '#visualizer/captions/sweep-labels.ts'
+import { getMetricLabel } from '#visualizer/captions/metrics.ts'
 import { parseEnumOption } from '../../shared/arguments.ts'
 import type { ExitStatus } from '../../shared/command.ts'
 import { getScenarioLabel } from '../../shared/names.ts'

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { isRecord, ScenarioError } from '#core/engine/scenario/errors.ts'
-import { parseWithSchema, parseScenario } from '#core/engine/scenario/parser.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { isRecord, ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { parseWithSchema, parseScenario } from '#engine/simulator/scenario/parser.ts'
 import {
   objectSchema,
   booleanSchema,
@@ -11,8 +11,8 @@ import {
   textSchema,
   boundedTextSchema,
   integerRangeSchema,
-} from '#core/engine/scenario/schema-primitives.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import {
   VERDICT_VIOLATED,
   VERDICT_HELD,
@@ -20,7 +20,7 @@ import {
   getBatchChecksAndMetrics,
   VERDICT_UNDECIDED,
   VERDICT_UNTESTED,
-} from '#runtime/batch/run-outcome.ts'
+} from '#engine/batch/run-outcome.ts'
 import { parseArguments, type Shard } from '../../shared/arguments.ts'
 import { UsageError, type ExitStatus } from '../../shared/command.ts'
 import { readJsonFile } from '../../shared/input.ts'
@@ -33,7 +33,7 @@ import {
   type SweepPointResult,
 } from './job.ts'
 import { printSweepResults, parseMetricIds } from './report.ts'
-import { isSameList } from '#lib/lists.ts'
+import { isSameList } from '#engine/lib/lists.ts'
 import { assertSameBuild, getBuildId } from '../../shared/build-id.ts'
 
 /** Writes and reads sweep shard files, and implements `sim join`, which merges them. */

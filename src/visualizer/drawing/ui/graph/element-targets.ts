@@ -1,4 +1,4 @@
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 
 /** Maps each SVG element to the node, link, message or region that it currently shows. */
 const targets = new WeakMap<Element, StageClickTarget>()

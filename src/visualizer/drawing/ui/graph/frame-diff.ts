@@ -1,13 +1,13 @@
-import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Figure } from '#view-model/scene/figures/figure.ts'
-import { getMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
-import { getMedianServerDelay } from '#view-model/scene/network/median-delay.ts'
-import { getLostLeaderCrownAt, type LostLeaderCrown } from '#view-model/scene/nodes/lost-crown.ts'
-import type { StageSceneInput } from '#view-model/scene/stage-scene.ts'
-import { withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
+import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Figure } from '#visualizer/scene/figures/figure.ts'
+import { getMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
+import { getMedianServerDelay } from '#visualizer/scene/network/median-delay.ts'
+import { getLostLeaderCrownAt, type LostLeaderCrown } from '#visualizer/scene/nodes/lost-crown.ts'
+import type { StageSceneInput } from '#visualizer/scene/stage-scene.ts'
+import { withoutHiddenNodes } from '#visualizer/scene/hidden-nodes.ts'
 
 export interface StageFrame extends Omit<StageSceneInput, 'focus' | 'marks' | 'layout' | 'positions' | 'motion'> {
   readonly crown?: LostLeaderCrown | undefined

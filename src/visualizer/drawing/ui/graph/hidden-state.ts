@@ -1,8 +1,8 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { getNodesWithHiddenState } from '#visualizer/scene/hidden-nodes.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 
 /** Returns the nodes whose faults the user is to guess. To offer Restart or Heal would give the answer away. */
 export const getHiddenNodes = (player: Player): ReadonlySet<NodeId> =>

@@ -1,10 +1,10 @@
-import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
-import type { UiSelection } from '#ui/state/ui-store.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
-import type { LinkLayer } from '../draw/network/link-layer.ts'
-import type { PacketLayer } from '../draw/network/packet-layer.ts'
-import type { NodeLayer } from '../draw/nodes/node-layer.ts'
-import type { RegionLabelLayer } from '../draw/annotations/region-label-layer.ts'
+import { messageIdToKey } from '#visualizer/scene/network/packet-model.ts'
+import type { UiSelection } from '#visualizer/player/ui/state/ui-store.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import type { LinkLayer } from './network/link-layer.ts'
+import type { PacketLayer } from './network/packet-layer.ts'
+import type { NodeLayer } from './nodes/node-layer.ts'
+import type { RegionLabelLayer } from './annotations/region-label-layer.ts'
 
 export interface StageLayers {
   readonly nodes: NodeLayer

@@ -1,21 +1,21 @@
-import type { DraggedNodePosition } from '#core/engine/scenario/node-position.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getEffectivePartition, usesForceLayout } from '#view-model/scene/network/link-model.ts'
-import { usesRingLayout } from '#view-model/scene/layout/ring/threshold.ts'
-import { fitNodesToStage, scaleFontForNodeCount } from '#view-model/scene/layout/nodes/scaling.ts'
-import { lerpPoint } from '#view-model/scene/layout/geometry.ts'
-import { layOutSmallCluster, applyPartitionToLayout, type StageLayout } from '#view-model/scene/layout/stage-layout.ts'
-import { getPlannedSides, type NodeLayoutInput } from '#view-model/scene/layout/partition/columns.ts'
-import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
-import { nameFitsInNode } from '#view-model/scene/layout/nodes/text.ts'
-import type { Figure } from '#view-model/scene/figures/figure.ts'
+import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getEffectivePartition, usesForceLayout } from '#visualizer/scene/network/link-model.ts'
+import { usesRingLayout } from '#visualizer/scene/layout/ring/threshold.ts'
+import { fitNodesToStage, scaleFontForNodeCount } from '#visualizer/scene/layout/nodes/scaling.ts'
+import { lerpPoint } from '#visualizer/scene/layout/geometry.ts'
+import { layOutSmallCluster, applyPartitionToLayout, type StageLayout } from '#visualizer/scene/layout/stage-layout.ts'
+import { getPlannedSides, type NodeLayoutInput } from '#visualizer/scene/layout/partition/columns.ts'
+import type { StageViewport } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '#visualizer/scene/network/flight-path.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { nameFitsInNode } from '#visualizer/scene/layout/nodes/text.ts'
+import type { Figure } from '#visualizer/scene/figures/figure.ts'
 import { textWidth } from './svg/text-width.ts'
 import type { PartitionLayer } from './network/partition-layer.ts'
 import { easedProgress, type Animator } from './animations/animator.ts'
@@ -24,10 +24,10 @@ const MOVE_MS = 250
 
 /** Layout code that is loaded on demand, because few runs need it. */
 const loaders = {
-  ring: () => import('#view-model/scene/layout/ring/ring-layout.ts'),
-  force: () => import('#view-model/scene/layout/force-layout.ts'),
-  module: () => import('#view-model/scene/layout/module-layout.ts'),
-  adjust: () => import('#view-model/scene/layout/user-adjustments.ts'),
+  ring: () => import('#visualizer/scene/layout/ring/ring-layout.ts'),
+  force: () => import('#visualizer/scene/layout/force-layout.ts'),
+  module: () => import('#visualizer/scene/layout/module-layout.ts'),
+  adjust: () => import('#visualizer/scene/layout/user-adjustments.ts'),
 }
 type LayoutModules = { [Name in keyof typeof loaders]: Awaited<ReturnType<(typeof loaders)[Name]>> }
 const modules: Partial<LayoutModules> = {}

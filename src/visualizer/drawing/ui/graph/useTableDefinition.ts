@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'react'
-import { getLoadedStateTables, loadStateTables } from '#content/protocol-displays.ts'
-import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
-import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
-import type { RunPlan } from '#core/engine/plan.ts'
+import { getLoadedStateTables, loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import type { StateTableDefinition } from '#engine/simulator/protocol/state-tables.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { useThrowToBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 
 interface Loaded {
   readonly id: string

@@ -1,5 +1,5 @@
-import { getShownRulesLabel } from '#view-model/narration/rules-label.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { getShownRulesLabel } from '#visualizer/captions/rules-label.ts'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** Says which safety rules are off, so that a broken algorithm is not taken for the real one. */
 export function RulesLabel() {

@@ -1,13 +1,13 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
-import { addResponseCards } from './draw/annotations/response-cards.ts'
-import { FaultAnimations } from './draw/animations/faults.ts'
-import { attachHighlight } from './draw/highlight/player-highlight.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { UntimedIntervention, Player } from '#visualizer/player/player.ts'
+import { addResponseCards } from '../graph/annotations/response-cards.ts'
+import { FaultAnimations } from '../graph/animations/faults.ts'
+import { attachHighlight } from '../graph/highlight/player-highlight.ts'
 import { bindStageToPlayer } from './player-binding.ts'
-import type { StageRenderer } from './draw/stage-renderer.ts'
-import { createFaultGestures, type StageGestureHandlers } from './input/fault-gestures.ts'
-import { attachKeyboardInput } from './input/keyboard.ts'
-import { attachPointerInput } from './input/pointer.ts'
+import type { StageRenderer } from '../graph/stage-renderer.ts'
+import { createFaultGestures, type StageGestureHandlers } from '#visualizer/gestures/ui/input/fault-gestures.ts'
+import { attachKeyboardInput } from '#visualizer/gestures/ui/input/keyboard.ts'
+import { attachPointerInput } from '#visualizer/gestures/ui/input/pointer.ts'
 import './stage.css'
 
 export interface EssayFigureCallbacks {
@@ -47,7 +47,7 @@ export function mountEssayStageFigure(
 const HOLD_TO_DRAW_MS = 200
 
 /** The menu needs React, which a reader who touches no figure need not download. */
-const loadMenu = () => import('./menu/essay-menu.tsx')
+const loadMenu = () => import('#visualizer/gestures/ui/menu/essay-menu.tsx')
 
 /** Attaches input to an essay figure, which has no tools. Returns a cleanup function. */
 function attachFigureInput(

@@ -1,25 +1,27 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { FigureKind } from '#core/engine/protocol/figures/kinds.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { FigureInput } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Figure } from '#view-model/scene/figures/figure.ts'
-import { buildFigureInput } from '#view-model/scene/figures/figure-input.ts'
-import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { FigureKind } from '#engine/simulator/protocol/figures/kinds.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { FigureInput } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Figure } from '#visualizer/scene/figures/figure.ts'
+import { buildFigureInput } from '#visualizer/scene/figures/figure-input.ts'
+import { getNodesWithHiddenState } from '#visualizer/scene/hidden-nodes.ts'
 
 /** The export of a protocol's `figures.ts`: for each kind, a function that returns the figure's data. */
 type ProtocolFigures = Readonly<Record<string, (input: FigureInput) => unknown>>
 
 type FigureFactory = (data: unknown, nameOf: FigureInput['nameOf']) => Figure
 
-const protocolFiles = import.meta.glob<ProtocolFigures>('../../content/protocols/*/figures.ts', { import: 'figures' })
-const protocolIds = import.meta.glob<string>('../../content/protocols/*/figures.ts', {
+const protocolFiles = import.meta.glob<ProtocolFigures>('../../../../protocols/*/teaching/figures.ts', {
+  import: 'figures',
+})
+const protocolIds = import.meta.glob<string>('../../../../protocols/*/teaching/figures.ts', {
   query: '?id',
   import: 'id',
   eager: true,
 })
-const kindFiles = import.meta.glob<FigureFactory>('../../view-model/scene/figures/*/figure.ts', {
+const kindFiles = import.meta.glob<FigureFactory>('../../../scene/figures/*/figure.ts', {
   import: 'createFigure',
 })
 
@@ -48,7 +50,7 @@ export async function loadFigure(plan: RunSetup): Promise<void> {
   const file = Object.keys(protocolIds).find((path) => protocolIds[path] === plan.protocol.id) ?? ''
   const [figures, createFigure] = await Promise.all([
     protocolFiles[file]?.(),
-    kindFiles[`../../view-model/scene/figures/${kind}/figure.ts`]?.(),
+    kindFiles[`../../../scene/figures/${kind}/figure.ts`]?.(),
   ])
   const getData = figures?.[kind]
   const missing = createNotice(`${plan.protocol.title} has no “${kind}” figure. Remove stage.figure from the scenario.`)

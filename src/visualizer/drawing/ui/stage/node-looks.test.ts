@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { drawNodeOutline } from '#practice/figure/elements.ts'
-import { drawNodeDisc } from '#view-model/scene/figures/marks.ts'
-import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
-import { lightPalette, parseLightPalette } from '#view-model/spacetime/paint/light-palette.ts'
-import { paletteTokens } from '#view-model/spacetime/paint/palette.ts'
+import { drawNodeDisc } from '#visualizer/scene/figures/marks.ts'
+import { nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
+import { lightPalette, parseLightPalette } from '#visualizer/timeline/spacetime/paint/light-palette.ts'
+import { paletteTokens } from '#visualizer/timeline/spacetime/paint/palette.ts'
 
 const read = (file: string) => readFileSync(`src/${file}`, 'utf8')
-const colors = read('view-model/scene/nodes/node-colors.css')
+const colors = read('visualizer/scene/nodes/node-colors.css')
 
 const rules = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.css') && !file.endsWith('node-colors.css'))

@@ -1,15 +1,15 @@
-import type { Player } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { AtRiskWritesCache } from '#ui/state/selectors/at-risk-writes.ts'
-import { subscribeThrottled } from '#ui/state/scheduling/throttled-subscription.ts'
-import { observeStageSize } from './draw/resize-observer.ts'
-import { StageRenderer } from './draw/stage-renderer.ts'
-import { browserFrameClock } from './draw/animations/animator.ts'
-import { buildStageFrame } from './draw/frame-diff.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import { isBehindPrerenderedPage } from '#ui/browser/prerendered-page.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { AtRiskWritesCache } from '#visualizer/player/ui/state/selectors/at-risk-writes.ts'
+import { subscribeThrottled } from '#visualizer/player/ui/state/scheduling/throttled-subscription.ts'
+import { observeStageSize } from '../graph/resize-observer.ts'
+import { StageRenderer } from '../graph/stage-renderer.ts'
+import { browserFrameClock } from '../graph/animations/animator.ts'
+import { buildStageFrame } from '../graph/frame-diff.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import { isBehindPrerenderedPage } from '#visualizer/base/ui/browser/prerendered-page.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
 import { createFigureCache, getFigureMoment } from './figure-cache.ts'
 import { isFigureLoading } from './figure-registry.ts'
 
@@ -107,7 +107,7 @@ function createWaitingMessageLoader(renderer: StageRenderer, player: Player, red
   let isDisposed = false
 
   async function load(): Promise<void> {
-    const { WaitingMessageLayer } = await import('./draw/network/waiting-message-layer.ts').finally(
+    const { WaitingMessageLayer } = await import('../graph/network/waiting-message-layer.ts').finally(
       markPagePartLoading(),
     )
     if (isDisposed) return

@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { getFigure, loadFigure } from './figure-registry.ts'
-import { drawFigure } from '#view-model/scene/testing/figure-drawing.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import { getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
-import { Run } from '#runtime/run.ts'
-import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { drawFigure } from '#visualizer/scene/testing/figure-drawing.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import { getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
+import { Run } from '#engine/run/run.ts'
+import { runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 
 test.each(selectedScenarioIds)("%s: every node and visual in a cue's focus exists at that time", async (id) => {
   const authored = await loadScenario(id)

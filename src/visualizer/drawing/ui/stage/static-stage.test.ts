@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { renderStaticStage } from './static-stage.ts'
 import { advanceTestRunToMs } from './testing/run.ts'
 

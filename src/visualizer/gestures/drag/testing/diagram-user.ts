@@ -1,14 +1,14 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
+import { getMessageArrowPixels, getTimeX, type SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
 import {
   getPreviewDiagram,
   getSpaceTimeDiagram,
   type SpaceTimeDiagramModel,
-} from '#view-model/scene/spacetime/diagram-model.ts'
-import { layOutDiagram, measureDiagram, type DiagramExtent } from '#view-model/scene/spacetime/figure-layout.ts'
-import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
+} from '#visualizer/scene/spacetime/diagram-model.ts'
+import { layOutDiagram, measureDiagram, type DiagramExtent } from '#visualizer/scene/spacetime/figure-layout.ts'
+import type { MessageArrow } from '#visualizer/scene/spacetime/message-arrows.ts'
 import { aimAtLane, aimPartition, type Aim } from '../aim.ts'
 import { createDelay, createDrop, getMovableFaults, type MovableFault } from '../faults.ts'
 import { FaultMove } from '../move.ts'

@@ -1,9 +1,9 @@
-import { getSandboxScenarioId, loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { tryFault, type FaultTrial } from '#view-model/results/trial.ts'
-import { getPreviewDiagram } from '#view-model/scene/spacetime/diagram-model.ts'
-import { layOutDiagram, measureDiagram } from '#view-model/scene/spacetime/figure-layout.ts'
+import { getSandboxScenarioId, loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
+import { tryFault, type FaultTrial } from '#visualizer/results/trial.ts'
+import { getPreviewDiagram } from '#visualizer/scene/spacetime/diagram-model.ts'
+import { layOutDiagram, measureDiagram } from '#visualizer/scene/spacetime/figure-layout.ts'
 import { drawCopy, findMapEnd, getNewCrashTracks, mapCrashes } from '../fault-map.ts'
 
 /** Maps a sandbox's opening run, as it is drawn on a laptop. */

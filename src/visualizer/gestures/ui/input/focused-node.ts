@@ -1,6 +1,6 @@
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
-import { getElementStageTarget } from './element-targets.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import { getElementStageTarget } from '#visualizer/drawing/ui/graph/element-targets.ts'
 
 type NodeTarget = Extract<StageClickTarget, { kind: 'node' }>
 

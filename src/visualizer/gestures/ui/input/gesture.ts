@@ -1,7 +1,7 @@
-import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
-import { toPagePx } from '#ui/browser/page-scale.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { distance, type Point } from '#visualizer/scene/layout/geometry.ts'
+import { toPagePx } from '#visualizer/base/ui/browser/page-scale.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import { Stroke } from './stroke.ts'
 

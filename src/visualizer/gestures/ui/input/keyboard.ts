@@ -1,7 +1,7 @@
-import type { StageRenderer } from '../draw/stage-renderer.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import { getElementCenter } from './pointer.ts'
-import { getElementStageTarget } from './element-targets.ts'
+import { getElementStageTarget } from '#visualizer/drawing/ui/graph/element-targets.ts'
 
 /**
  * Handles keys on the stage, which is a single tab stop from outside. Inside, Tab moves between nodes, messages and

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import { buildLinkModels } from '#view-model/scene/network/link-model.ts'
-import { stubFaultyLink, stubNode, stubRunPlan, stubWorld } from '#view-model/scene/testing/world-builders.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import { buildLinkModels } from '#visualizer/scene/network/link-model.ts'
+import { stubFaultyLink, stubNode, stubRunPlan, stubWorld } from '#visualizer/scene/testing/world-builders.ts'
 import { drawnLineToInterventions } from './partition-stroke.ts'
 
 const box = { width: 1000, height: 1000, scale: 1 }

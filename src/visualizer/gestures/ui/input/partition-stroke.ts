@@ -1,18 +1,18 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import { simplifyStroke, splitNodesByLine } from '#view-model/scene/layout/partition/drawn-line.ts'
-import { distance, intersectSegments, type Point } from '#view-model/scene/layout/geometry.ts'
-import { usesRingLayout } from '#view-model/scene/layout/ring/threshold.ts'
-import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import { simplifyStroke, splitNodesByLine } from '#visualizer/scene/layout/partition/drawn-line.ts'
+import { distance, intersectSegments, type Point } from '#visualizer/scene/layout/geometry.ts'
+import { usesRingLayout } from '#visualizer/scene/layout/ring/threshold.ts'
+import type { StageViewport } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { NodePositions } from '#visualizer/scene/network/flight-path.ts'
 import {
   areNodesLinked,
   arePartitioned,
   unorderedNodePairKey,
   type LinkViewModel,
-} from '#view-model/scene/network/link-model.ts'
-import { buildLinkHeals, buildPartitionIntervention, type NetworkLinkEndpoints } from './interventions.ts'
+} from '#visualizer/scene/network/link-model.ts'
+import { buildLinkHeals, buildPartitionIntervention, type NetworkLinkEndpoints } from '../tools/interventions.ts'
 
 /** A line that the user has drawn, and the stage under it. Coordinates are stage pixels. */
 export interface DrawnPartitionStroke {

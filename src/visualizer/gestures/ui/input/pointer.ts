@@ -1,6 +1,6 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { findEnclosingStageTarget } from './element-targets.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
+import { findEnclosingStageTarget } from '#visualizer/drawing/ui/graph/element-targets.ts'
 import type { StageGestureHandlers } from './fault-gestures.ts'
 import { Gesture, type Sample } from './gesture.ts'
 

@@ -1,7 +1,7 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import { getPageRect, toPagePx } from '#ui/browser/page-scale.ts'
-import type { LinkRenderer } from '../draw/network/link-layer.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import { getPageRect, toPagePx } from '#visualizer/base/ui/browser/page-scale.ts'
+import type { LinkRenderer } from '#visualizer/drawing/ui/graph/network/link-layer.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
 import type { DrawnPartitionStroke } from './partition-stroke.ts'
 
 /** A line drawn across the stage, and the links that it crosses. */

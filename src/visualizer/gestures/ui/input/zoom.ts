@@ -1,8 +1,8 @@
 import { select } from 'd3-selection'
 import { zoom, zoomIdentity, zoomTransform, type D3ZoomEvent } from 'd3-zoom'
-import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
-import { getPageRect } from '#ui/browser/page-scale.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
+import { clamp, type Point } from '#visualizer/scene/layout/geometry.ts'
+import { getPageRect } from '#visualizer/base/ui/browser/page-scale.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
 
 const MAX_ZOOM = 6
 

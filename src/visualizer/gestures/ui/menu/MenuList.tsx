@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import { Icon } from '#ui/components/Icon.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import type { MenuEntry } from './entries.ts'
 
 interface MenuListProps {

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react'
-import { getPageRect, toPagePx } from '#ui/browser/page-scale.ts'
-import { useDismiss } from '#ui/hooks/useDismiss.ts'
-import type { MenuAnchor } from '#ui/state/ui-store.ts'
+import { getPageRect, toPagePx } from '#visualizer/base/ui/browser/page-scale.ts'
+import { useDismiss } from '#visualizer/base/ui/hooks/useDismiss.ts'
+import type { MenuAnchor } from '#visualizer/player/ui/state/ui-store.ts'
 import { placeMenu } from './placement.ts'
-import { wasPointerUsed } from '#ui/browser/keyboard-shortcuts.ts'
+import { wasPointerUsed } from '#visualizer/base/ui/browser/keyboard-shortcuts.ts'
 import './menu.css'
 
 interface MenuPopoverProps {

@@ -1,9 +1,9 @@
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { messageWaitReasonLabels } from '#view-model/scene/network/packet-model.ts'
-import { useTableDefinition } from '../useTableDefinition.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { messageWaitReasonLabels } from '#visualizer/scene/network/packet-model.ts'
+import { useTableDefinition } from '#visualizer/drawing/ui/graph/useTableDefinition.ts'
 import { getMessageDetails } from './message-details.ts'
 
 const statusLabels = {

@@ -1,12 +1,12 @@
 import { useState, useSyncExternalStore } from 'react'
-import type { NodeId } from '#core/engine/protocol.ts'
-import { getEditRules } from '#runtime/player/edit-rules.ts'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
-import { useUiStore, type StageMenuState } from '#ui/state/ui-store.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { getEditRules } from '#visualizer/player/edit-rules.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import { useUiStore, type StageMenuState } from '#visualizer/player/ui/state/ui-store.ts'
 import {
   buildInterventionFromForm,
   type FormValues,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'
-import { advanceTestRunToMs } from '../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { findPath, getMenuEntries } from './entries.ts'
 
 const run = await loadLibraryRunForTest('E3')

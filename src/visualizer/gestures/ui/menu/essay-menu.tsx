@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { TargetMenu } from './TargetMenu.tsx'
 
 /** An essay has no panel in which to play a traitor. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import type { TraceEventOf } from '#core/engine/trace.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { momentAtMs, runLibraryScenario, runWithInterventions } from '#view-model/narration/testing/sample-runs.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import type { TraceEventOf } from '#engine/simulator/trace.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import { momentAtMs, runLibraryScenario, runWithInterventions } from '#visualizer/captions/testing/sample-runs.ts'
 import { getMessageDetails } from './message-details.ts'
 
 const original = await runLibraryScenario('F2')

@@ -1,4 +1,4 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 type Size = Pick<DOMRect, 'width' | 'height'>
 

@@ -1,7 +1,7 @@
-import type { Player } from '#runtime/player/player.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { useIsDeliveryManual } from '#ui/state/selectors/delivery-mode.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { useIsDeliveryManual } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 
 export function toggleManualDelivery(player: Player): void {
   applyUserInterventions(player, { do: 'manual', on: !player.world().isManual })

@@ -1,13 +1,13 @@
 import type { ComponentProps } from 'react'
-import type { ActionMenuProps } from '#ui/components/DropdownMenu.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { MenuButton } from '#ui/components/MenuButton.tsx'
-import type { Command } from '../commands.ts'
+import type { ActionMenuProps } from '#visualizer/base/ui/components/DropdownMenu.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { MenuButton } from '#visualizer/base/ui/components/MenuButton.tsx'
+import type { Command } from './commands.ts'
 import './tools.css'
 
 const ActionMenu = lazyComponent<'ActionMenu', ActionMenuProps>(
-  () => import('#ui/components/DropdownMenu.tsx'),
+  () => import('#visualizer/base/ui/components/DropdownMenu.tsx'),
   'ActionMenu',
 )
 

@@ -1,9 +1,9 @@
-import { getShownRunEntry } from '#runtime/player/run-list.ts'
-import type { PlayerSession } from '#runtime/player/session.ts'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
-import { commands } from '../commands.ts'
+import { getShownRunEntry } from '#visualizer/player/run-list.ts'
+import type { PlayerSession } from '#visualizer/player/session.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { commands } from './commands.ts'
 import { ToolButton } from './ToolButton.tsx'
 
 /** Opening a goal is in the undo history, but it is not a change that the user has made. */

@@ -1,18 +1,18 @@
-import type { Player } from '#runtime/player/player.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { deferIfReplacing } from '#ui/state/actions/replacement.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
-import { selectTool, clearTool } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { deferIfReplacing } from '#visualizer/player/ui/state/actions/replacement.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import type { StageClickTarget, FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
+import { selectTool, clearTool } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import {
   interventionForTool,
   canApplyFaultTool,
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
-import { getToolWorld } from '#runtime/player/edit-rules.ts'
+import { getToolWorld } from '#visualizer/player/edit-rules.ts'
 
 /** Whether the run was playing when the user picked a fault tool. If so, playback resumes after its use. */
 let wasPlaying = false

@@ -1,4 +1,4 @@
-import type { IconName } from '#ui/components/Icon.tsx'
+import type { IconName } from '#visualizer/base/ui/components/Icon.tsx'
 
 /** How an action appears in the menus, in the toolbar and in Help. */
 export interface Command {

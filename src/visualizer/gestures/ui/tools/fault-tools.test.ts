@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { createPlayer } from '#runtime/player/player.ts'
-import type { InFlightMessage } from '#core/engine/world.ts'
-import { buildDropIntervention } from '../input/interventions.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import type { InFlightMessage } from '#engine/simulator/world.ts'
+import { buildDropIntervention } from './interventions.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'
-import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import { deactivateFaultTool, toggleFaultTool } from './active-tool.ts'
 import {
   interventionForTool,
@@ -12,10 +12,10 @@ import {
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
-import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { advanceTestRunToMs } from '../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import type { FaultTool, StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 const worldAt = (ms: number) => advanceTestRunToMs(run, ms).world

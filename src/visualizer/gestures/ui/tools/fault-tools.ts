@@ -1,19 +1,19 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { UntimedIntervention, Player } from '#runtime/player/player.ts'
-import { usesClientClocks } from '#view-model/scene/offered-tools.ts'
-import type { StageClickTarget, FaultTool } from '#ui/state/stage-targets.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { UntimedIntervention, Player } from '#visualizer/player/player.ts'
+import { usesClientClocks } from '#visualizer/scene/offered-tools.ts'
+import type { StageClickTarget, FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
 import {
   getDroppableMessages,
   buildDropIntervention,
   findDroppableMessage,
   buildRegionIsolationToggle,
   buildLinkCutOrHeal,
-} from '../input/interventions.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+} from './interventions.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 export function canApplyFaultTool(
   tool: FaultTool,
@@ -71,7 +71,7 @@ export function pauseWithMessageInFlight(player: Player): void {
 }
 
 async function seekToMessageInSandbox(player: Player): Promise<void> {
-  const { sendMessageForDrop } = await import('#ui/state/actions/traffic.ts')
+  const { sendMessageForDrop } = await import('#visualizer/player/ui/state/actions/traffic.ts')
   await sendMessageForDrop(player)
   if (player.getState().status === 'paused') seekToNextMessage(player)
 }

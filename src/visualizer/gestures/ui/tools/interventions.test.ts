@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { arePartitioned } from '#view-model/scene/network/link-model.ts'
-import { stubFaultyLink, stubNode, stubWorld } from '#view-model/scene/testing/world-builders.ts'
+import { arePartitioned } from '#visualizer/scene/network/link-model.ts'
+import { stubFaultyLink, stubNode, stubWorld } from '#visualizer/scene/testing/world-builders.ts'
 import {
   buildCutOff,
   buildLinkHeals,

@@ -1,10 +1,10 @@
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import type { InFlightMessage, WorldSnapshot } from '#core/engine/world.ts'
-import { arePartitioned, isLinkBlocked } from '#view-model/scene/network/link-model.ts'
-import { isSameMessageId } from '#view-model/scene/network/packet-model.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import type { InFlightMessage, WorldSnapshot } from '#engine/simulator/world.ts'
+import { arePartitioned, isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
+import { isSameMessageId } from '#visualizer/scene/network/packet-model.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
 
 export const buildDropIntervention = (messageId: MessageId): UntimedIntervention => ({
   do: 'drop',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { provideEditRules, type EditRules } from '#runtime/player/edit-rules.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { provideEditRules, type EditRules } from '#visualizer/player/edit-rules.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { canHeal, listRestartableNodes } from './repairs.ts'
 
 const run = await loadLibraryRunForTest('E3')

@@ -1,7 +1,7 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { getEditRules } from '#runtime/player/edit-rules.ts'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
-import { getHiddenNodes } from '../hidden-state.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { getEditRules } from '#visualizer/player/edit-rules.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import { getHiddenNodes } from '#visualizer/drawing/ui/graph/hidden-state.ts'
 
 const isOffered = (player: Player, repair: UntimedIntervention): boolean => getEditRules(player)?.offers(repair) ?? true
 

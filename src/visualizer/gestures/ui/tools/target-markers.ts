@@ -1,12 +1,12 @@
-import type { Player } from '#runtime/player/player.ts'
-import { CachedSvgElement } from '../draw/svg/cached-element.ts'
-import type { StageRenderer } from '../draw/stage-renderer.ts'
-import { getElementStageTarget } from '../input/element-targets.ts'
-import { setToolTargets, clearTool } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { CachedSvgElement } from '#visualizer/drawing/ui/graph/svg/cached-element.ts'
+import type { StageRenderer } from '#visualizer/drawing/ui/graph/stage-renderer.ts'
+import { getElementStageTarget } from '#visualizer/drawing/ui/graph/element-targets.ts'
+import { setToolTargets, clearTool } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { canApplyFaultTool } from './fault-tools.ts'
-import { getPageRect } from '#ui/browser/page-scale.ts'
-import { addShownTextToLabel } from '../draw/aria-labels.ts'
+import { getPageRect } from '#visualizer/base/ui/browser/page-scale.ts'
+import { addShownTextToLabel } from '#visualizer/drawing/ui/graph/aria-labels.ts'
 
 const BADGE_OVERHANG_PX = 8
 /** Maximum number of numbered targets: one for each of the keys 1 to 9. */

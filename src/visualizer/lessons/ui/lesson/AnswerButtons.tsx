@@ -1,8 +1,8 @@
-import type { PausePointAnswer } from '#runtime/player/session.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import type { PausePointAnswer } from '#visualizer/player/session.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { AnswerTerms } from './glossary/GlossaryText.tsx'
 import './lesson.css'
 

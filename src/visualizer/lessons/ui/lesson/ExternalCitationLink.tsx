@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ExternalLinkHostname } from '#ui/components/ExternalLinkHostname.tsx'
+import { ExternalLinkHostname } from '#visualizer/base/ui/components/ExternalLinkHostname.tsx'
 
 interface SourceLinkProps {
   readonly url: string

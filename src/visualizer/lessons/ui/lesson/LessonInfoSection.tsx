@@ -1,14 +1,14 @@
 import { use } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { RadioGroup } from '#ui/components/Select.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { findScenarioChapter } from '#content/course/items.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { RadioGroup } from '#visualizer/base/ui/components/Select.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { findScenarioChapter } from '#protocols/catalog/syllabus/items.ts'
 import { startGoalAttempt } from './goal/attempt.ts'
 import { ScenarioCitations } from './ScenarioCitations.tsx'
 import { getCurrentGoal } from './goal/current-goal.ts'
 import { setNarrationPreference, useLearnerProgress } from './progress.ts'
-import { PageExtrasContext } from '#ui/state/page-extras.ts'
+import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
 
 export function LessonInfoSection() {
   const workspace = useWorkspace()

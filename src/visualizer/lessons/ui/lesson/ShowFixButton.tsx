@@ -1,12 +1,16 @@
 import { use } from 'react'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { areBrokenAndFixedRuns, getRunWithFixApplied, showVariantSideBySide } from '#ui/state/actions/fixed-runs.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { useLogOrder } from '#features/simulator/logs/view-state.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { showDiagnosticLog } from '#ui/state/actions/figure.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import {
+  areBrokenAndFixedRuns,
+  getRunWithFixApplied,
+  showVariantSideBySide,
+} from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#visualizer/player/ui/state/workspace-context.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { showDiagnosticLog } from '#visualizer/player/ui/state/actions/figure.ts'
 
 interface Fix {
   readonly title: string

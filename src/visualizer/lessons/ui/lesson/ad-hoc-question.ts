@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import type { Player } from '#runtime/player/player.ts'
-import type { PausePointAnswer } from '#runtime/player/session.ts'
-import type { Run } from '#runtime/run.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { PausePointAnswer } from '#visualizer/player/session.ts'
+import type { Run } from '#engine/run/run.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** A quiz question shown on demand after the learner edits a run. It is not one of the lesson's own questions. */
 interface SideQuestion {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { applyPlayerPosition, getPlayerPosition } from '#runtime/player/position.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs, loadLibraryRunForTest, runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { applyPlayerPosition, getPlayerPosition } from '#visualizer/player/position.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs, loadLibraryRunForTest, runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 import { buildAnswerCallout, findDecidingEvent, findAnswerRevealEvent } from './answer-callout.ts'
 
 const QUESTION_US = 4_000_000

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
-import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import { getStageCaption } from '#visualizer/captions/caption.ts'
+import { getRunWithFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 const isAtStop = ({ player }: Workspace) => player.getState().stop !== undefined
 const captionOf = ({ player }: Workspace) => getStageCaption(player.run(), player.getState().moment).text

@@ -1,10 +1,10 @@
 /** In the course's first step, the run waits just before its scripted crash, and the student causes that crash by hand. */
-import type { RunPlan } from '#core/engine/plan.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { cancelInteraction } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { getUserScriptEdits, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { cancelInteraction } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 const LEAD_MS = 1
 

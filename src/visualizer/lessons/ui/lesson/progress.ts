@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import type { PausingMode } from '#runtime/player/pause-points.ts'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import type { PausingMode } from '#visualizer/player/pause-points.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 export interface ScenarioProgress {
   /** Whether the learner played the scenario to its end or to its last pause point. */

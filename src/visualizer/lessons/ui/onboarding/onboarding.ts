@@ -1,10 +1,10 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { PlayerSession } from '#runtime/player/session.ts'
-import { endOnboarding, clearMissedGestures, setOnboardingStep } from '#ui/state/actions/page-mode.ts'
-import { clearSelection } from '#ui/state/actions/overlays.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { PlayerSession } from '#visualizer/player/session.ts'
+import { endOnboarding, clearMissedGestures, setOnboardingStep } from '#visualizer/player/ui/state/actions/page-mode.ts'
+import { clearSelection } from '#visualizer/player/ui/state/actions/overlays.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
 
 /** The home page's demo restarts at this time if the visitor has added no fault, so that it never ends. */

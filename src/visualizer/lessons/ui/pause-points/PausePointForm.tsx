@@ -1,9 +1,9 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { getPausePointsForExport } from '#runtime/player/pause-points.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { useReturnFocus } from '#ui/hooks/useReturnFocus.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { getPausePointsForExport } from '#visualizer/player/pause-points.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import { clearFocusRequest, removePausePointDraft, useFocusRequest, setPausePointDraft, annotateRun } from './store.ts'
 import {
   validateDraft,
@@ -13,10 +13,10 @@ import {
   type DraftErrors,
   countAnswerInputs,
 } from './draft.ts'
-import { TextArea, textFieldClass, FieldErrorMessage } from '#ui/components/TextArea.tsx'
+import { TextArea, textFieldClass, FieldErrorMessage } from '#visualizer/base/ui/components/TextArea.tsx'
 import { type ListedPausePoint, hasSameAnchor } from './placement.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { PausePoint } from '#core/engine/scenario/schema.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
 
 interface StopFormProps {
   readonly draft: PausePointDraft

@@ -1,14 +1,14 @@
-import { isFault } from '#core/engine/faults/interventions.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import { getUserPausePoints } from '#runtime/player/pause-points.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { extendShownRunPastScript } from '#runtime/player/session.ts'
-import { addPendingTraffic } from '#ui/state/actions/traffic.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { isFault } from '#engine/simulator/faults/interventions.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { extendShownRunPastScript } from '#visualizer/player/session.ts'
+import { addPendingTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import { toDraft } from './draft.ts'
 import { addActionAnchors, listDemoActions } from './placement.ts'
 import { hasPausePointDrafts, requestTitleFocus, setPausePointDraft, showPausePointEditor } from './store.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 /** Opens the editor of the run's title and pause points. If the user has written none yet, starts a question. */
 export function prepareDemo(player: Player): void {

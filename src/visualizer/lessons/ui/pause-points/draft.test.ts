@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { counterProtocol, counterScenario } from '#core/engine/testing/counter-protocol.ts'
-import { Run } from '#runtime/run.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { counterProtocol, counterScenario } from '#engine/simulator/testing/counter-protocol.ts'
+import { Run } from '#engine/run/run.ts'
 import {
   countAnswerInputs,
   toDraft,

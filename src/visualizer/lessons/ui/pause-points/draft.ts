@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import type { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { pausePointTimeSchema, type PausePoint } from '#core/engine/scenario/schema.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { pausePointTimeSchema, type PausePoint } from '#engine/simulator/scenario/schema.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import { hasSameAnchor, updateAnchor, type PausePointAnchor } from './placement.ts'
 
 /** The contents of the form for a pause point (a "stop"). Also saved in browser storage. */

@@ -1,7 +1,7 @@
-import { plural } from '#lib/format-text.ts'
-import { locateAllPausePoints, jumpToPausePoint } from '#runtime/player/position.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { locateAllPausePoints, jumpToPausePoint } from '#visualizer/player/position.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** Jumps to the run's pause point with the given 1-based number, or shows a toast if there is none. */
 export function showPausePoint(player: Player, number: number): void {

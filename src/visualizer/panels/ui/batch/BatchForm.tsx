@@ -1,10 +1,10 @@
 import { useMemo, type ReactNode } from 'react'
-import { hasConstantDelay } from '#runtime/batch/jitter.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Checkbox } from '#ui/components/Select.tsx'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { plural } from '#lib/format-text.ts'
+import { hasConstantDelay } from '#engine/batch/jitter.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Checkbox } from '#visualizer/base/ui/components/Select.tsx'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { plural } from '#engine/lib/format-text.ts'
 import {
   canIncludeFixInSweep,
   getChosenParameters,
@@ -13,7 +13,7 @@ import {
   withOptionalJitter,
   startCurrentBatch,
 } from './series.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
 import { SweepParameterPicker } from './SweepParameterPicker.tsx'
 import { cancelBatch, setBatchFormOptions, useBatchStore } from './store.ts'
 import { getSelectedSweepAxes } from './sweep-spec.ts'

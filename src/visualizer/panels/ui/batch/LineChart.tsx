@@ -1,6 +1,6 @@
 import { useState, type CSSProperties, type KeyboardEvent, type MouseEvent } from 'react'
-import { isCensoredNumber } from '#runtime/batch/metric-sample.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { isCensoredNumber } from '#engine/batch/metric-sample.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 import './line-chart.css'
 import { buildLineChartLayout, getDefinedAdjacentPairs, CENSORED_STRIP_PCT, getToleranceRange } from './chart-layout.ts'
 import type { LineChartLayout, LineChartSeries, ChartPointIndex, SweepChartTick } from './chart-layout.ts'

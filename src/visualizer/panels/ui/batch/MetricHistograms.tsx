@@ -1,19 +1,19 @@
 import { useMemo } from 'react'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { buildHistogramBins } from '#runtime/batch/histogram.ts'
-import type { BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { buildHistogramBins } from '#engine/batch/histogram.ts'
+import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
 import {
   isCensoredNumber,
   findRunAtPercentile,
   buildMetricSample,
   type MetricSample,
-} from '#runtime/batch/metric-sample.ts'
-import { summarizeSample, type SampleSummaryStats } from '#runtime/batch/statistics.ts'
-import { describeValueOrLowerBound } from '#view-model/narration/sweep-labels.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { usePlayerState } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+} from '#engine/batch/metric-sample.ts'
+import { summarizeSample, type SampleSummaryStats } from '#engine/batch/statistics.ts'
+import { describeValueOrLowerBound } from '#visualizer/captions/sweep-labels.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { Histogram } from './Histogram.tsx'
 import { openBatchRun } from './opened-runs.ts'
 import type { BatchSeries } from './store.ts'

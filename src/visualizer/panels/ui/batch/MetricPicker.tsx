@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
-import type { BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
+import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
 import {
   getBatchMetricId,
   getPlottableMetricIds,
   getDefaultPlotMetric,
   type PlottableMetricIds,
-} from '#runtime/batch/plottable-metrics.ts'
-import type { MetricOrCheckRef } from '#runtime/batch/metric-sample.ts'
-import { getMetricLabel } from '#view-model/narration/metrics.ts'
+} from '#engine/batch/plottable-metrics.ts'
+import type { MetricOrCheckRef } from '#engine/batch/metric-sample.ts'
+import { getMetricLabel } from '#visualizer/captions/metrics.ts'
 import { useBatchStore, type BatchState } from './store.ts'
 import { getCheckTitle } from './labels.ts'
 

@@ -1,11 +1,11 @@
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 import {
   evaluateBatchExpectations,
   isBatchExpectationMet,
   type BatchExpectationResult,
-} from '#runtime/batch/expectations.ts'
-import type { BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
+} from '#engine/batch/expectations.ts'
+import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
 import type { BatchSeries } from './store.ts'
 import { formatExpectation, formatPercentage } from './labels.ts'
 

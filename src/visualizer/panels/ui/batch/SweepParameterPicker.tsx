@@ -1,16 +1,16 @@
 import { useId } from 'react'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
-import { getSweepParameterScale, type SweepParameter } from '#runtime/batch/sweep-parameters.ts'
-import { getSweepAxisSettings } from '#runtime/batch/sweep-grid.ts'
-import type { SweepRange } from '#runtime/batch/sweep-values.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
+import { getSweepParameterScale, type SweepParameter } from '#engine/batch/sweep-parameters.ts'
+import { getSweepAxisSettings } from '#engine/batch/sweep-grid.ts'
+import type { SweepRange } from '#engine/batch/sweep-values.ts'
 import {
   getSweepParameterName,
   getSweepParameterNotes,
   formatCurrentSweepValue,
   formatSweepValue,
-} from '#view-model/narration/sweep-labels.ts'
-import { NumberInput } from '#ui/components/ProtocolKnobs.tsx'
+} from '#visualizer/captions/sweep-labels.ts'
+import { NumberInput } from '#visualizer/base/ui/components/ProtocolKnobs.tsx'
 import type { SweepParameterChoice } from './store.ts'
 import { getCachedSweepParameters, MAX_VALUES_PER_AXIS, type SelectedSweepAxis } from './sweep-spec.ts'
 

@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
-import { getWorstPercentile } from '#runtime/batch/plottable-metrics.ts'
+import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
+import { getWorstPercentile } from '#engine/batch/plottable-metrics.ts'
 import {
   type CensoredNumber,
   findRunAtPercentile,
   type SeedMetricValue,
   type MetricOrCheckRef,
-} from '#runtime/batch/metric-sample.ts'
-import { describeValueOrLowerBound } from '#view-model/narration/sweep-labels.ts'
-import { getMetricLabel } from '#view-model/narration/metrics.ts'
-import { RadioGroup } from '#ui/components/Select.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import type { Workspace } from '#ui/state/workspace.ts'
+} from '#engine/batch/metric-sample.ts'
+import { describeValueOrLowerBound } from '#visualizer/captions/sweep-labels.ts'
+import { getMetricLabel } from '#visualizer/captions/metrics.ts'
+import { RadioGroup } from '#visualizer/base/ui/components/Select.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { ViolationRateBars } from './ViolationRateBars.tsx'
 import { LineChart } from './LineChart.tsx'
 import { MetricHistograms } from './MetricHistograms.tsx'

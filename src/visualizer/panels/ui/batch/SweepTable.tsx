@@ -1,5 +1,5 @@
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
-import { formatValueOrLowerBound } from '#view-model/narration/sweep-labels.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
+import { formatValueOrLowerBound } from '#visualizer/captions/sweep-labels.ts'
 import { formatViolatedRunCount, describeEmptyPoint, type SweepPointStats } from './sweep-point-stats.ts'
 import type { SweepChartSpec } from './store.ts'
 import { describeUnmeasuredRuns } from './labels.ts'

@@ -1,15 +1,15 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import type { ReactNode } from 'react'
-import { VERDICT_VIOLATED, type BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
-import { countVerdicts, wasTested, type VerdictCounts } from '#runtime/batch/totals.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { VERDICT_VIOLATED, type BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
+import { countVerdicts, wasTested, type VerdictCounts } from '#engine/batch/totals.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { openBatchRun } from './opened-runs.ts'
 import type { BatchSeries } from './store.ts'
 import { formatVerdictCounts } from './labels.ts'
-import { formatVerdictTitle } from '#view-model/narration/verdict-summary.ts'
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { formatVerdictTitle } from '#visualizer/captions/verdict-summary.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 
 interface VerdictBarsProps {
   readonly workspace: Workspace

@@ -1,6 +1,6 @@
-import { isCensoredNumber, type CensoredNumber } from '#runtime/batch/metric-sample.ts'
-import type { SweepPoint } from '#runtime/batch/sweep-point.ts'
-import { niceNumbers } from '#runtime/batch/histogram.ts'
+import { isCensoredNumber, type CensoredNumber } from '#engine/batch/metric-sample.ts'
+import type { SweepPoint } from '#engine/batch/sweep-point.ts'
+import { niceNumbers } from '#engine/batch/histogram.ts'
 
 export type SweepChartTick = Pick<SweepPoint, 'label' | 'x'>
 

@@ -1,4 +1,4 @@
-import { formatNumber } from '#view-model/narration/metrics.ts'
+import { formatNumber } from '#visualizer/captions/metrics.ts'
 import { expect, test } from 'vitest'
 import { buildHistogramAxis } from './Histogram.tsx'
 import { formatBinRange, formatRunCount, formatVerdictCounts, formatExpectation, formatPercentage } from './labels.ts'

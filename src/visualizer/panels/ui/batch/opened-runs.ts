@@ -1,9 +1,9 @@
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { seekToViolationEvidence } from '#ui/state/actions/inspector.ts'
-import { getViolatedProperties } from '#view-model/narration/verdict-summary.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { seekToViolationEvidence } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { getViolatedProperties } from '#visualizer/captions/verdict-summary.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import type { BatchSeries } from './store.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 /** Opens the run for `seed` next to the open runs. With `violatedCheck`, seeks to that check's violation. */
 export function openBatchRun(workspace: Workspace, series: BatchSeries, seed: number, violatedCheck?: string): void {

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
-import { scenario } from '#content/protocols/primary-backup/scenarios/asynchronous-replication.ts'
-import type { WorkerApi } from '#ui/browser/workers.ts'
-import type { BatchRequest } from '#worker/batch.ts'
+import { scenario } from '#protocols/primary-backup/teaching/scenarios/asynchronous-replication.ts'
+import type { WorkerApi } from '#visualizer/base/ui/browser/workers.ts'
+import type { BatchRequest } from '#visualizer/panels/worker/batch.ts'
 import { runBatchInWorkers } from './runner.ts'
 
 afterEach(() => vi.unstubAllGlobals())

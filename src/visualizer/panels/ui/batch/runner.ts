@@ -1,5 +1,5 @@
-import { getWorkerCount, runInWorker } from '#ui/browser/workers.ts'
-import type { BatchRequest, BatchRunError, BatchSliceResult } from '#worker/batch.ts'
+import { getWorkerCount, runInWorker } from '#visualizer/base/ui/browser/workers.ts'
+import type { BatchRequest, BatchRunError, BatchSliceResult } from '#visualizer/panels/worker/batch.ts'
 
 /** The seeds are split into this many shards per worker, so that all workers stay busy until near the end. */
 const SHARDS_PER_WORKER = 4

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import {
   canIncludeFixInSweep,
   countFaultsTiedToSendTime,

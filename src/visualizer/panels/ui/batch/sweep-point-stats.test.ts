@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '#runtime/batch/run-outcome.ts'
-import { buildMetricSample } from '#runtime/batch/metric-sample.ts'
-import { wilsonInterval, summarizeSample } from '#runtime/batch/statistics.ts'
+import { VERDICT_VIOLATED, VERDICT_HELD, VERDICT_UNDECIDED, type BatchVerdictCode } from '#engine/batch/run-outcome.ts'
+import { buildMetricSample } from '#engine/batch/metric-sample.ts'
+import { wilsonInterval, summarizeSample } from '#engine/batch/statistics.ts'
 import { toChartPoint } from './sweep-point-stats.ts'
 
 function pointFor(...results: readonly BatchVerdictCode[]) {

@@ -1,13 +1,13 @@
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
-import type { BatchChecksAndMetrics } from '#runtime/batch/run-outcome.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
+import type { BatchChecksAndMetrics } from '#engine/batch/run-outcome.ts'
 import {
   censoredLowerBound,
   buildMetricSample,
   type MetricOrCheckRef,
   type MetricSample,
-} from '#runtime/batch/metric-sample.ts'
-import { wilsonInterval, summarizeSample, type SampleSummaryStats } from '#runtime/batch/statistics.ts'
-import { describeValueOrLowerBound } from '#view-model/narration/sweep-labels.ts'
+} from '#engine/batch/metric-sample.ts'
+import { wilsonInterval, summarizeSample, type SampleSummaryStats } from '#engine/batch/statistics.ts'
+import { describeValueOrLowerBound } from '#visualizer/captions/sweep-labels.ts'
 import type { LineChartPoint, ChartPointIndex } from './chart-layout.ts'
 import type { BatchState, BatchSeries, SweepChartSpec } from './store.ts'
 import { formatVerdictCounts, describeUnmeasuredRuns } from './labels.ts'

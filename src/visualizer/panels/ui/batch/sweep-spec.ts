@@ -1,21 +1,21 @@
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
-import { getSweepParameters, getSweepParameterScale, getDefaultSweepValues } from '#runtime/batch/sweep-parameters.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
+import { getSweepParameters, getSweepParameterScale, getDefaultSweepValues } from '#engine/batch/sweep-parameters.ts'
 import {
   buildSweepCellScenario,
   getSweepAxisSettings,
   type SweepParameterSetting,
   type SweepAxis,
-} from '#runtime/batch/sweep-grid.ts'
+} from '#engine/batch/sweep-grid.ts'
 import {
   getSweepRangeAround,
   DEFAULT_SWEEP_STEPS,
   getSweepRangeValues,
   type SweepRange,
-} from '#runtime/batch/sweep-values.ts'
-import { getSweepAxisLabel, describeSweepSetting, formatSweepValue } from '#view-model/narration/sweep-labels.ts'
+} from '#engine/batch/sweep-values.ts'
+import { getSweepAxisLabel, describeSweepSetting, formatSweepValue } from '#visualizer/captions/sweep-labels.ts'
 import type { BatchSpec, SweepParameterChoice, BatchSeries } from './store.ts'
 
 export const getCachedSweepParameters = memoizeWeak((plan: RunPlan) =>

@@ -1,9 +1,9 @@
-import { microsToMs } from '#core/engine/protocol.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { useIsDeliveryManual } from '#ui/state/selectors/delivery-mode.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { describeNextRequest } from '#view-model/explore/answer.ts'
-import { ManualDeliveryPanel } from '#features/simulator/manual-delivery/ManualDeliveryPanel.tsx'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useIsDeliveryManual } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { describeNextRequest } from '#visualizer/panels/explore/answer.ts'
+import { ManualDeliveryPanel } from '#visualizer/panels/ui/manual-delivery/ManualDeliveryPanel.tsx'
 import { useExploration } from './store.ts'
 
 /** The moves with which the user can continue a run under manual delivery: messages, timers and the case's requests. */

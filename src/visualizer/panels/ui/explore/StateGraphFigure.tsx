@@ -1,18 +1,18 @@
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react'
-import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
-import { capitalize } from '#lib/format-text.ts'
-import { groupBy } from '#lib/lists.ts'
-import type { OutcomeReport, RunPath } from '#runtime/explore/search/outcomes.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { microsToMs, msToMicros } from '#engine/simulator/protocol.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { OutcomeReport, RunPath } from '#engine/explore/search/outcomes.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import {
   describeOpenState,
   describeOpenStates,
   getPointOfNoReturn,
   getRunPosition,
-} from '#view-model/explore/answer.ts'
+} from '#visualizer/panels/explore/answer.ts'
 import {
   drawCurve,
   drawDots,
@@ -26,12 +26,12 @@ import {
   type GraphLayout,
   type GraphSize,
   type Point,
-} from '#view-model/explore/graph-layout.ts'
-import { withNodeDisplayNames } from '#view-model/scene/text/event-sentences.ts'
+} from '#visualizer/panels/explore/graph-layout.ts'
+import { withNodeDisplayNames } from '#visualizer/scene/text/event-sentences.ts'
 import { getOutcomeColor } from './outcome-color.ts'
 import { useExploration, type Case } from './store.ts'
 import { getWitnessOrigin, goToState } from './witness-runs.ts'
-import { getLocalPoint } from '#ui/browser/page-scale.ts'
+import { getLocalPoint } from '#visualizer/base/ui/browser/page-scale.ts'
 import './state-graph.css'
 
 const MAX_POINTER_DISTANCE_PX = 44

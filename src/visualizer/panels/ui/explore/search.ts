@@ -1,26 +1,26 @@
 import { proxy } from 'comlink'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { getApplicableRules } from '#core/engine/protocol/applicable-settings.ts'
-import { omit } from '#lib/omit.ts'
-import type { InquiryRequest } from '#runtime/explore/cases/inquiry-loader.ts'
-import type { Evidence } from '#runtime/explore/report/evidence.ts'
-import type { GuaranteeReport } from '#runtime/explore/report/guarantee-report.ts'
+import { sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { getApplicableRules } from '#engine/simulator/protocol/applicable-settings.ts'
+import { omit } from '#engine/lib/omit.ts'
+import type { InquiryRequest } from '#visualizer/panels/explore/inquiry-loader.ts'
+import type { Evidence } from '#engine/explore/report/evidence.ts'
+import type { GuaranteeReport } from '#engine/explore/report/guarantee-report.ts'
 import {
   loadProblem,
   NO_CASE,
   withChosenBounds,
   type ProblemRequest,
   type Unsupported,
-} from '#runtime/explore/cases/loader.ts'
-import { limitRequestStream, type Problem } from '#runtime/explore/cases/problem.ts'
-import { hasOwnRequests, loadUserCase, loadUserVariants } from '#runtime/explore/cases/user-case.ts'
-import { disabledRuleUnderTest, withFixedSettings } from '#runtime/fault-search/setting-under-test.ts'
-import { SIM_STEPS_PER_CPU_SECOND } from '#runtime/fault-search/trial-runner.ts'
-import { reserveWorker, runInWorker, type ReservedWorker } from '#ui/browser/workers.ts'
-import { loadLibraryScenarios } from '#features/simulator/fault-search/library.ts'
+} from '#visualizer/panels/explore/loader.ts'
+import { limitRequestStream, type Problem } from '#engine/explore/cases/problem.ts'
+import { hasOwnRequests, loadUserCase, loadUserVariants } from '#visualizer/panels/explore/user-case.ts'
+import { disabledRuleUnderTest, withFixedSettings } from '#engine/fault-search/setting-under-test.ts'
+import { SIM_STEPS_PER_CPU_SECOND } from '#engine/fault-search/trial-runner.ts'
+import { reserveWorker, runInWorker, type ReservedWorker } from '#visualizer/base/ui/browser/workers.ts'
+import { loadLibraryScenarios } from '#visualizer/panels/ui/fault-search/library.ts'
 import {
   changeQuestion,
   isBounded,
@@ -30,7 +30,7 @@ import {
   type Question,
   type RuleResult,
 } from './store.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** About 125 MB for each of the two searches. */
 const MAX_STATES = 500_000

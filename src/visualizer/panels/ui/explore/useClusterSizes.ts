@@ -1,6 +1,6 @@
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { formatClusterSize } from '#features/algorithms/sandbox/useSandboxActions.ts'
-import { useAlgorithmSandbox } from '#features/algorithms/sandbox/useAlgorithmSandbox.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { formatClusterSize } from '#visualizer/sandbox/ui/controls/useSandboxActions.ts'
+import { useAlgorithmSandbox } from '#visualizer/sandbox/ui/controls/useAlgorithmSandbox.ts'
 
 const MAX_SERVERS = 9
 

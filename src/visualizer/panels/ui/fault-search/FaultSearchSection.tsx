@@ -1,23 +1,23 @@
 import { useEffect, useMemo, useRef } from 'react'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { scenariosProduceSameRun } from '#core/engine/scenario/user-edits.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import type { FaultSearchCounterexample, FaultSearchRequest } from '#runtime/fault-search/search.ts'
-import { buildCounterexampleReport, describeFaultSearchProgress } from '#view-model/narration/counterexample-report.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { navigate } from '#ui/state/navigation.ts'
-import { closeInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { createUserWorkspace } from '#ui/state/user-workspace.ts'
-import { addFixRun } from '#features/course/lesson/ShowFixButton.tsx'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import type { FaultSearchCounterexample, FaultSearchRequest } from '#engine/fault-search/search.ts'
+import { buildCounterexampleReport, describeFaultSearchProgress } from '#visualizer/captions/counterexample-report.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
+import { addFixRun } from '#visualizer/lessons/ui/lesson/ShowFixButton.tsx'
 import { FaultSearchButton } from './FaultSearchButton.tsx'
 import { loadLibraryScenarios } from './library.ts'
 import { useFaultSearch } from './useFaultSearch.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 const stageDescriptions = {
   own: 'Testing your configuration with faults that the protocol is designed to tolerate.',
@@ -126,7 +126,7 @@ export function useCounterexampleOpener() {
   return (failing: Scenario, failure: { readonly at: Micros; readonly text: string }, withFix = false) => {
     const load = async () => {
       const workspace = await createUserWorkspace(failing, current.player.run().plan.protocol)
-      const { getSandboxPage } = await import('#features/share/link/sandbox-page.ts')
+      const { getSandboxPage } = await import('#visualizer/share/ui/link/sandbox-page.ts')
       const parentPage = (await getSandboxPage(current)) ?? current.parentPage
       const actions = parentPage ? [{ label: 'Back to the sandbox', onClick: () => navigate(parentPage.href) }] : []
       const showViolation = () => useUiStore.getState().setNotice({ text: failure.text, actions })

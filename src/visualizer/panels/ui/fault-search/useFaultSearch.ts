@@ -1,9 +1,9 @@
 import { proxy } from 'comlink'
 import { useEffect, useRef, useState } from 'react'
-import { mergeResults, type FoundResult } from '#runtime/fault-search/found-results.ts'
-import type { FaultSearchProgress } from '#runtime/fault-search/search.ts'
-import { getWorkerCount, runInWorker, type WorkerApi } from '#ui/browser/workers.ts'
-import type { FaultSearchProgressListener } from '#worker/fault-search.ts'
+import { mergeResults, type FoundResult } from '#engine/fault-search/found-results.ts'
+import type { FaultSearchProgress } from '#engine/fault-search/search.ts'
+import { getWorkerCount, runInWorker, type WorkerApi } from '#visualizer/base/ui/browser/workers.ts'
+import type { FaultSearchProgressListener } from '#visualizer/panels/worker/fault-search.ts'
 
 /** The state of a fault search. `runs` and `results` cover all workers, and are kept when a stopped search resumes. */
 export type FaultSearchState<Result> = FaultSearchProgress &

@@ -1,14 +1,14 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import type { ReactNode } from 'react'
-import { formatViolationTime } from '#view-model/scene/text/format.ts'
-import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { seekToViolationEvidence } from '#ui/state/actions/inspector.ts'
+import { formatViolationTime } from '#visualizer/scene/text/format.ts'
+import { Icon, ViolationIcon } from '#visualizer/base/ui/components/Icon.tsx'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { seekToViolationEvidence } from '#visualizer/player/ui/state/actions/inspector.ts'
 import {
   formatVerdictTitle,
   getRunVerdictSummary,
   getViolatedProperties,
-} from '#view-model/narration/verdict-summary.ts'
+} from '#visualizer/captions/verdict-summary.ts'
 import './verdict-bar.css'
 
 /** The maximum number of violations shown by name in addition to the worst one. */

@@ -1,29 +1,29 @@
 import { useRef, type ReactNode, useEffect, type RefObject } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
-import { getInitialServerIds } from '#core/engine/plan.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { ErrorBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { closeInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore, type InspectorTab as TabId } from '#ui/state/ui-store.ts'
-import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
-import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
-import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#ui/state/usePlayer.ts'
-import { getPageRect } from '#ui/browser/page-scale.ts'
-import { getAppliedCodeItem, useHasCodeEditor } from '#ui/state/code-editor.ts'
+import { getInitialServerIds } from '#engine/simulator/plan.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore, type InspectorTab as TabId } from '#visualizer/player/ui/state/ui-store.ts'
+import { getOverallGuaranteeStatus } from '#visualizer/player/ui/state/selectors/guarantee-status.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { getPageRect } from '#visualizer/base/ui/browser/page-scale.ts'
+import { getAppliedCodeItem, useHasCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
 
-const PseudocodeTab = lazyComponent(() => import('#features/simulator/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
-const CodePanel = lazyComponent(() => import('#features/algorithms/change/CodePanel.tsx'), 'CodePanel')
-const LastChange = lazyComponent(() => import('#features/algorithms/change/LastChange.tsx'), 'LastChange')
+const PseudocodeTab = lazyComponent(() => import('#visualizer/panels/ui/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
+const CodePanel = lazyComponent(() => import('#visualizer/sandbox/ui/code-change/CodePanel.tsx'), 'CodePanel')
+const LastChange = lazyComponent(() => import('#visualizer/sandbox/ui/code-change/LastChange.tsx'), 'LastChange')
 const ChecksTab = lazyComponent(() => import('./checks/ChecksTab.tsx'), 'ChecksTab')
 const NodeTab = lazyComponent(() => import('./node/NodeTab.tsx'), 'NodeTab')
 const SetupTab = lazyComponent(() => import('./setup/SetupTab.tsx'), 'SetupTab')
 const RecordingTab = lazyComponent(() => import('./setup/RecordingTab.tsx'), 'RecordingTab')
-const StateTab = lazyComponent(() => import('#features/simulator/state-table/StateTab.tsx'), 'StateTab')
-const TraitorTab = lazyComponent(() => import('#features/simulator/traitor/TraitorTab.tsx'), 'TraitorTab')
+const StateTab = lazyComponent(() => import('#visualizer/panels/ui/state-table/StateTab.tsx'), 'StateTab')
+const TraitorTab = lazyComponent(() => import('#visualizer/panels/ui/traitor/TraitorTab.tsx'), 'TraitorTab')
 const ManualDeliveryPanel = lazyComponent(
-  () => import('#features/simulator/manual-delivery/ManualDeliveryPanel.tsx'),
+  () => import('#visualizer/panels/ui/manual-delivery/ManualDeliveryPanel.tsx'),
   'ManualDeliveryPanel',
 )
 

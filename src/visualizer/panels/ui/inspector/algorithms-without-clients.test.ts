@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Invariant, Protocol } from '#core/engine/protocol.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Invariant, Protocol } from '#engine/simulator/protocol.ts'
 import {
   scriptedSendCmd,
   scriptedSend,
   scriptedCommands,
   scriptedScenario,
-} from '#core/engine/testing/scripted-protocol.ts'
-import { twoAlgorithmProtocol } from '#core/engine/testing/two-algorithm-protocol.ts'
-import { Run } from '#runtime/run.ts'
-import { metricsAt } from '#runtime/verdicts.ts'
-import { findRunHighlight } from '#view-model/results/highlight.ts'
-import { buildInterventionFromForm } from '#ui/stage/input/actions/menu-action.ts'
-import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
-import { advanceTestRunToMs } from '#ui/stage/testing/run.ts'
-import { getStageCaption } from '#view-model/narration/caption.ts'
-import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { buildLinkModels } from '#view-model/scene/network/link-model.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { buildPacketModels, getWaitingPacketProgress } from '#view-model/scene/network/packet-model.ts'
-import { buildMessageCountTables } from '#features/simulator/state-table/message-counts.ts'
+} from '#engine/simulator/testing/scripted-protocol.ts'
+import { twoAlgorithmProtocol } from '#engine/simulator/testing/two-algorithm-protocol.ts'
+import { Run } from '#engine/run/run.ts'
+import { metricsAt } from '#engine/run/verdicts.ts'
+import { findRunHighlight } from '#visualizer/results/highlight.ts'
+import { buildInterventionFromForm } from '#visualizer/gestures/ui/input/actions/menu-action.ts'
+import { getMenuActions } from '#visualizer/gestures/ui/input/actions/target-actions.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { getStageCaption } from '#visualizer/captions/caption.ts'
+import { getRunVerdictSummary } from '#visualizer/captions/verdict-summary.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
+import { buildLinkModels } from '#visualizer/scene/network/link-model.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { buildPacketModels, getWaitingPacketProgress } from '#visualizer/scene/network/packet-model.ts'
+import { buildMessageCountTables } from '#visualizer/panels/ui/state-table/message-counts.ts'
 
 /** Tests how the page presents an algorithm that has node operations and a system model, but no clients. */
 

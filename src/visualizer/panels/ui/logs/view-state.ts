@@ -1,10 +1,10 @@
-import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { showDiagnosticLog } from '#ui/state/actions/figure.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
+import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { showDiagnosticLog } from '#visualizer/player/ui/state/actions/figure.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
 
 /** Returns the log view's sort order, or `null` if the log view is closed. The scenario sets the default. */
 const getLogOrder = (player: Player, logs: ReturnType<typeof useUiStore.getState>['logs']): LogSortOrder | null =>

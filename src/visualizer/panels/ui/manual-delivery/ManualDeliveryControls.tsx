@@ -1,6 +1,6 @@
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 
 const ManualDeliveryBar = lazyComponent(() => import('./ManualDeliveryBar.tsx'), 'ManualDeliveryBar')
 

@@ -1,26 +1,26 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 import { useEffect, useLayoutEffect, useRef, type KeyboardEvent, type MouseEvent } from 'react'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import { groupBy } from '#lib/lists.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { Checkbox } from '#ui/components/Select.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { ManualDeliverySwitch } from '#ui/stage/tools/ManualDeliverySwitch.tsx'
-import { PanelUndoButton } from '#ui/stage/tools/UndoButtons.tsx'
-import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
-import { getVisibleAdvice, manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import type { ManualDeliveryChoice } from '#view-model/scene/network/delivery-choices.ts'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { Checkbox } from '#visualizer/base/ui/components/Select.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { ManualDeliverySwitch } from '#visualizer/gestures/ui/tools/ManualDeliverySwitch.tsx'
+import { PanelUndoButton } from '#visualizer/gestures/ui/tools/UndoButtons.tsx'
+import { applyManualDeliveries } from '#visualizer/player/ui/state/actions/manual-delivery.ts'
+import { getVisibleAdvice, manualDeliveryStore } from '#visualizer/player/ui/state/manual-delivery-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import type { ManualDeliveryChoice } from '#visualizer/scene/network/delivery-choices.ts'
+import { formatNodeStatus } from '#visualizer/scene/nodes/node-look.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
-import { withShownText } from '#ui/browser/accessible-name.ts'
+import { withShownText } from '#visualizer/base/ui/browser/accessible-name.ts'
 import './manual-delivery.css'
 
 const MAX_MESSAGES = 100
@@ -30,8 +30,8 @@ const listChoiceButtons = (list: Element | null) => [...(list?.querySelectorAll<
 
 async function restartWithManualDelivery(player: Player): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
-    import('#features/simulator/setup/changes.ts'),
-    import('#features/algorithms/sandbox/current-settings.ts'),
+    import('#visualizer/panels/ui/setup/changes.ts'),
+    import('#visualizer/sandbox/ui/controls/current-settings.ts'),
   ])
   const setup = getScenarioWithCurrentSettings(player.run().plan, player.world())
   changeRunSetup(player, () => ({ ...setup, network: { ...setup.network, manual: true } }))

@@ -1,10 +1,10 @@
-import type { Player } from '#runtime/player/player.ts'
-import { isFromCodeEditor } from '#ui/browser/editor-event.ts'
-import { isTextField } from '#ui/browser/keyboard-shortcuts.ts'
-import { applyManualDeliveries } from '#ui/state/actions/manual-delivery.ts'
-import { getDeliveryChoices } from '#ui/state/manual-delivery-store.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { ManualDeliveryChoice, ManualDeliveryChoices } from '#view-model/scene/network/delivery-choices.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { isFromCodeEditor } from '#visualizer/base/ui/browser/editor-event.ts'
+import { isTextField } from '#visualizer/base/ui/browser/keyboard-shortcuts.ts'
+import { applyManualDeliveries } from '#visualizer/player/ui/state/actions/manual-delivery.ts'
+import { getDeliveryChoices } from '#visualizer/player/ui/state/manual-delivery-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { ManualDeliveryChoice, ManualDeliveryChoices } from '#visualizer/scene/network/delivery-choices.ts'
 
 export const DELIVER_OLDEST_KEY = 'Z'
 

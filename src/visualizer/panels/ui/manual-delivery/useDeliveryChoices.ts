@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
-import { getDeliveryChoices, manualDeliveryStore } from '#ui/state/manual-delivery-store.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { getDeliveryChoices, manualDeliveryStore } from '#visualizer/player/ui/state/manual-delivery-store.ts'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** Returns the user's choices at the playhead. Also re-renders when the advice, the hints or the allowed timers change. */
 export function useDeliveryChoices() {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { SafetyRule } from '#core/engine/protocol/settings.ts'
-import { Button } from '#ui/components/Button.tsx'
-import type { PseudocodeLineOutcome } from '#core/engine/protocol/pseudocode.ts'
-import type { PseudocodeLine } from '#view-model/scene/pseudocode/parser.ts'
+import type { SafetyRule } from '#engine/simulator/protocol/settings.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import type { PseudocodeLineOutcome } from '#engine/simulator/protocol/pseudocode.ts'
+import type { PseudocodeLine } from '#visualizer/scene/pseudocode/parser.ts'
 
 export interface PseudocodeLineActions {
   readonly runTo: (line: PseudocodeLine) => void

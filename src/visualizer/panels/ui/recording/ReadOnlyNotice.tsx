@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { useHasPresentationLayout } from '#ui/state/theme.ts'
-import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
-import { getReadOnlyReason } from '#ui/state/selectors/capabilities.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import '#ui/stage/tools/tools.css'
+import { useHasPresentationLayout } from '#visualizer/player/ui/state/theme.ts'
+import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { getReadOnlyReason } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import '#visualizer/gestures/ui/tools/tools.css'
 
 /** Replaces the fault tools below the graph, and says why there are none, or which parts an excerpt has. */
 export function ReadOnlyNotice({ trailing }: { trailing: ReactNode }) {

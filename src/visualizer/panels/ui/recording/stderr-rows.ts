@@ -1,10 +1,10 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { truncate } from '#lib/truncate.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { truncate } from '#engine/lib/truncate.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
 
 export interface StderrRow {
   readonly key: string

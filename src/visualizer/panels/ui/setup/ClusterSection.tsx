@@ -1,12 +1,12 @@
 import { Suspense, use } from 'react'
-import { DRIFT_PPM_RANGE } from '#core/engine/scenario/schema-primitives.ts'
-import { loadProtocolTitles } from '#content/protocol-registry.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { RunPlanNode } from '#core/engine/plan.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { CommitOnBlurTextField, NumberFieldRow, SelectFieldRow } from '#ui/components/form-fields.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { DRIFT_PPM_RANGE } from '#engine/simulator/scenario/schema-primitives.ts'
+import { loadProtocolTitles } from '#protocols/catalog/protocol-registry.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { RunPlanNode } from '#engine/simulator/plan.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { CommitOnBlurTextField, NumberFieldRow, SelectFieldRow } from '#visualizer/base/ui/components/form-fields.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { getNewClusterScenario } from './changes.ts'
 import { getScenarioRegions, getServerKinds, nextFreeNodeId } from './edits/node-specs.ts'
 import {
@@ -22,7 +22,7 @@ import {
   setServerCount,
 } from './edits/nodes.ts'
 import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
 
 const MAX_SERVERS = 128
 const MAX_CLOCK_OFFSET_MS = 3_600_000

@@ -1,13 +1,13 @@
 import { useState } from 'react'
-import { getWorksheetPath } from '#content/course/course.ts'
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getInitialServerIds, getSystemAssumptions, type RunPlanNode } from '#core/engine/plan.ts'
-import { timedProtocolIds } from '#content/course/worksheet-protocols.ts'
-import { hasExtraDelays } from '#runtime/batch/jitter.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { MinMaxFieldRow, NumberFieldRow, SelectFieldRow } from '#ui/components/form-fields.tsx'
-import { KnobRow } from '#ui/components/ProtocolKnobs.tsx'
-import { navigate } from '#ui/state/navigation.ts'
+import { getWorksheetPath } from '#protocols/catalog/syllabus/course.ts'
+import { sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { getInitialServerIds, getSystemAssumptions, type RunPlanNode } from '#engine/simulator/plan.ts'
+import { timedProtocolIds } from '#protocols/catalog/syllabus/worksheet-protocols.ts'
+import { hasExtraDelays } from '#engine/batch/jitter.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { MinMaxFieldRow, NumberFieldRow, SelectFieldRow } from '#visualizer/base/ui/components/form-fields.tsx'
+import { KnobRow } from '#visualizer/base/ui/components/ProtocolKnobs.tsx'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 import {
   addNetworkLink,
   getDefaultLinkDelay,
@@ -22,8 +22,8 @@ import {
 } from './edits/network-links.ts'
 import { getScenarioRegions } from './edits/node-specs.ts'
 import { selectSetupNode, toNodeSelectOption, useRunSetup, useSelectedSetupNode } from './useRunSetup.ts'
-import { planHasClients } from '#core/engine/protocol/applicable-settings.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
+import { planHasClients } from '#engine/simulator/protocol/applicable-settings.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
 
 const linkOptions = {
   fifo: { label: 'FIFO links', help: 'Each link delivers messages in the order in which they were sent.' },

@@ -1,13 +1,13 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { WorkloadOpSpec } from '#core/engine/scenario/schema.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { canClientTargetServer, formatServerIdOrPair, parseNodeIds } from '#view-model/scene/text/server-arguments.ts'
-import { formatRequest, parseOpValue, formatOpValue } from '#view-model/scene/text/requests.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { WorkloadOpSpec } from '#engine/simulator/scenario/schema.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { canClientTargetServer, formatServerIdOrPair, parseNodeIds } from '#visualizer/scene/text/server-arguments.ts'
+import { formatRequest, parseOpValue, formatOpValue } from '#visualizer/scene/text/requests.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { toNodeSelectOption, useRunSetup } from './useRunSetup.ts'
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 import {
   setWorkloadOpType,
   withArrivalPattern,
@@ -19,9 +19,9 @@ import {
   fillMissingRequestArgs,
   getServerArgumentChoices,
 } from './edits/workload.ts'
-import { SelectFieldRow, CommitOnBlurTextField, NumberFieldRow } from '#ui/components/form-fields.tsx'
-import type { ProtocolOperationSpec, ServerIdArgumentSpec } from '#core/engine/protocol/operations.ts'
-import { CheckboxGroup } from '#ui/components/CheckboxGroup.tsx'
+import { SelectFieldRow, CommitOnBlurTextField, NumberFieldRow } from '#visualizer/base/ui/components/form-fields.tsx'
+import type { ProtocolOperationSpec, ServerIdArgumentSpec } from '#engine/simulator/protocol/operations.ts'
+import { CheckboxGroup } from '#visualizer/base/ui/components/CheckboxGroup.tsx'
 
 interface RequestEditorProps {
   readonly spec: WorkloadOpSpec

@@ -1,19 +1,24 @@
-import { loadProtocolById, loadProtocolFor, getProtocolName } from '#content/protocol-registry.ts'
-import { withDeletedServersListed } from '#core/engine/scenario/deleted-servers.ts'
-import { toStandaloneScenario } from '#core/engine/scenario/parser.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { assertXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
-import { omit } from '#lib/omit.ts'
-import { getUserPausePoints, runToSharedScenario } from '#runtime/player/pause-points.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { createUserWorkspace } from '#ui/state/user-workspace.ts'
-import { warnIfEditInvalidatesLesson } from '#ui/state/actions/interventions.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getShownRunSource, type Workspace, type WorkspaceOpener, openPresetScenario } from '#ui/state/workspace.ts'
-import { hasUnsavedChanges, markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
+import { loadProtocolById, loadProtocolFor, getProtocolName } from '#protocols/catalog/protocol-registry.ts'
+import { withDeletedServersListed } from '#engine/simulator/scenario/deleted-servers.ts'
+import { toStandaloneScenario } from '#engine/simulator/scenario/parser.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { assertXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { getUserPausePoints, runToSharedScenario } from '#visualizer/player/pause-points.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
+import { warnIfEditInvalidatesLesson } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import {
+  getShownRunSource,
+  type Workspace,
+  type WorkspaceOpener,
+  openPresetScenario,
+} from '#visualizer/player/ui/state/workspace.ts'
+import { hasUnsavedChanges, markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import {
   CUSTOM_SANDBOX_ID,
   createStarterScenario,
@@ -21,15 +26,15 @@ import {
   toCustomScenario,
 } from './edits/new-scenario.ts'
 import { addWorkloadOp } from './edits/workload.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '#core/engine/protocol/applicable-settings.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { getAlgorithmKnobNames, hasNodeInitiatedCommands } from '#engine/simulator/protocol/applicable-settings.ts'
 import { expandNodeCounts } from './edits/node-specs.ts'
 import { addNode } from './edits/nodes.ts'
 import { describeSetupError } from './setup-error.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { loadSandboxesOfProtocol } from '#ui/state/sandbox-loader.ts'
-import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { toSandboxSetup } from '#content/sandbox-registry.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { loadSandboxesOfProtocol } from '#visualizer/player/ui/state/sandbox-loader.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { toSandboxSetup } from '#protocols/catalog/sandbox-registry.ts'
 
 export type SetupUpdate = (scenario: Scenario, protocol: Protocol) => Scenario
 

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import { tryParseJson } from '#ui/browser/web-storage.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** A draft is scenario JSON that the user has typed but not run. It may be invalid. */
 const storage = workStorageItem('localStorage', 'faultline.draft', 'text')

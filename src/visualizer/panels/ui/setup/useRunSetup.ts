@@ -1,11 +1,11 @@
-import type { RunPlan, RunPlanNode } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { deferForSameAlgorithm } from '#ui/state/actions/replacement.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { RunPlan, RunPlanNode } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { deferForSameAlgorithm } from '#visualizer/player/ui/state/actions/replacement.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import {
   changeRunSetup,
   createCustomWorkspace,

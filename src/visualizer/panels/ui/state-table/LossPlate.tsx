@@ -1,4 +1,4 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { getLossWords } from './loss-layout.ts'
 import type { RowLoss } from './table-model.ts'
 import './table-highlight.css'

@@ -1,11 +1,11 @@
-import { Checkbox } from '#ui/components/Select.tsx'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { showStatechart, WIDE_SCREEN_QUERY } from '#ui/state/actions/inspector.ts'
-import { useIsTableInFigure } from '#ui/state/selectors/layout.ts'
-import { setStateTableOpen } from '#ui/state/actions/figure.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { Checkbox } from '#visualizer/base/ui/components/Select.tsx'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { showStatechart, WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useIsTableInFigure } from '#visualizer/player/ui/state/selectors/layout.ts'
+import { setStateTableOpen } from '#visualizer/player/ui/state/actions/figure.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { StateTablePanel } from './StateTablePanel.tsx'
-import { Button } from '#ui/components/Button.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
 
 /** The side panel's tab with the variables of all nodes. */
 export function StateTab() {

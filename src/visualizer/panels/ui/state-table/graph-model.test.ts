@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { StateTableGraph } from '#core/engine/protocol/state-tables.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
-import type { Mark } from '#view-model/scene/figures/figure.ts'
-import { getSeparateCanvas } from '#view-model/scene/figures/separate-canvas.ts'
-import { groupBy } from '#lib/lists.ts'
-import { distance } from '#view-model/scene/layout/geometry.ts'
+import type { StateTableGraph } from '#engine/simulator/protocol/state-tables.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs } from '#visualizer/captions/testing/sample-runs.ts'
+import type { Mark } from '#visualizer/scene/figures/figure.ts'
+import { getSeparateCanvas } from '#visualizer/scene/figures/separate-canvas.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { distance } from '#visualizer/scene/layout/geometry.ts'
 import { buildStateGraphs, toFigure } from './graph-model.ts'
 
 const heading = { title: 'Wait-for graph', footnote: '' }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import { sum } from '#lib/lists.ts'
-import type { Run } from '#runtime/run.ts'
-import { momentAtMs, runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import { sum } from '#engine/lib/lists.ts'
+import type { Run } from '#engine/run/run.ts'
+import { momentAtMs, runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 import { countNarrowColumns, layOutLogs } from './log-layout.ts'
 import { buildStateTableModels, type StateTableModel } from './table-model.ts'
 

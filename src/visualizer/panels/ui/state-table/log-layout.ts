@@ -1,4 +1,4 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import type { StateTableModel, StateTableRowModel } from './table-model.ts'
 
 /** How the logs fit their area. No column is ever scrolled out of view. */

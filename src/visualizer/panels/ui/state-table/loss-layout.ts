@@ -1,6 +1,6 @@
 /** Places the plates that show a log's lost entries. Each has a row of its own, below the log. */
-import { sum } from '#lib/lists.ts'
-import { clamp } from '#view-model/scene/layout/geometry.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { clamp } from '#visualizer/scene/layout/geometry.ts'
 import { CHAR_EM, getFlatHeight, type LogColumn, type LogLayout } from './log-layout.ts'
 import type { RowLoss, StateTableModel } from './table-model.ts'
 

@@ -1,9 +1,9 @@
-import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { canFollowEachFrame } from '#ui/state/scheduling/throttled-subscription.ts'
-import { getMarkedWriteStatuses } from '#ui/state/selectors/at-risk-writes.ts'
+import type { StateTableDefinition } from '#engine/simulator/protocol/state-tables.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { canFollowEachFrame } from '#visualizer/player/ui/state/scheduling/throttled-subscription.ts'
+import { getMarkedWriteStatuses } from '#visualizer/player/ui/state/selectors/at-risk-writes.ts'
 import { buildStateTableModels, type StateTableModel } from './table-model.ts'
 
 /** The tables of a small cluster change in the same frame as the figure, but not more often than this. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { momentAtMs, runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
-import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
-import { stateTables } from '#content/protocols/primary-backup/panels.ts'
+import { momentAtMs, runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
+import { getLostOrAtRiskWrites } from '#visualizer/player/ui/state/selectors/at-risk-writes.ts'
+import { stateTables } from '#protocols/primary-backup/teaching/panels.ts'
 import { buildStateTableModels } from './table-model.ts'
 
 test('the logs mark an acknowledged write that only the deposed primary has', async () => {

@@ -1,10 +1,10 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { groupBy } from '#lib/lists.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Highlight, LossMark, Mark } from '#view-model/scene/highlight.ts'
-import { getCachedNodeCollections } from '#view-model/scene/protocol-view-cache.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Highlight, LossMark, Mark } from '#visualizer/scene/highlight.ts'
+import { getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
 import type { RowLoss, StateTableModel, StateTableRowModel } from './table-model.ts'
 
 /** Gives the rows of labeled nodes their look, and the rows of a log the writes that they have lost. */

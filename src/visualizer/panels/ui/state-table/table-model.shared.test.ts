@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import type { Run } from '#runtime/run.ts'
-import { loadLibraryRunForTest, momentAtMs } from '#view-model/narration/testing/sample-runs.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import type { Run } from '#engine/run/run.ts'
+import { loadLibraryRunForTest, momentAtMs } from '#visualizer/captions/testing/sample-runs.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { buildStateTableModels } from './table-model.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import type { Run } from '#runtime/run.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
-import { momentAtMs, runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import type { Run } from '#engine/run/run.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
+import { momentAtMs, runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
 import { buildStateTableModels, dropOldestColumns, type StateTableModel } from './table-model.ts'
 
 async function getTables(run: Run, ms: number, hidden: readonly string[] = [], isDerived = false) {

@@ -1,6 +1,6 @@
-import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '#core/engine/protocol.ts'
-import type { CollectionItemStatus, CollectionItem } from '#core/engine/protocol/visuals.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { NodeId, NodeRoleDisplay, NodeState, Protocol } from '#engine/simulator/protocol.ts'
+import type { CollectionItemStatus, CollectionItem } from '#engine/simulator/protocol/visuals.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import type {
   ProtocolWithFieldTable,
   StateTableCell,
@@ -9,18 +9,18 @@ import type {
   StateTableInput,
   StateTable,
   StateTableRow,
-} from '#core/engine/protocol/state-tables.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+} from '#engine/simulator/protocol/state-tables.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import {
   getNodeRoleDisplay,
   replaceNodeIdsWithNames,
   getCachedNodeCollections,
-} from '#view-model/scene/protocol-view-cache.ts'
-import { getNodesWithHiddenState, withoutHiddenNodes } from '#view-model/scene/hidden-nodes.ts'
-import type { LabelLook, LossMark } from '#view-model/scene/highlight.ts'
-import type { DurabilityStatus } from '#lib/durability-status.ts'
-import { compareNatural } from '#ui/browser/natural-sort.ts'
+} from '#visualizer/scene/protocol-view-cache.ts'
+import { getNodesWithHiddenState, withoutHiddenNodes } from '#visualizer/scene/hidden-nodes.ts'
+import type { LabelLook, LossMark } from '#visualizer/scene/highlight.ts'
+import type { DurabilityStatus } from '#engine/lib/durability-status.ts'
+import { compareNatural } from '#visualizer/base/ui/browser/natural-sort.ts'
 
 /** A state table as it is displayed: with node names, and without hidden nodes. */
 export interface StateTableModel {

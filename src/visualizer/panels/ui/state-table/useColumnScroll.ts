@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react'
-import { getPageRect } from '#ui/browser/page-scale.ts'
+import { getPageRect } from '#visualizer/base/ui/browser/page-scale.ts'
 
 const END_TOLERANCE_PX = 2
 /** Columns beyond the visible ones, which keep the table wider than its box. */

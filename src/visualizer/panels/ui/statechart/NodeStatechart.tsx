@@ -1,11 +1,11 @@
 import { useMemo, useState, type ReactNode } from 'react'
-import { layOutStatechart, statechartPixelSizes, type StatechartRoom } from '#view-model/scene/statechart/layout.ts'
-import { formatMachineJson } from '#view-model/scene/statechart/machine-json.ts'
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
-import type { AreaSize } from '#ui/hooks/useAreaSize.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { layOutStatechart, statechartPixelSizes, type StatechartRoom } from '#visualizer/scene/statechart/layout.ts'
+import { formatMachineJson } from '#visualizer/scene/statechart/machine-json.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FullPageDialog } from '#visualizer/base/ui/components/FullPageDialog.tsx'
+import type { AreaSize } from '#visualizer/base/ui/hooks/useAreaSize.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import {
   findNode,
   getRunningTimers,
@@ -20,7 +20,7 @@ import {
   getHistorySymbol,
   omitGuardedTransitions,
   type StatechartModel,
-} from '#view-model/scene/statechart/model.ts'
+} from '#visualizer/scene/statechart/model.ts'
 
 interface NodeStatechartProps {
   readonly node: string

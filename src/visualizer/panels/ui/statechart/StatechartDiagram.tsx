@@ -4,18 +4,18 @@ import {
   getSelfTransitionLabel,
   type LabelStyle,
   type TransitionArrow,
-} from '#view-model/scene/statechart/transition-arrows.ts'
-import { toRoundedSvgPath } from '#view-model/scene/statechart/geometry.ts'
+} from '#visualizer/scene/statechart/transition-arrows.ts'
+import { toRoundedSvgPath } from '#visualizer/scene/statechart/geometry.ts'
 import {
   statechartPixelSizes,
   type PlacedTransitionArrow,
   type PlacedStatechartState,
   type StatechartLayout,
-} from '#view-model/scene/statechart/layout.ts'
-import { getHistorySymbol, type DrawableTransition, type StatechartState } from '#view-model/scene/statechart/model.ts'
+} from '#visualizer/scene/statechart/layout.ts'
+import { getHistorySymbol, type DrawableTransition, type StatechartState } from '#visualizer/scene/statechart/model.ts'
 import type { StatechartStatus } from './status.ts'
 import './statechart.css'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 interface StatechartDiagramProps extends Partial<Pick<StatechartStatus, 'kind' | 'activeStates' | 'enteredStates'>> {
   readonly label: string

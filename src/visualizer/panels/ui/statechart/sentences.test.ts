@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createMachine } from 'xstate'
-import { nestedParallelTestStatechart, parallelTestStatechart } from '#core/engine/testing/parallel-machine.ts'
-import { buildStatechartModel, listActiveStates } from '#view-model/scene/statechart/model.ts'
+import { nestedParallelTestStatechart, parallelTestStatechart } from '#engine/simulator/testing/parallel-machine.ts'
+import { buildStatechartModel, listActiveStates } from '#visualizer/scene/statechart/model.ts'
 import { describePlace, describeState, describeTransition } from './sentences.ts'
 
 const chart = buildStatechartModel(parallelTestStatechart)

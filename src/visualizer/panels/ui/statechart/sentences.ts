@@ -1,14 +1,14 @@
 /** The statechart in words. A text between asterisks is bold. */
-import { joinWithAnd } from '#lib/format-text.ts'
-import { transitionExitsState } from '#view-model/scene/statechart/handled-events.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { transitionExitsState } from '#visualizer/scene/statechart/handled-events.ts'
 import {
   formatTransitionTrigger,
   getStateAndAncestors,
   type StatechartModel,
   type StatechartState,
   type StatechartTransition,
-} from '#view-model/scene/statechart/model.ts'
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
+} from '#visualizer/scene/statechart/model.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
 import type { StatechartStatus } from './status.ts'
 
 type Position = Pick<StatechartStatus, 'name' | 'up' | 'activeStates' | 'enteredStates' | 'change'>

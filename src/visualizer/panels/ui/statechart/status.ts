@@ -1,6 +1,6 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
-import { getStatechartEventLabel, getIdLabel } from '#core/engine/protocol/labels.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { getStatechartEventLabel, getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import {
   buildStatechartModel,
   getGuardLabel,
@@ -8,16 +8,16 @@ import {
   listActiveStates,
   omitGuardedTransitions,
   type StatechartModel,
-} from '#view-model/scene/statechart/model.ts'
-import { type HandledEvent, getRecentStatechartEvents } from '#view-model/scene/statechart/handled-events.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { subtractStatePath } from '#core/engine/protocol/state-regions.ts'
-import { splitStatePath } from '#core/engine/protocol/state-paths.ts'
-import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
-import type { NodeRoleDisplay, NodeId, NodeState } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { NodeSnapshot } from '#core/engine/world.ts'
-import type { Player } from '#runtime/player/player.ts'
+} from '#visualizer/scene/statechart/model.ts'
+import { type HandledEvent, getRecentStatechartEvents } from '#visualizer/scene/statechart/handled-events.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
+import { subtractStatePath } from '#engine/simulator/protocol/state-regions.ts'
+import { splitStatePath } from '#engine/simulator/protocol/state-paths.ts'
+import { getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
+import type { NodeRoleDisplay, NodeId, NodeState } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** A node's position in its statechart at the playhead. Plain data, so that it can be compared by value. */
 export interface StatechartStatus {

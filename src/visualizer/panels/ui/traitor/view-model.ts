@@ -1,20 +1,20 @@
-import { findClosestWithheldMessage } from '#core/engine/byzantine/interventions.ts'
+import { findClosestWithheldMessage } from '#engine/simulator/byzantine/interventions.ts'
 import {
   buildByzantineMessage,
   getByzantineCapabilities,
   getByzantineKnowledge,
-} from '#core/engine/byzantine/strategies.ts'
+} from '#engine/simulator/byzantine/strategies.ts'
 import type {
   ForgeableMessageSpec,
   ByzantineServerState,
   ForgedMessageFields,
   WithheldMessage,
-} from '#core/engine/byzantine/types.ts'
-import type { InterventionOf } from '#core/engine/faults/interventions.ts'
-import type { Micros, NodeId, NodeState, Protocol } from '#core/engine/protocol.ts'
-import { getRoundAt } from '#core/engine/protocol/round-schedule.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { groupBy } from '#lib/lists.ts'
+} from '#engine/simulator/byzantine/types.ts'
+import type { InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import type { Micros, NodeId, NodeState, Protocol } from '#engine/simulator/protocol.ts'
+import { getRoundAt } from '#engine/simulator/protocol/round-schedule.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 
 export type TraitorSendAction = Omit<InterventionOf<'send'>, 'atMs'>
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Player } from '#runtime/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { revealInspectorTab } from './actions/inspector.ts'
 import { useUiStore } from './ui-store.ts'
 import { useOffers, usePlayer } from './usePlayer.ts'

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { SpaceTimeCut } from '#view-model/scene/spacetime/consistent-cut.ts'
+import type { SpaceTimeCut } from '#visualizer/scene/spacetime/consistent-cut.ts'
 import type { UiSelection } from './ui-store.ts'
 
 /** The event that the user clicked in the space-time diagram, and the message, operation or node it selected. */

@@ -1,9 +1,9 @@
 /** The one focus that a player's figures show. */
-import { createWeakCache } from '#lib/memoize.ts'
-import { captionCueAt } from '#runtime/player/caption-pacing.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Focus } from '#view-model/scene/focus/focus.ts'
-import { buildStepFocus } from '#view-model/scene/focus/step-focus.ts'
+import { createWeakCache } from '#engine/lib/memoize.ts'
+import { captionCueAt } from '#visualizer/player/caption-pacing.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Focus } from '#visualizer/scene/focus/focus.ts'
+import { buildStepFocus } from '#visualizer/scene/focus/step-focus.ts'
 import { useUiStore } from './ui-store.ts'
 
 /** Returns what the caption at the playhead is about. It is the same object while it is unchanged. */

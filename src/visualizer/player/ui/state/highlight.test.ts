@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { NO_HIGHLIGHT } from '#view-model/scene/highlight.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
+import { NO_HIGHLIGHT } from '#visualizer/scene/highlight.ts'
 import { getHighlight, setHighlightSources } from './highlight.ts'
 
 async function loseWrite(): Promise<SandboxUser> {

@@ -1,13 +1,13 @@
 /** The one result that a player's caption, figures and timeline show. */
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { createWeakCache, memoizeWeak } from '#lib/memoize.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { getCaptionStep, getPlayerCaption } from '#view-model/narration/playback-caption.ts'
-import { toHighlight } from '#view-model/results/highlight.ts'
-import type { Result } from '#view-model/results/result.ts'
-import { findViolationResult } from '#view-model/results/violation-result.ts'
-import { isTrueAt, NO_HIGHLIGHT, type Highlight, type Mark } from '#view-model/scene/highlight.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { createWeakCache, memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
+import { getCaptionStep, getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
+import { toHighlight } from '#visualizer/results/highlight.ts'
+import type { Result } from '#visualizer/results/result.ts'
+import { findViolationResult } from '#visualizer/results/violation-result.ts'
+import { isTrueAt, NO_HIGHLIGHT, type Highlight, type Mark } from '#visualizer/scene/highlight.ts'
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 
 /** Each source is asked about the playhead, and returns `undefined` if the caption there is about something else. */

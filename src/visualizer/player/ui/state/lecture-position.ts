@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
-import type { PausePointAnswer } from '#runtime/player/session.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
+import type { PausePointAnswer } from '#visualizer/player/session.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The current position in a lecture. Unaffected by opening other scenarios, and restored after a reload. */

@@ -1,12 +1,12 @@
 /** Converts between the UI store and the view in a link. */
-import { offers } from '#core/engine/capabilities.ts'
-import type { LinkView } from '#runtime/link/codec/view.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { LinkView } from '#visualizer/share/link/codec/view.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { getDefaultTab, WIDE_SCREEN_QUERY } from './actions/inspector.ts'
 import { getDefaultStateTableSize } from './selectors/state-table-size.ts'
 import { useUiStore } from './ui-store.ts'
 import type { Workspace } from './workspace.ts'
-import { getUserPausePoints } from '#runtime/player/pause-points.ts'
+import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
 
 /** Returns the figures and panels on screen that differ from those with which the shown run opens. */
 export function getShownView(player: Player): LinkView {

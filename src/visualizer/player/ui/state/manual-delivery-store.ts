@@ -1,17 +1,17 @@
 import { createStore } from 'zustand/vanilla'
-import { loadStateTables } from '#content/protocol-displays.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import type { StateTableDefinition } from '#core/engine/protocol/state-tables.ts'
-import { isSameList } from '#lib/lists.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
+import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import type { StateTableDefinition } from '#engine/simulator/protocol/state-tables.ts'
+import { isSameList } from '#engine/lib/lists.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
 import {
   assignHotkeys,
   buildDeliveryChoices,
   type ManualDeliveryChoice,
   type ManualDeliveryChoices,
-} from '#view-model/scene/network/delivery-choices.ts'
-import { markPagePartLoading } from '#ui/browser/page-ready-marker.ts'
+} from '#visualizer/scene/network/delivery-choices.ts'
+import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
 
 /** The state of manual delivery that the graph and the list share. */
 export const manualDeliveryStore = createStore(() => ({

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { isSimulatorPath, toHrefWithSiteParams } from '#ui/browser/page-url.ts'
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
+import { isSimulatorPath, toHrefWithSiteParams } from '#visualizer/base/ui/browser/page-url.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 interface NavigationState {
   /** The path of the page on screen. After Back, it changes only when the page's run has loaded. */

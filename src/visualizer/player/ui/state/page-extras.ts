@@ -1,5 +1,5 @@
 import { createContext, type ComponentType } from 'react'
-import type { Chapter } from '#content/course/definition.ts'
+import type { Chapter } from '#protocols/catalog/syllabus/definition.ts'
 
 /** What the course and the tools for teaching add to the page of a run. The app provides it, and an embed has none. */
 export interface PageExtras {

@@ -1,14 +1,14 @@
 import pLimit from 'p-limit'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import type { ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import type { FaultAnswer } from '#view-model/results/result.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { omit } from '#lib/omit.ts'
-import type { api as resultApi } from '#worker/result.ts'
-import { runInWorker } from '#ui/browser/workers.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import type { ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import type { FaultAnswer } from '#visualizer/results/result.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { omit } from '#engine/lib/omit.ts'
+import type { api as resultApi } from '#visualizer/results/worker/result.ts'
+import { runInWorker } from '#visualizer/base/ui/browser/workers.ts'
 
 /** The timeline of a sandbox grows during playback, which changes no result. */
 export const getRunKey = memoizeWeak((plan: RunPlan) =>
@@ -23,7 +23,7 @@ export async function callResultWorker<Result>(call: (api: typeof resultApi) => 
     return await runInWorker('result', call)
   } catch {
     // The single HTML file may have no workers.
-    const { api } = await import('#worker/result.ts')
+    const { api } = await import('#visualizer/results/worker/result.ts')
     return call(api)
   }
 }

@@ -1,14 +1,19 @@
-import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import type { TrafficSource } from '#runtime/traffic/requests.ts'
-import { algorithmGroups } from '#content/algorithm-groups.ts'
-import { getSandboxKey, getSandboxProtocolId, loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getAlgorithmKnobNames } from '#core/engine/protocol/applicable-settings.ts'
-import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
+import type { SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
+import type { TrafficSource } from '#visualizer/sandbox/traffic/requests.ts'
+import { algorithmGroups } from '#protocols/catalog/algorithm-groups.ts'
+import {
+  getSandboxKey,
+  getSandboxProtocolId,
+  loadAlgorithmSandbox,
+  sandboxSlugs,
+} from '#protocols/catalog/sandbox-registry.ts'
+import { getAlgorithmKnobNames } from '#engine/simulator/protocol/applicable-settings.ts'
+import { resolveInitialConfig, type RunPlan } from '#engine/simulator/plan.ts'
 
 /** Loads the sandboxes that run a protocol, each with the settings of its default cluster. */
 export async function loadSandboxesOfProtocol(protocol: RunPlan['protocol']) {
   if (protocol.source) return []
-  const { scenarioCards } = await import('#content/scenario-cards.ts')
+  const { scenarioCards } = await import('#protocols/catalog/scenario-cards.ts')
   // Most chapters need not be loaded, because a protocol usually has a scenario in its own chapter.
   const hasProtocol = (id: string) => scenarioCards.get(id)?.protocol === protocol.id
   const likely = algorithmGroups.filter(({ items }) => items.some(({ scenarios }) => scenarios.some(hasProtocol)))
@@ -34,7 +39,7 @@ export const loadSandboxRequests = async (plan: RunPlan): Promise<readonly Sandb
 export async function loadSandboxTraffic(plan: RunPlan): Promise<TrafficSource> {
   const { protocol, scenario } = plan
   if (protocol.module) {
-    const { toOperationRequests } = await import('#runtime/traffic/operation-requests.ts')
+    const { toOperationRequests } = await import('#visualizer/sandbox/traffic/operation-requests.ts')
     return { requests: toOperationRequests(protocol.operations) }
   }
 

@@ -1,6 +1,6 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import type { faultTools } from '#view-model/scene/offered-tools.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import type { faultTools } from '#visualizer/scene/offered-tools.ts'
 
 export type StageClickTarget =
   | { readonly kind: 'node'; readonly id: NodeId }

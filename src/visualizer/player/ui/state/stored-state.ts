@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { tryParseJson, type webStorageItem } from '#ui/browser/web-storage.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { tryParseJson, type webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 
 /** Creates a store that survives a reload. Unlike zustand's `persist`, it does not throw if the storage is full. */
 export function createStoredState<State extends object>(item: ReturnType<typeof webStorageItem>, initial: State) {

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { useWindowQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useWindowQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Appearance, type Theme } from './ui-store.ts'
 
 /** Parses the `theme` of a URL or of a stored reload state. The value `projector` starts a presentation. */

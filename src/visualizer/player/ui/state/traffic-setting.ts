@@ -1,4 +1,4 @@
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { createStoredState } from './stored-state.ts'
 
 /** Whether a sandbox follows a fault with requests, or runs its algorithm again. */

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import { letterShortcutsOffFlag } from '#ui/browser/letter-shortcuts-flag.ts'
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
-import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
+import { letterShortcutsOffFlag } from '#visualizer/base/ui/browser/letter-shortcuts-flag.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
+import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
 export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }
@@ -155,7 +155,7 @@ const toSelectionState = (selection: UiSelection | null): Partial<UiState> =>
   selection?.kind === 'node' ? { selection, inspectedNode: selection.id } : { selection }
 
 /**
- * Store for UI state: selection, panels and settings. Never holds simulation state. Only `ui/state` calls `setState`:
+ * Store for UI state: selection, panels and settings. Never holds simulation state. Only `visualizer/player/ui/state` calls `setState`:
  * other code uses the store's actions, or those in `actions/`.
  */
 export const useUiStore = create<UiState>()((set) => ({

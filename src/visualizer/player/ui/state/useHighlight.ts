@@ -1,6 +1,6 @@
 import { useEffect, useReducer } from 'react'
-import type { Player } from '#runtime/player/player.ts'
-import type { Highlight } from '#view-model/scene/highlight.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Highlight } from '#visualizer/scene/highlight.ts'
 import { getHighlight, subscribeHighlight } from './highlight.ts'
 
 export function useHighlight(player: Player): Highlight {

@@ -1,9 +1,9 @@
 /** The state of Why?, which lists the events that led to a result. */
 import { create } from 'zustand'
-import type { Player } from '#runtime/player/player.ts'
-import { seekToMoment, type PlayerSession } from '#runtime/player/session.ts'
-import type { Result } from '#view-model/results/result.ts'
-import type { Step } from '#view-model/results/why/steps.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { seekToMoment, type PlayerSession } from '#visualizer/player/session.ts'
+import type { Result } from '#visualizer/results/result.ts'
+import type { Step } from '#visualizer/results/why/steps.ts'
 import { setHighlightSources } from './highlight.ts'
 
 export interface Why {

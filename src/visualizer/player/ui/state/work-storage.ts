@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { useUiStore } from './ui-store.ts'
 
 /** Every store of a user's work reports its writes here, so that no failed write goes unnoticed. */

@@ -1,20 +1,20 @@
-import { msToMicros, type Micros, type Protocol } from '#core/engine/protocol.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { RunFingerprint, RunOpenedFromLink } from '#runtime/link/share-link.ts'
-import { getShownRunEntry, type RunSourceScenario } from '#runtime/player/run-list.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { getScenarioProtocolId, loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { toShareLinkError } from '#runtime/link/error.ts'
-import type { Run } from '#runtime/run.ts'
+import { msToMicros, type Micros, type Protocol } from '#engine/simulator/protocol.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { RunFingerprint, RunOpenedFromLink } from '#visualizer/share/link/share-link.ts'
+import { getShownRunEntry, type RunSourceScenario } from '#visualizer/player/run-list.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { getScenarioProtocolId, loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { toShareLinkError } from '#visualizer/share/link/error.ts'
+import type { Run } from '#engine/run/run.ts'
 import type { FaultTool } from './stage-targets.ts'
 import type { PageNotice } from './ui-store.ts'
 import { simulateRunWithProgress } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import { type LongTaskContext } from './scheduling/long-task.ts'
-import type { LinkComparison, LinkView } from '#runtime/link/codec/view.ts'
+import type { LinkComparison, LinkView } from '#visualizer/share/link/codec/view.ts'
 
 export interface Workspace {
   /** The scenario before its variant is applied. */
@@ -87,7 +87,7 @@ export interface WorkspaceOpener {
 }
 
 // Loaded lazily: not needed for the first paint unless the URL contains a share link.
-const importShareLink = () => import('#runtime/link/share-link.ts')
+const importShareLink = () => import('#visualizer/share/link/share-link.ts')
 
 /** Loads a scenario, and starts to download its protocol in the same round trip. */
 export function loadScenarioPrefetchProtocol(id: string): Promise<Scenario> {
@@ -128,7 +128,7 @@ async function createValidatedRun(
   task?: LongTaskContext,
 ): Promise<Run> {
   // Imported lazily because it pulls in all checkers, which the first gesture does not need.
-  const verdicts = isPreset ? undefined : await import('#runtime/verdicts.ts')
+  const verdicts = isPreset ? undefined : await import('#engine/run/verdicts.ts')
   try {
     verdicts?.assertKnownCheckIds(origin, protocol)
     const run = createTimeSlicedRun(scenario, protocol, authored)

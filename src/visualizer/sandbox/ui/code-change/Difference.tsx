@@ -1,11 +1,11 @@
 import { diffLines } from 'diff'
 import { useId, type ReactNode } from 'react'
-import { loadCode } from '#content/changeable-registry.ts'
-import { toCodeChange } from '#core/code-change/change.ts'
-import type { OutdatedPart } from '#core/code-change/error.ts'
-import { listCodeParts } from '#core/code-change/parts.ts'
-import type { CodeChange } from '#core/engine/scenario/schema.ts'
-import { Modal } from '#ui/components/FullPageDialog.tsx'
+import { loadCode } from '#protocols/catalog/changeable-registry.ts'
+import { toCodeChange } from '#engine/code-change/change.ts'
+import type { OutdatedPart } from '#engine/code-change/error.ts'
+import { listCodeParts } from '#engine/code-change/parts.ts'
+import type { CodeChange } from '#engine/simulator/scenario/schema.ts'
+import { Modal } from '#visualizer/base/ui/components/FullPageDialog.tsx'
 import './change.css'
 
 /** A part of the code in both versions. */

@@ -1,10 +1,10 @@
 import { Marked, type RendererObject } from 'marked'
 import type { MouseEvent } from 'react'
 import guide from '#docs/library.md?raw'
-import { Button } from '#ui/components/Button.tsx'
-import { FullPageDialog } from '#ui/components/FullPageDialog.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import '#features/course/essays/components/markdown-text.css'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { FullPageDialog } from '#visualizer/base/ui/components/FullPageDialog.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import '#visualizer/base/ui/components/markdown-text.css'
 import './guide.css'
 
 /* oxlint-disable jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- only links are clicked */

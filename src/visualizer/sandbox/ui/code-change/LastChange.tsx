@@ -1,7 +1,7 @@
 import { useState } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { getAppliedCodeItem } from '#visualizer/player/ui/state/code-editor.ts'
+import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { listAppliedCode } from './storage.ts'
 import './change.css'
 

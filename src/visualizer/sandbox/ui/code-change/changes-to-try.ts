@@ -1,4 +1,4 @@
-import type { ChangeAnswer, ChangeToTry } from '#content/sandbox-kit/change-to-try.ts'
+import type { ChangeAnswer, ChangeToTry } from '#protocols/sandbox-kit/change-to-try.ts'
 
 export const answerLabels: Readonly<Record<ChangeAnswer, string>> = {
   unsafe: 'Unsafe',

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { loadCode, loadOutdatedParts } from '#content/changeable-registry.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { OutdatedChangeError } from '#core/code-change/error.ts'
-import type { CodeChange, ScenarioCode } from '#core/engine/scenario/schema.ts'
-import { joinWithAnd } from '#lib/format-text.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { loadCode, loadOutdatedParts } from '#protocols/catalog/changeable-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { OutdatedChangeError } from '#engine/code-change/error.ts'
+import type { CodeChange, ScenarioCode } from '#engine/simulator/scenario/schema.ts'
+import { joinWithAnd } from '#engine/lib/format-text.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { approveCode, getCodeId, isCodeApproved } from './storage.ts'
-import '#ui/theme.css'
+import '#visualizer/base/ui/theme.css'
 
 /** The open questions by code id. A lecture loads the same code several times at once. */
 const pending = new Map<string, Promise<void>>()

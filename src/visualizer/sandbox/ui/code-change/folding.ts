@@ -1,8 +1,8 @@
 import { foldEffect, foldGutter } from '@codemirror/language'
 import type { TransactionSpec } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
-import { CodeChangeError } from '#core/code-change/error.ts'
-import { listCodeParts, type CodePart } from '#core/code-change/parts.ts'
+import { CodeChangeError } from '#engine/code-change/error.ts'
+import { listCodeParts, type CodePart } from '#engine/code-change/parts.ts'
 
 const theme = EditorView.theme({
   '.cm-foldGutter .cm-gutterElement': { minWidth: '1.5em', textAlign: 'center', cursor: 'pointer' },

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { withModule } from '#content/changeable-registry.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
+import { withModule } from '#protocols/catalog/changeable-registry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { assertShareable } from './problem.ts'
 
 async function checkExpecting(check: string): Promise<void> {

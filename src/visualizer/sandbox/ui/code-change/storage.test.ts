@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { MODULE_ID } from '#core/engine/program/source.ts'
-import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { MODULE_ID } from '#engine/simulator/program/source.ts'
+import { getAppliedCodeItem } from '#visualizer/player/ui/state/code-editor.ts'
 import {
   getCodeId,
   listAppliedCode,

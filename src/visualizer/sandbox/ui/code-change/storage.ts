@@ -1,11 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
-import { scenarioFields, type Scenario, type ScenarioCode } from '#core/engine/scenario/schema.ts'
-import { pick } from '#lib/omit.ts'
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
-import { getAppliedCodeItem } from '#ui/state/code-editor.ts'
-import { workStorageItem } from '#ui/state/work-storage.ts'
+import { scenarioFields, type Scenario, type ScenarioCode } from '#engine/simulator/scenario/schema.ts'
+import { pick } from '#engine/lib/omit.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
+import { getAppliedCodeItem } from '#visualizer/player/ui/state/code-editor.ts'
+import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 
 /** Identifies an algorithm's code. The hash is cryptographic, so that a link cannot imitate approved code. */
 export function getCodeId({ protocol, codeChange = [], module }: ScenarioCode): string {

@@ -1,15 +1,15 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { navigate } from '#ui/state/navigation.ts'
-import { getOpeningTime, type Workspace, type WorkspaceOpener } from '#ui/state/workspace.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { getOpeningTime, type Workspace, type WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 import {
   createCustomWorkspace,
   getEditableScenario,
   replaceWorkspaceUndoably,
   tryChangeRunSetup,
-} from '#features/simulator/setup/changes.ts'
-import { toCustomScenario } from '#features/simulator/setup/edits/new-scenario.ts'
-import { setInitialKnob } from '#features/simulator/setup/edits/nodes.ts'
-import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
+} from '#visualizer/panels/ui/setup/changes.ts'
+import { toCustomScenario } from '#visualizer/panels/ui/setup/edits/new-scenario.ts'
+import { setInitialKnob } from '#visualizer/panels/ui/setup/edits/nodes.ts'
+import { describeSetupError } from '#visualizer/panels/ui/setup/setup-error.ts'
 import { findSandboxForSetting } from './matching-sandbox.ts'
 
 /**

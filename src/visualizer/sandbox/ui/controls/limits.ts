@@ -1,10 +1,10 @@
 import { create } from 'zustand'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { closeExplore, closeInspector } from '#ui/state/actions/inspector.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import { dismissWhy } from '#ui/state/why.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { closeExplore, closeInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { dismissWhy } from '#visualizer/player/ui/state/why.ts'
 
 export const LIMITS_TITLE = 'What would break it?'
 

@@ -1,9 +1,9 @@
-import { sandboxSlugs } from '#content/sandbox-registry.ts'
-import { getAlgorithmKnobNames } from '#core/engine/protocol/applicable-settings.ts'
-import type { Config } from '#core/engine/protocol.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { loadSandboxesOfProtocol } from '#ui/state/sandbox-loader.ts'
+import { sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import { getAlgorithmKnobNames } from '#engine/simulator/protocol/applicable-settings.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { loadSandboxesOfProtocol } from '#visualizer/player/ui/state/sandbox-loader.ts'
 
 /**
  * Returns the slug of the sandbox whose title and buttons describe the run after `knob` is set to `value`. That is the

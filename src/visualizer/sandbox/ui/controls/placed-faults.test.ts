@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { getOverallGuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
-import { DiagramUser } from '#view-model/drag/testing/diagram-user.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { getOverallGuaranteeStatus } from '#visualizer/player/ui/state/selectors/guarantee-status.ts'
+import { DiagramUser } from '#visualizer/gestures/drag/testing/diagram-user.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { findTaskAnswer, getShownAnswer } from './task-progress.ts'
 import { place } from './testing/place-fault.ts'
 

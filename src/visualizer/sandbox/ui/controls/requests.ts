@@ -1,17 +1,17 @@
-import type { SandboxRequest } from '#content/sandbox-kit/definition.ts'
-import { planWithInterventions } from '#core/engine/plan.ts'
-import { ignoreScenarioError } from '#core/engine/scenario/errors.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { recordClick, recordRestart } from '#runtime/tasks/attribution.ts'
-import { createRequestEntries, createRestartedScenario } from '#runtime/tasks/steps.ts'
-import { getTrafficLog } from '#runtime/traffic/log.ts'
-import { tryEdit } from '#ui/state/actions/interventions.ts'
-import { deferActionsDuring, deferForSameAlgorithm } from '#ui/state/actions/replacement.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { loadSandboxRequests } from '#ui/state/sandbox-loader.ts'
-import { findNextCount } from '#runtime/traffic/requests.ts'
+import type { SandboxRequest } from '#protocols/sandbox-kit/definition.ts'
+import { planWithInterventions } from '#engine/simulator/plan.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { recordClick, recordRestart } from '#visualizer/sandbox/tasks/attribution.ts'
+import { createRequestEntries, createRestartedScenario } from '#visualizer/sandbox/tasks/steps.ts'
+import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
+import { tryEdit } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { deferActionsDuring, deferForSameAlgorithm } from '#visualizer/player/ui/state/actions/replacement.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { loadSandboxRequests } from '#visualizer/player/ui/state/sandbox-loader.ts'
+import { findNextCount } from '#visualizer/sandbox/traffic/requests.ts'
 
 const getNextCount = (player: Player): number => getTrafficLog(player).count + 1
 
@@ -39,7 +39,7 @@ function describeQueueing(player: Player, request: SandboxRequest): string | und
 
 async function restartWithRequest(player: Player, request: SandboxRequest): Promise<void> {
   const [{ changeRunSetup }, { getScenarioWithCurrentSettings }] = await Promise.all([
-    import('#features/simulator/setup/changes.ts'),
+    import('#visualizer/panels/ui/setup/changes.ts'),
     import('./current-settings.ts'),
   ])
   const world = player.world()

@@ -1,6 +1,6 @@
-import type { Player } from '#runtime/player/player.ts'
-import { deferActionsUntil, deferIfReplacing, showRefusal } from '#ui/state/actions/replacement.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { deferActionsUntil, deferIfReplacing, showRefusal } from '#visualizer/player/ui/state/actions/replacement.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** For each player with a restart in progress, the workspace that is shown after its last queued restart. */
 const queues = new WeakMap<Player, Promise<Workspace>>()

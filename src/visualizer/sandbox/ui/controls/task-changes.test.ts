@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
 import { describeReset, getShownSetup } from './task-changes.ts'
 import { openPlayer } from './testing/task-player.ts'
 

@@ -1,21 +1,21 @@
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import { isFault } from '#core/engine/faults/interventions.ts'
-import { resolveInitialConfig, type RunPlan } from '#core/engine/plan.ts'
-import type { Config } from '#core/engine/protocol.ts'
-import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { countServers, isTaskAction, withTaskSettings } from '#runtime/tasks/steps.ts'
-import { formatList } from '#view-model/scene/text/format.ts'
+import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
+import { isFault } from '#engine/simulator/faults/interventions.ts'
+import { resolveInitialConfig, type RunPlan } from '#engine/simulator/plan.ts'
+import type { Config } from '#engine/simulator/protocol.ts'
+import type { ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { countServers, isTaskAction, withTaskSettings } from '#visualizer/sandbox/tasks/steps.ts'
+import { formatList } from '#visualizer/scene/text/format.ts'
 import {
   describeIntervention,
   formatKnobValueWithUnit,
   getKnobName,
-} from '#view-model/scene/text/intervention-labels.ts'
+} from '#visualizer/scene/text/intervention-labels.ts'
 
 /** A run, and the settings at its playhead. */
 interface ShownSetup {

@@ -1,18 +1,24 @@
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault, simulateToTime } from '#runtime/player/session.ts'
-import type { TaskContext } from '#runtime/tasks/attempts.ts'
-import { findTaskCompletion } from '#runtime/tasks/completion.ts'
-import { hasInterference } from '#runtime/tasks/interference.ts'
-import { countServers, getAllTasks, getTaskActions, isLimit, withTaskSettings } from '#runtime/tasks/steps.ts'
-import { getTrafficLog } from '#runtime/traffic/log.ts'
-import { webStorageItem } from '#ui/browser/web-storage.ts'
-import { createStoredState } from '#ui/state/stored-state.ts'
-import { fillNoteTemplate, humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
+import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPlacedFault, simulateToTime } from '#visualizer/player/session.ts'
+import type { TaskContext } from '#visualizer/sandbox/tasks/attempts.ts'
+import { findTaskCompletion } from '#visualizer/sandbox/tasks/completion.ts'
+import { hasInterference } from '#visualizer/sandbox/tasks/interference.ts'
+import {
+  countServers,
+  getAllTasks,
+  getTaskActions,
+  isLimit,
+  withTaskSettings,
+} from '#visualizer/sandbox/tasks/steps.ts'
+import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
+import { createStoredState } from '#visualizer/player/ui/state/stored-state.ts'
+import { fillNoteTemplate, humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
 import type { isTaskSelected } from './task-selection.ts'
 
 /** The answers of the tasks done during this visit, by `<sandbox key>/<index>`. A task without an answer has an empty one. */

@@ -1,16 +1,16 @@
-import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { getFurthestPlayedMoment } from '#ui/timeline/furthest-moment.ts'
-import { findMessagesCrossingCut, getCutAfterEvents } from '#view-model/scene/spacetime/consistent-cut.ts'
-import { getSpaceTimeDiagram } from '#view-model/scene/spacetime/diagram-model.ts'
+import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { useDiagramSelection } from '#visualizer/player/ui/state/diagram-selection.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getFurthestPlayedMoment } from '#visualizer/timeline/ui/furthest-moment.ts'
+import { findMessagesCrossingCut, getCutAfterEvents } from '#visualizer/scene/spacetime/consistent-cut.ts'
+import { getSpaceTimeDiagram } from '#visualizer/scene/spacetime/diagram-model.ts'
 import {
   findCausalMessageChain,
   findNamedEvent,
   getNamedEvents,
   type NamedEvent,
-} from '#view-model/scene/spacetime/named-events.ts'
+} from '#visualizer/scene/spacetime/named-events.ts'
 
 /** The tasks that are done in the space-time diagram, and not in the run. */
 

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { loadAlgorithmSandbox } from '#content/sandbox-registry.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { followAction } from '#runtime/traffic/follow.ts'
-import { followWithTraffic } from '#ui/state/actions/traffic.ts'
-import { useTrafficSetting } from '#ui/state/traffic-setting.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import { followAction } from '#visualizer/sandbox/traffic/follow.ts'
+import { followWithTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
+import { useTrafficSetting } from '#visualizer/player/ui/state/traffic-setting.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { findTaskAnswer } from './task-progress.ts'
 
 const getAdded = (player: Player) => getAddedInterventions(player.run().plan)

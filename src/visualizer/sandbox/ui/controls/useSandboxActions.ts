@@ -1,20 +1,20 @@
-import { countWithNoun } from '#lib/format-text.ts'
-import type { AlgorithmSandbox, SandboxTopology } from '#content/sandbox-kit/definition.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import { navigate } from '#ui/state/navigation.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import type { Workspace, WorkspaceOpener } from '#ui/state/workspace.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import type { AlgorithmSandbox, SandboxTopology } from '#protocols/sandbox-kit/definition.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import type { Workspace, WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import type { ClusterChoices } from './useAlgorithmSandbox.ts'
 import { queueRestart } from './restart-queue.ts'
-import { markWorkspaceSaved } from '#features/share/saved-work/unsaved-changes.ts'
+import { markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { resetSandbox, restartSandbox, switchSandboxCluster } from './workspaces.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
-import { ScenarioError } from '#core/engine/scenario/errors.ts'
-import { describeSetupError } from '#features/simulator/setup/setup-error.ts'
-import { describeOpenDraft } from '#features/teach/pause-points/store.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
+import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { describeSetupError } from '#visualizer/panels/ui/setup/setup-error.ts'
+import { describeOpenDraft } from '#visualizer/lessons/ui/pause-points/store.ts'
 
 export const formatClusterSize = (servers: number, counted: AlgorithmSandbox['counted']): string =>
   countWithNoun(servers - (counted?.others ?? 0), counted?.noun ?? 'server')
@@ -28,7 +28,7 @@ async function replaceSandbox(
 ): Promise<Workspace> {
   const { showToast } = useUiStore.getState()
   const previous = text
-    ? await (await import('#features/share/link/sandbox-page.ts')).getSandboxPage(current)
+    ? await (await import('#visualizer/share/ui/link/sandbox-page.ts')).getSandboxPage(current)
     : undefined
 
   // The opener reports any other error.

@@ -1,8 +1,8 @@
 import { use } from 'react'
-import { algorithmsInCourseOrder } from '#content/algorithm-groups.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { WorkspaceOpenerContext } from '#ui/state/workspace-context.ts'
-import { getShownRunSource } from '#ui/state/workspace.ts'
+import { algorithmsInCourseOrder } from '#protocols/catalog/algorithm-groups.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { WorkspaceOpenerContext } from '#visualizer/player/ui/state/workspace-context.ts'
+import { getShownRunSource } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Returns the action that opens the shown scenario's cluster in its algorithm's sandbox, if it has one. */
 export function useSandboxOpener(): { readonly label: string; readonly open: () => void } | undefined {

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
-import type { AlgorithmSandbox } from '#content/sandbox-kit/definition.ts'
-import type { SandboxTask } from '#content/sandbox-kit/tasks.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { hasSameEvents } from '#runtime/player/pacer.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { createTaskForecaster, type TaskForecast } from '#runtime/tasks/forecast.ts'
-import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
+import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { hasSameEvents } from '#visualizer/player/pacer.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { createTaskForecaster, type TaskForecast } from '#visualizer/sandbox/tasks/forecast.ts'
+import { runTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getTaskContext } from './task-progress.ts'
 
 /** Lets the page show the user's action, and add the requests that follow it, before it simulates ahead. */
@@ -52,7 +52,7 @@ export function useTaskForecast(sandbox: AlgorithmSandbox, task: SandboxTask, is
 
 async function forecastTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, signal: AbortSignal) {
   // The requests that Play is going to add could change the result.
-  const { hasPendingTraffic } = await import('#ui/state/actions/traffic.ts')
+  const { hasPendingTraffic } = await import('#visualizer/player/ui/state/actions/traffic.ts')
   if (hasPendingTraffic(player) || player.getState().isPreview) return undefined
 
   const run = player.run()

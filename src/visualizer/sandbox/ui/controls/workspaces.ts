@@ -1,27 +1,27 @@
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { SandboxTopology } from '#content/sandbox-kit/definition.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { SandboxTopology } from '#protocols/sandbox-kit/definition.ts'
 import {
   convertToSandbox,
   getCurrentSandboxId,
   getOutageSandboxId,
   getSandboxScenarioId,
-} from '#content/sandbox-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import { toNodeSpecs } from '#core/engine/scenario/node-names.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { setCollapsibleOpen } from '#ui/components/Collapsible.tsx'
-import { openInspector } from '#ui/state/actions/inspector.ts'
-import { createTimeSlicedRun } from '#ui/state/scheduling/time-sliced-run.ts'
-import { getOpeningTime, type Workspace } from '#ui/state/workspace.ts'
-import { removeUnusedNodes, setServerCount } from '#features/simulator/setup/edits/nodes.ts'
+} from '#protocols/catalog/sandbox-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { toNodeSpecs } from '#engine/simulator/scenario/node-names.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import { setCollapsibleOpen } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { openInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
+import { getOpeningTime, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { removeUnusedNodes, setServerCount } from '#visualizer/panels/ui/setup/edits/nodes.ts'
 import { applySandboxSettings, getScenarioWithCurrentSettings } from './current-settings.ts'
 import { openSandboxFromUrl, preloadAlgorithmSandbox } from './route.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
-import { runTimeSliced } from '#ui/state/scheduling/time-slicing.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import { runTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 /** Opens the page `/editor/`: the Raft sandbox, with the cluster's form in the Setup tab. */
 export async function openSandboxOnSetupTab(): Promise<Workspace> {
@@ -52,7 +52,7 @@ export async function openSandbox(origin: Scenario, scenario = origin): Promise<
 }
 
 async function loadModuleCluster(text: string, servers: number): Promise<Scenario> {
-  const { withModule } = await import('#content/changeable-registry.ts')
+  const { withModule } = await import('#protocols/catalog/changeable-registry.ts')
   return setServerCount(await withModule(text), servers)
 }
 
@@ -106,7 +106,7 @@ export async function switchSandboxCluster(
 
 /** Opens the sandbox in which the user causes the outage of a built-in scenario. */
 export async function openOutageSandbox({ id, protocol }: Scenario): Promise<Workspace> {
-  const { loadOutageDefinition } = await import('#content/outage-registry.ts')
+  const { loadOutageDefinition } = await import('#protocols/catalog/outage-registry.ts')
   const outage = await loadOutageDefinition(protocol, id)
   const key = getOutageSandboxId(outage?.slug ?? '', id)
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Card } from '#core/engine/protocol/figures/cards.ts'
+import type { Card } from '#engine/simulator/protocol/figures/cards.ts'
 import { isRectWithin } from '../../layout/geometry.ts'
 import { estimateTextWidth } from '../../testing/figure-drawing.ts'
 import { slideViewports } from '../../testing/layout-overlaps.ts'

@@ -1,4 +1,4 @@
-import type { Card, CardsFigure } from '#core/engine/protocol/figures/cards.ts'
+import type { Card, CardsFigure } from '#engine/simulator/protocol/figures/cards.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import { getStageBounds } from '../../layout/nodes/extents.ts'
 import type { Figure, FigureCanvas, Mark } from '../figure.ts'

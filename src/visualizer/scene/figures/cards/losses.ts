@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { Card } from '#core/engine/protocol/figures/cards.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { Card } from '#engine/simulator/protocol/figures/cards.ts'
 import { NO_HIGHLIGHT, type LossMark, type Mark as HighlightMark } from '../../highlight.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import { listPlateShapes } from '../../layout/highlight/plate-shapes.ts'

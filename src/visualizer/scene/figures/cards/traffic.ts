@@ -1,4 +1,4 @@
-import type { CardsFigure, Hop } from '#core/engine/protocol/figures/cards.ts'
+import type { CardsFigure, Hop } from '#engine/simulator/protocol/figures/cards.ts'
 import { distance, lerpPoint, rectAround, rectsOverlap, type Point, type Rect } from '../../layout/geometry.ts'
 import type { Mark, ShapeMark } from '../figure.ts'
 import { boxPath, discPath, drawArrow, linePath, touchesCrack } from '../marks.ts'

@@ -1,4 +1,4 @@
-import type { FlowCard, FlowNode, FlowStatus } from '#core/engine/protocol/figures/flow.ts'
+import type { FlowCard, FlowNode, FlowStatus } from '#engine/simulator/protocol/figures/flow.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
 import type { TextWidthMeasurer } from '../../layout/occupied-areas.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'

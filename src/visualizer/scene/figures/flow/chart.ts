@@ -1,5 +1,5 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { FlowChart, RateSeries } from '#core/engine/protocol/figures/flow.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { FlowChart, RateSeries } from '#engine/simulator/protocol/figures/flow.ts'
 import { rectsOverlap, type Rect } from '../../layout/geometry.ts'
 import { isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'
 import type { Figure, FigureCanvas, Mark, TextMark } from '../figure.ts'

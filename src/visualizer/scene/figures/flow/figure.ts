@@ -1,4 +1,4 @@
-import type { FlowData } from '#core/engine/protocol/figures/flow.ts'
+import type { FlowData } from '#engine/simulator/protocol/figures/flow.ts'
 import type { Figure } from '../figure.ts'
 import { withChart } from './chart.ts'
 import { createNodeFlow } from './node-flow.ts'

@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { FlowArrow, FlowNode, NodeColumn, NodeFlow } from '#core/engine/protocol/figures/flow.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { FlowArrow, FlowNode, NodeColumn, NodeFlow } from '#engine/simulator/protocol/figures/flow.ts'
 import {
   clamp,
   distance,

@@ -1,4 +1,4 @@
-import type { Belief, MatrixData, MatrixRow } from '#core/engine/protocol/figures/matrix.ts'
+import type { Belief, MatrixData, MatrixRow } from '#engine/simulator/protocol/figures/matrix.ts'
 import { nodeLooks } from '../../nodes/node-look.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
 import { isNarrowSlideStage, isPortraitStage, type StageViewport } from '../../layout/stage-sizes.ts'

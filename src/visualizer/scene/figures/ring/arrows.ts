@@ -1,4 +1,4 @@
-import type { RingArrow } from '#core/engine/protocol/figures/ring.ts'
+import type { RingArrow } from '#engine/simulator/protocol/figures/ring.ts'
 import { distance, lerpPoint, type Point } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, Tone } from '../figure.ts'
 import type { LabelPlacer } from '../label-placer.ts'

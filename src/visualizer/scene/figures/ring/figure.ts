@@ -1,5 +1,5 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { RingArc, RingData, RingKey, RingTarget } from '#core/engine/protocol/figures/ring.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { RingArc, RingData, RingKey, RingTarget } from '#engine/simulator/protocol/figures/ring.ts'
 import { distance, type Point } from '../../layout/geometry.ts'
 import type { Figure, FigureCanvas, Mark, Tone } from '../figure.ts'
 import { describeHeadline, drawHeadline } from '../headline.ts'

@@ -1,4 +1,4 @@
-import type { RingData } from '#core/engine/protocol/figures/ring.ts'
+import type { RingData } from '#engine/simulator/protocol/figures/ring.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
 import { getClientNameSlots } from '../../layout/ring/placement.ts'
 import { layOutAt, toPlacedNodes } from '../../layout/stage-layout.ts'

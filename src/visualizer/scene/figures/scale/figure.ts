@@ -1,5 +1,5 @@
 import { scaleLinear, type ScaleLinear } from 'd3-scale'
-import type { ScaleData, ScaleMove, ScaleTrack } from '#core/engine/protocol/figures/scale.ts'
+import type { ScaleData, ScaleMove, ScaleTrack } from '#engine/simulator/protocol/figures/scale.ts'
 import { clamp, type Rect } from '../../layout/geometry.ts'
 import type { Figure, FigureCanvas, FigureLayout, Mark } from '../figure.ts'
 import { describeHeadline, drawHeadline } from '../headline.ts'

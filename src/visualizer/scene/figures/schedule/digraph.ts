@@ -1,5 +1,5 @@
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { Digraph, DigraphEdge, DigraphVertex } from '#core/engine/protocol/figures/schedule.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { Digraph, DigraphEdge, DigraphVertex } from '#engine/simulator/protocol/figures/schedule.ts'
 import { clamp, distance, lerpPoint, minPairDistance, rectAround } from '../../layout/geometry.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, TextMark, Tone } from '../figure.ts'

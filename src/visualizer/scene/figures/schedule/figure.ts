@@ -1,4 +1,4 @@
-import type { Schedule } from '#core/engine/protocol/figures/schedule.ts'
+import type { Schedule } from '#engine/simulator/protocol/figures/schedule.ts'
 import type { LabelMark } from '../../highlight.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { StageViewport } from '../../layout/stage-sizes.ts'

@@ -1,5 +1,5 @@
-import type { Schedule, ScheduleLock, ScheduleStep } from '#core/engine/protocol/figures/schedule.ts'
-import { sum } from '#lib/lists.ts'
+import type { Schedule, ScheduleLock, ScheduleStep } from '#engine/simulator/protocol/figures/schedule.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { clamp, rectsOverlap, type Rect } from '../../layout/geometry.ts'
 import type { FigureCanvas, Mark, ShapeMark, TextMark, Tone } from '../figure.ts'
 import { fitLine, getMinTextWidth, stackLines, wrapAtMinFont } from '../text-blocks.ts'

@@ -1,5 +1,5 @@
-import type { OutlinedSet, SetLink, SetsFigureData } from '#core/engine/protocol/figures/sets.ts'
-import { sum } from '#lib/lists.ts'
+import type { OutlinedSet, SetLink, SetsFigureData } from '#engine/simulator/protocol/figures/sets.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { getStageBounds, getClientNameRect, getNodeRect } from '../../layout/nodes/extents.ts'
 import {
   distance,

@@ -1,4 +1,4 @@
-import type { GridMember } from '#core/engine/protocol/figures/sets.ts'
+import type { GridMember } from '#engine/simulator/protocol/figures/sets.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import { isPhoneWidthStage, type StageViewport } from '../../layout/stage-sizes.ts'
 import { nodeLooks } from '../../nodes/node-look.ts'

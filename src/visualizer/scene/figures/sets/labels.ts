@@ -1,4 +1,4 @@
-import type { OutlinedSet, SetQueue } from '#core/engine/protocol/figures/sets.ts'
+import type { OutlinedSet, SetQueue } from '#engine/simulator/protocol/figures/sets.ts'
 import {
   clamp,
   distance,

@@ -1,4 +1,4 @@
-import type { SetsFigureData } from '#core/engine/protocol/figures/sets.ts'
+import type { SetsFigureData } from '#engine/simulator/protocol/figures/sets.ts'
 import { LABEL_LINE_HEIGHT_EM } from '../../layout/label-slots.ts'
 import { getStageElementSizes, isPhoneWidthStage, type StageViewport } from '../../layout/stage-sizes.ts'
 

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { createKeyedRng } from '#core/engine/primitives/keyed-rng.ts'
+import { createKeyedRng } from '#engine/simulator/primitives/keyed-rng.ts'
 import { distance, type Point } from '../../layout/geometry.ts'
 import { getEdge, outlineMembers } from './outline.ts'
 

@@ -1,4 +1,4 @@
-import type { SetsFigureData } from '#core/engine/protocol/figures/sets.ts'
+import type { SetsFigureData } from '#engine/simulator/protocol/figures/sets.ts'
 import { clamp, type Point } from '../../layout/geometry.ts'
 import type { NodeLayoutInput } from '../../layout/partition/columns.ts'
 import { layOutAt, type StageLayout } from '../../layout/stage-layout.ts'

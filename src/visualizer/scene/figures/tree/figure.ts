@@ -1,5 +1,5 @@
-import type { Tree } from '#core/engine/protocol/figures/tree.ts'
-import { groupBy } from '#lib/lists.ts'
+import type { Tree } from '#engine/simulator/protocol/figures/tree.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { clamp, rectAround, type Point, type Rect } from '../../layout/geometry.ts'
 import type { NodeNameLookup } from '../../text/format.ts'
 import type { Figure, FigureCanvas, Mark, ShapeMark, TextMark } from '../figure.ts'

@@ -1,5 +1,5 @@
-import type { TreeOwners } from '#core/engine/protocol/figures/tree.ts'
-import { sum } from '#lib/lists.ts'
+import type { TreeOwners } from '#engine/simulator/protocol/figures/tree.ts'
+import { sum } from '#engine/lib/lists.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 import type { Mark } from '../figure.ts'
 import { fitLine, getMinTextWidth, stackLines, type TextCanvas } from '../text-blocks.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { getNodeRect, getStageBounds, NODE_RIM_WIDTH } from '../nodes/extents.ts'
 import { isRectWithin, rectsOverlap, type Point, type Rect } from '../geometry.ts'
 import type { StageLayout } from '../stage-layout.ts'

@@ -1,4 +1,4 @@
-import { lazy } from '#lib/memoize.ts'
+import { lazy } from '#engine/lib/memoize.ts'
 import { stripTermNumberSuffix } from '../../network/label-variants.ts'
 import { getStageBounds } from '../nodes/extents.ts'
 import { clamp, distance, lerpPoint, rectAround, type Point } from '../geometry.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { usesRingLayout } from '../ring/threshold.ts'
 import { getNodeRect, getStageBounds } from '../nodes/extents.ts'
 import { distance, distanceToRect, rectsOverlap, segmentTouchesRect, type Rect } from '../geometry.ts'

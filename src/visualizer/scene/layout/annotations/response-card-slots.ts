@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { distance, segmentTouchesRect, type Point, type Rect } from '../geometry.ts'
 import { isStageRectUnoccupied, getRectCenter, type OccupiedStageArea } from '../occupied-areas.ts'

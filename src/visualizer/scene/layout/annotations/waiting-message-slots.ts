@@ -1,4 +1,4 @@
-import { groupBy } from '#lib/lists.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import { getBoxExtentAlongLink, type MessageFlightPath } from '../../network/flight-path.ts'
 import { stripTermNumberSuffix } from '../../network/label-variants.ts'
 import { rectAround, type Point, type Rect } from '../geometry.ts'

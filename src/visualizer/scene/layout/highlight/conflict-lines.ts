@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { ConflictMark } from '../../highlight.ts'
 import { distance, lerpPoint, rectAround, type Circle, type Point, type Rect } from '../geometry.ts'
 import { getRectCenter, isLineArea, isStageRectUnoccupied, type OccupiedStageArea } from '../occupied-areas.ts'

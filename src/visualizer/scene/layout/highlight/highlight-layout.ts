@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { formatMessageMark, getMessageLook, type Highlight, type Mark, type MessageMark } from '../../highlight.ts'
 import { getMessageFlightPath } from '../../network/flight-path.ts'
 import { rectAround, type Circle, type Point } from '../geometry.ts'

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { getMarkedNodes, type LabelLook, type Mark } from '../../highlight.ts'
 import type { Circle } from '../geometry.ts'
 import { getRingExtent } from '../nodes/extents.ts'

@@ -1,4 +1,4 @@
-import { sum } from '#lib/lists.ts'
+import { sum } from '#engine/lib/lists.ts'
 import { clamp, distance, minPairDistance, type Point, type Rect } from '../geometry.ts'
 import type { StageElementSizes } from '../stage-sizes.ts'
 

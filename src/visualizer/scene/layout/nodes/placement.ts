@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { arrangeNodesInArea, type ClientPlacementEdge } from './arrangement.ts'
 import { CROWN_HEIGHT, NODE_RIM_WIDTH } from './extents.ts'
 import { clamp, type Point, type Rect } from '../geometry.ts'

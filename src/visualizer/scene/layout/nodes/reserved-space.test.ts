@@ -7,7 +7,7 @@ import { layOutSmallCluster } from '../stage-layout.ts'
 import { reserveSpaceAroundNodes } from './reserved-space.ts'
 import { getStageElementSizes } from '../stage-sizes.ts'
 import { findLayoutOverlaps, testStageViewports } from '../../testing/layout-overlaps.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 test.each(Object.entries(testStageViewports))('no slots overlap with up to nine servers on %s', (_name, stage) => {
   const nodes = fc

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { touchesPartitionLine, type PartitionZigzagLine } from '../partition/zigzag.ts'
 import { getNodeRect, getStageBounds, STAGE_MARGIN_PX } from './extents.ts'
 import { rectsOverlap, type Point, type Rect } from '../geometry.ts'

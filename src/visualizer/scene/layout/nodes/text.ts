@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { NodeViewModel } from '../../nodes/node-model.ts'
 import type { TextWidthMeasurer } from '../occupied-areas.ts'
 import { doNamesFitInNodes, toLegiblePx, type StageElementSizes } from '../stage-sizes.ts'

@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { rectsOverlap } from '../geometry.ts'
 import { getStageBounds } from '../nodes/extents.ts'
 import { getAreasAlong, type OccupiedStageArea } from '../occupied-areas.ts'

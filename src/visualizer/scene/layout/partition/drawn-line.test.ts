@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { DrawnPartitionLine } from '#core/engine/faults/interventions.ts'
+import type { DrawnPartitionLine } from '#engine/simulator/faults/interventions.ts'
 import { stubLayoutNodes } from '../../testing/world-builders.ts'
 import { simplifyStroke, splitNodesByLine } from './drawn-line.ts'
 import { findAreaAt } from './shapes.ts'

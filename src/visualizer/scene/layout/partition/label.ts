@@ -1,4 +1,4 @@
-import { memoizeWeak } from '#lib/memoize.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { PartitionZigzagLine } from './zigzag.ts'
 import { getNodeRect } from '../nodes/extents.ts'
 import { intersectSegments } from '../geometry.ts'

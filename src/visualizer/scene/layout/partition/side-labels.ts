@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { formatPartitionSideName } from '../../text/format.ts'
 import {
   clamp,

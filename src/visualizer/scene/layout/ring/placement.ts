@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { distanceToRect, minPairDistance, rectsOverlap, type Point, type Rect } from '../geometry.ts'
 import { groupNodesBySide, type NodeLayoutInput } from '../partition/columns.ts'
 import { emptyNodeLabelAreas, getTextSlotRect, type ReservedSpace, type PlacedNode } from '../nodes/reserved-space.ts'
@@ -10,7 +10,7 @@ import {
   type StageElementSizes,
 } from '../stage-sizes.ts'
 import { singleLineLabelSlot } from '../label-slots.ts'
-import { partitionPoint } from '#lib/lists.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
 
 export interface RingLayoutNodeSlot {
   readonly inward: Point

@@ -1,4 +1,4 @@
-import type { NodeId } from '#core/engine/protocol.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
 import { toPlacedNodes, type StageLayout } from '../stage-layout.ts'
 import { placeRegionLabels } from '../annotations/region-labels.ts'
 import type { NodeLayoutInput } from '../partition/columns.ts'

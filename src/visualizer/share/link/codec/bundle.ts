@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { textSchema, boundedTextSchema } from '#core/engine/scenario/schema-primitives.ts'
-import { omit } from '#lib/omit.ts'
+import { textSchema, boundedTextSchema } from '#engine/simulator/scenario/schema-primitives.ts'
+import { omit } from '#engine/lib/omit.ts'
 import { RangeDecoder, createLinkCodecError, RangeEncoder } from './range-coder.ts'
 import {
   codePayload,
@@ -14,7 +14,7 @@ import { FieldCoder } from './field-coder.ts'
 import { getPrimedModel } from './primer.ts'
 import { pausePointDiffSchema } from '../pause-point-diff.ts'
 import { createJsonCompressor } from './text-model.ts'
-import { MAX_LECTURE_PARTS } from '#runtime/lecture/schema.ts'
+import { MAX_LECTURE_PARTS } from '#visualizer/share/lecture/schema.ts'
 import { withoutSpeakerNotes, type LinkOptions } from '../speaker-notes.ts'
 
 /** The content of a version C link: one run with custom texts, or a lecture's JSON followed by its runs. */

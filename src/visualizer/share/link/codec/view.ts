@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '#core/engine/protocol.ts'
+import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { FieldCoder } from './field-coder.ts'
 import { createLinkCodecError } from './range-coder.ts'
 

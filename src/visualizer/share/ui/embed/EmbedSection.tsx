@@ -1,11 +1,11 @@
 import { useState } from 'react'
-import { Select, Checkbox } from '#ui/components/Select.tsx'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { CopyableTextBox } from '#features/share/link/ShareLinkBox.tsx'
-import { shareLinkDeployment } from '#features/share/link/share-url.ts'
+import { Select, Checkbox } from '#visualizer/base/ui/components/Select.tsx'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { CopyableTextBox } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
+import { shareLinkDeployment } from '#visualizer/share/ui/link/share-url.ts'
 import { buildEmbedSnippet } from './snippet.ts'
-import { getRunTitle } from '#view-model/narration/run-title.ts'
+import { getRunTitle } from '#visualizer/captions/run-title.ts'
 
 const themes = [
   { id: '', title: 'System default' },

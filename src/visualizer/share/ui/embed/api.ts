@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import { untrustedInputLimits, assertWithinLimits } from '#core/engine/scenario/input-limits.ts'
-import { isRecord, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import { parseWithSchema } from '#core/engine/scenario/parser.ts'
-import type { PlayerStatus } from '#runtime/player/player.ts'
+import { untrustedInputLimits, assertWithinLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { isRecord, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { parseWithSchema } from '#engine/simulator/scenario/parser.ts'
+import type { PlayerStatus } from '#visualizer/player/player.ts'
 
 /**
  * The `postMessage` API between an embedded Faultline (`?embed=1`) and its parent page. See `public/embed.md`.

@@ -1,14 +1,14 @@
-import { buildStateGraphs } from '#features/simulator/state-table/graph-model.ts'
-import { LogFigure } from '#features/simulator/state-table/LogFigure.tsx'
-import { StateGraphView } from '#features/simulator/state-table/StateGraphsView.tsx'
-import { StateTableView } from '#features/simulator/state-table/StateTableView.tsx'
+import { buildStateGraphs } from '#visualizer/panels/ui/state-table/graph-model.ts'
+import { LogFigure } from '#visualizer/panels/ui/state-table/LogFigure.tsx'
+import { StateGraphView } from '#visualizer/panels/ui/state-table/StateGraphsView.tsx'
+import { StateTableView } from '#visualizer/panels/ui/state-table/StateTableView.tsx'
 import {
   dropOldestColumns,
   type StateTableModel,
   type StateTableSource,
-} from '#features/simulator/state-table/table-model.ts'
-import { getDefaultStateTableSize } from '#ui/state/selectors/state-table-size.ts'
-import '#features/simulator/state-table/state-table.css'
+} from '#visualizer/panels/ui/state-table/table-model.ts'
+import { getDefaultStateTableSize } from '#visualizer/player/ui/state/selectors/state-table-size.ts'
+import '#visualizer/panels/ui/state-table/state-table.css'
 
 /** The page scrolls a longer series to its newest columns. */
 const MAX_SERIES_COLUMNS = 20

@@ -1,12 +1,12 @@
-import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
+import type { PlaybackLoopInterval } from '#visualizer/player/session.ts'
 import { OffscreenStage } from './OffscreenStage.tsx'
 import { getFrameTimes, getMediaFileName, type MediaExportOptions } from './settings.ts'
 import { transfer } from 'comlink'
 import { create } from 'zustand'
-import { reserveWorker } from '#ui/browser/workers.ts'
-import { loadSvgImage, downloadBlob } from '#ui/browser/download.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { AnimationFrameClock } from '#ui/stage/draw/animations/animator.ts'
+import { reserveWorker } from '#visualizer/base/ui/browser/workers.ts'
+import { loadSvgImage, downloadBlob } from '#visualizer/base/ui/browser/download.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { AnimationFrameClock } from '#visualizer/drawing/ui/graph/animations/animator.ts'
 import type { MediaExportSubject } from './subject.ts'
 
 /** The encoder holds all frames in memory, so a GIF is short, has few frames and is smaller than an exported image. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { protocol } from '#content/protocols/primary-backup/protocol.ts'
+import { protocol } from '#protocols/primary-backup/protocol.ts'
 import { getMediaFileName, exceedsDuration, getRecentInterval, getFrameTimes } from './settings.ts'
 
 describe('video frame times', () => {

@@ -1,6 +1,6 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
-import type { TimeFormatContext } from '#view-model/scene/text/format.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { PlaybackLoopInterval } from '#visualizer/player/session.ts'
+import type { TimeFormatContext } from '#visualizer/scene/text/format.ts'
 
 /** Returns the real ms needed to play a span of simulated time. `pace` is in simulated ms per real second. */
 const getPlaybackMs = ({ from, to }: PlaybackLoopInterval, pace: number): number => (to - from) / pace

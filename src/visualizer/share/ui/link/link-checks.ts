@@ -1,4 +1,4 @@
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Loads the code that reports problems with a link or file. It is not needed for the first paint. */
 const loadNotices = () => import('./notices.ts')

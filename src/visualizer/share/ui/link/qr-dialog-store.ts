@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import { useUiStore, type DrawerId } from '#ui/state/ui-store.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import { useUiStore, type DrawerId } from '#visualizer/player/ui/state/ui-store.ts'
 
 /** The lecture that the QR code links to, or `null` for the current moment of the run. */
 export const useQrDialogLecture = create<{ readonly lecture: Lecture | null }>()(() => ({ lecture: null }))

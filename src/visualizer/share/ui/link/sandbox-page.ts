@@ -1,6 +1,6 @@
-import { findAlgorithm, getAlgorithmPath } from '#content/algorithms.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { findAlgorithm, getAlgorithmPath } from '#protocols/catalog/algorithms.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { createWorkspaceLink } from './workspace-link.ts'
 import { ownFullLinks } from './link-checks.ts'
 

@@ -1,5 +1,5 @@
-import { readMetaTag } from '#ui/browser/meta-tag.ts'
-import { isSingleFileBuild } from '#ui/browser/page-url.ts'
+import { readMetaTag } from '#visualizer/base/ui/browser/meta-tag.ts'
+import { isSingleFileBuild } from '#visualizer/base/ui/browser/page-url.ts'
 import { getUrlReachability, type UrlReachability } from './url-reachability.ts'
 
 export interface ShareLinkDeployment {

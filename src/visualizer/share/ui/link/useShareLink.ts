@@ -1,14 +1,14 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { toPageHref } from '#ui/browser/page-url.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { toPageHref } from '#visualizer/base/ui/browser/page-url.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { createViewLink } from './workspace-link.ts'
-import { toAudienceLecture, encodeFittingLectureLink } from '#runtime/link/lecture-link.ts'
-import type { Lecture } from '#runtime/lecture/schema.ts'
-import type { LinkView } from '#runtime/link/codec/view.ts'
-import { getShownView, subscribeToShownView } from '#ui/state/link-view.ts'
-import { pick } from '#lib/omit.ts'
+import { toAudienceLecture, encodeFittingLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import type { Lecture } from '#visualizer/share/lecture/schema.ts'
+import type { LinkView } from '#visualizer/share/link/codec/view.ts'
+import { getShownView, subscribeToShownView } from '#visualizer/player/ui/state/link-view.ts'
+import { pick } from '#engine/lib/omit.ts'
 
 export type ShareLinkResult = { readonly link: string } | { readonly problem: string }
 

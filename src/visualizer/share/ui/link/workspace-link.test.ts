@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { withoutCaptions } from '#core/engine/scenario/parser.ts'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { openShareLink } from '#runtime/link/share-link.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { Run } from '#runtime/run.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { withoutCaptions } from '#engine/simulator/scenario/parser.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { openShareLink } from '#visualizer/share/link/share-link.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { Run } from '#engine/run/run.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { createLinkWithoutChecksum, createWorkspaceLink } from './workspace-link.ts'
-import { extendedRunBudget } from '#core/engine/run/budget.ts'
+import { extendedRunBudget } from '#engine/simulator/run/budget.ts'
 
 test('creates an unchecked link without simulating the run', async () => {
   const workspace = await openPresetScenario('E3')

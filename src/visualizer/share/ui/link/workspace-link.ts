@@ -1,21 +1,21 @@
-import { ignoreScenarioError, InputLimitError } from '#core/engine/scenario/errors.ts'
-import { runToSharedScenario } from '#runtime/player/pause-points.ts'
-import { ShareLinkError } from '#runtime/link/error.ts'
-import { computeRunChecksum } from '#ui/state/scheduling/time-slicing.ts'
-import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { toShareLinkMoment } from '#ui/state/selectors/link-moment.ts'
+import { ignoreScenarioError, InputLimitError } from '#engine/simulator/scenario/errors.ts'
+import { runToSharedScenario } from '#visualizer/player/pause-points.ts'
+import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { computeRunChecksum } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
+import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { toShareLinkMoment } from '#visualizer/player/ui/state/selectors/link-moment.ts'
 import {
   createStepLimitError,
   defaultRunBudget,
   getLargeRunStepLimit,
   getStepLimit,
   mayExceedStepLimit,
-} from '#core/engine/run/budget.ts'
-import { Timeline } from '#core/engine/timeline.ts'
-import type { LinkView } from '#runtime/link/codec/view.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import type { LinkOptions } from '#runtime/link/speaker-notes.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+} from '#engine/simulator/run/budget.ts'
+import { Timeline } from '#engine/simulator/timeline.ts'
+import type { LinkView } from '#visualizer/share/link/codec/view.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import type { LinkOptions } from '#visualizer/share/link/speaker-notes.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 
 /** Returns the URL hash for the displayed run and moment. Throws `ShareLinkError`, also if the run is too long. */
 export async function createWorkspaceLink(workspace: Workspace, options?: LinkOptions): Promise<string> {
@@ -50,7 +50,7 @@ export async function createLinkWithChecksum(
   options?: LinkOptions,
   protocolVersion?: number,
 ): Promise<string> {
-  const { createShareLink } = await import('#runtime/link/share-link.ts')
+  const { createShareLink } = await import('#visualizer/share/link/share-link.ts')
   const { player } = workspace
   const { moment } = player.getState()
   const { origin, isPreset, variant } = getShownRunSource(workspace)
@@ -81,13 +81,13 @@ export const getRunChecksumIfCheap = (timeline: Timeline): string =>
 
 /** Returns the URL hash that also opens `view`, and the comparison if there is one. Throws `ShareLinkError`. */
 export async function createViewLink(workspace: Workspace, view: LinkView, options?: LinkOptions): Promise<string> {
-  const { addLinkView } = await import('#runtime/link/share-link.ts')
+  const { addLinkView } = await import('#visualizer/share/link/share-link.ts')
   const { runs, shown, beside } = workspace.player.getState()
   const link = await createWorkspaceLink(workspace, options)
   const other = beside && runs[beside.index]
   if (!other) return addLinkView(link, view, options)
 
-  const { toLinkComparison } = await import('#ui/state/link-comparison.ts')
+  const { toLinkComparison } = await import('#visualizer/player/ui/state/link-comparison.ts')
   const otherLink = await createWorkspaceLink(
     { ...workspace, player: createPlayer({ run: other.run, runs, at: 0 }) },
     options,

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import { isReachableFromPhones } from '#features/share/link/link-warnings.ts'
-import { toShareUrl } from '#features/share/link/share-url.ts'
-import { QrCodeButton } from '#features/share/link/ShareLinkBox.tsx'
-import { encodeQrCode } from '#features/share/qr/encoder.ts'
-import { QrCode } from '#features/share/qr/QrCode.tsx'
+import { isReachableFromPhones } from '#visualizer/share/ui/link/link-warnings.ts'
+import { toShareUrl } from '#visualizer/share/ui/link/share-url.ts'
+import { QrCodeButton } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
+import { encodeQrCode } from '#visualizer/share/ui/qr/encoder.ts'
+import { QrCode } from '#visualizer/share/ui/qr/QrCode.tsx'
 
 interface QrPreviewProps {
   readonly link: string | undefined

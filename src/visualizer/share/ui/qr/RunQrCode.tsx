@@ -1,12 +1,12 @@
 import { useMemo, useState, type ReactNode } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { formatTime } from '#view-model/scene/text/format.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { useShareLink } from '#features/share/link/useShareLink.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { useShareLink } from '#visualizer/share/ui/link/useShareLink.ts'
 import { LargeQrCode } from './LargeQrCode.tsx'
 import { withoutCustomPausePoints, withoutUserEdits } from './short-links.ts'
 import { fitsInQrCode } from './encoder.ts'
-import { getRunTitle } from '#view-model/narration/run-title.ts'
+import { getRunTitle } from '#visualizer/captions/run-title.ts'
 
 /** A reduced version of a run, for use if the full run's link is too long for a QR code. */
 interface ShortenedRun {

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { loadProtocolById, loadProtocolFor } from '#content/protocol-registry.ts'
-import { gradeGoalSubmission } from '#grading/goal/grader.ts'
-import { decodeLectureLink } from '#runtime/link/lecture-link.ts'
-import { createShareLink, openShareLink } from '#runtime/link/share-link.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { loadProtocolById, loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { gradeGoalSubmission } from '#teach/grading/goal/grader.ts'
+import { decodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { createShareLink, openShareLink } from '#visualizer/share/link/share-link.ts'
 import { createLecturePartLink } from './short-links.ts'
-import { createStarterScenario } from '#features/simulator/setup/edits/new-scenario.ts'
+import { createStarterScenario } from '#visualizer/panels/ui/setup/edits/new-scenario.ts'
 
 const registry = { ids: scenarioIds, loadScenario, loadProtocolFor }
 const safeMode = await loadScenario('E3')

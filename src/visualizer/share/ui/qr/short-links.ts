@@ -1,9 +1,9 @@
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
-import type { Run } from '#runtime/run.ts'
-import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { toAudienceLecture, encodeLectureLink, withoutImages } from '#runtime/link/lecture-link.ts'
-import { decodeRunLink, encodeRunLink } from '#runtime/link/run-link.ts'
-import type { Lecture, LecturePart } from '#runtime/lecture/schema.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
+import type { Run } from '#engine/run/run.ts'
+import { createSingleRunWorkspace, getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { toAudienceLecture, encodeLectureLink, withoutImages } from '#visualizer/share/link/lecture-link.ts'
+import { decodeRunLink, encodeRunLink } from '#visualizer/share/link/run-link.ts'
+import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
 
 /** Returns a workspace with the shown run's original scenario at the same moment, without user edits. */
 export const withoutUserEdits = (workspace: Workspace): Workspace =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { hasOwnWork } from './own-work.ts'
 
 test('a fork is work, but one fault or the introduction is not', async () => {

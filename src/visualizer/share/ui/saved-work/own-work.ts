@@ -1,10 +1,10 @@
-import { offers } from '#core/engine/capabilities.ts'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import { getUserPausePoints } from '#runtime/player/pause-points.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { isLectureWorkspace } from '#ui/state/lecture-position.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { hasPausePointDrafts } from '#features/teach/pause-points/store.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { hasPausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
 
 /** A user can quickly repeat this many faults and changes of settings. */
 const MAX_CASUAL_EDITS = 4

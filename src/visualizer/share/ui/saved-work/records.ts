@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { toXmlSafeText } from '#core/engine/primitives/xml-safe-text.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { toXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
 
 /** IndexedDB record schemas. Only the metadata is validated here. The content is parsed when it is opened. */
 

@@ -1,4 +1,4 @@
-import { countWithNoun } from '#lib/format-text.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
 
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS

@@ -1,8 +1,8 @@
-import { hashId } from '#core/engine/primitives/random.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import { tryParseJson, webStorageItem } from '#ui/browser/web-storage.ts'
-import { useUiStore, type Appearance } from '#ui/state/ui-store.ts'
-import { getUrlAppearance, parseAppearance } from '#ui/state/theme.ts'
+import { hashId } from '#engine/simulator/primitives/random.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
+import { useUiStore, type Appearance } from '#visualizer/player/ui/state/ui-store.ts'
+import { getUrlAppearance, parseAppearance } from '#visualizer/player/ui/state/theme.ts'
 
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
 const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')

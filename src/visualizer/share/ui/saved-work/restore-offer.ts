@@ -1,10 +1,10 @@
-import { readLastVisitedScenario, useNavigation } from '#ui/state/navigation.ts'
-import { useUiStore, type PageNotice } from '#ui/state/ui-store.ts'
+import { readLastVisitedScenario, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
+import { useUiStore, type PageNotice } from '#visualizer/player/ui/state/ui-store.ts'
 import { formatTimeAgo } from './relative-time.ts'
 import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
 import { getLockedSlots } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
-import type { WorkspaceOpener } from '#ui/state/workspace.ts'
+import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 
 let offered: PageNotice | undefined
 

@@ -1,6 +1,6 @@
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Each workspace's runs at the time it was last known to be stored elsewhere, such as in a file. */
 const savedRuns = new WeakMap<Player, readonly RunListEntry[]>()

@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect } from 'react'
-import { isLoadErrorShown } from '#ui/browser/load-error.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
+import { isLoadErrorShown } from '#visualizer/base/ui/browser/load-error.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 import { generateId, type AutosaveRecord } from './records.ts'
 import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
 import { workspaceDb } from './database.ts'
@@ -11,14 +11,14 @@ import {
   hasPausePointDrafts,
   getPausePointDrafts,
   subscribeToPausePointDrafts,
-} from '#features/teach/pause-points/store.ts'
-import { getWorkspaceTitle } from '#ui/state/shared-workspace.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+} from '#visualizer/lessons/ui/pause-points/store.ts'
+import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
 import type { serializeWorkspace } from './serializer.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers } from './workspace-file.ts'
-import { getSaveWarning, reportSave } from '#ui/state/work-storage.ts'
+import { getSaveWarning, reportSave } from '#visualizer/player/ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
 import { hasOwnWork } from './own-work.ts'
 

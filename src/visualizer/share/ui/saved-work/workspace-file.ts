@@ -1,11 +1,11 @@
 import * as v from 'valibot'
-import { resolveNamesInScenario } from '#content/names.ts'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { MAX_NODE_COORDINATE } from '#core/engine/scenario/node-position.ts'
-import { isRecord, ScenarioError, formatValueForError } from '#core/engine/scenario/errors.ts'
-import { parseWithSchema } from '#core/engine/scenario/parser.ts'
-import { withFileDefaults } from '#core/engine/scenario/defaults.ts'
-import { scenarioSchema, type Scenario } from '#core/engine/scenario/schema.ts'
+import { resolveNamesInScenario } from '#protocols/catalog/names.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { MAX_NODE_COORDINATE } from '#engine/simulator/scenario/node-position.ts'
+import { isRecord, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
+import { parseWithSchema } from '#engine/simulator/scenario/parser.ts'
+import { withFileDefaults } from '#engine/simulator/scenario/defaults.ts'
+import { scenarioSchema, type Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   objectSchema,
   booleanSchema,
@@ -15,13 +15,13 @@ import {
   boundedTextSchema,
   integerRangeSchema,
   type DeepReadonly,
-} from '#core/engine/scenario/schema-primitives.ts'
-import { isJsonTooDeep } from '#core/history/json/scanner.ts'
+} from '#engine/simulator/scenario/schema-primitives.ts'
+import { isJsonTooDeep } from '#engine/formats/json-scanner.ts'
 import { FileOpenError } from './file-open-error.ts'
-import type { PausePointAnswer } from '#runtime/player/session.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { AlteredRecordingError } from '#core/engine/tape.ts'
-import { ProtocolError } from '#core/engine/protocol/error.ts'
+import type { PausePointAnswer } from '#visualizer/player/session.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { AlteredRecordingError } from '#engine/simulator/tape.ts'
+import { ProtocolError } from '#engine/simulator/protocol/error.ts'
 
 /**
  * The JSON format of a saved workspace, in IndexedDB and in files: `{ "faultline": 3, … }`. A run is stored as a share

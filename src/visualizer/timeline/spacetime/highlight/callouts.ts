@@ -1,6 +1,6 @@
 /** The words of each mark, and the place that it points at. */
-import type { NodeId } from '#core/engine/protocol.ts'
-import { groupBy } from '#lib/lists.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { groupBy } from '#engine/lib/lists.ts'
 import {
   formatMessageMark,
   LOOK_COLORS,
@@ -8,15 +8,15 @@ import {
   type LossMark,
   type Mark,
   type MessageMark,
-} from '#view-model/scene/highlight.ts'
-import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
+} from '#visualizer/scene/highlight.ts'
+import { getLaneY } from '#visualizer/scene/spacetime/coordinates.ts'
 import {
   locateMessage,
   locateOnLane,
   type PlacedDiagram,
   type Spot,
-} from '#view-model/scene/spacetime/mark-positions.ts'
-import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
+} from '#visualizer/scene/spacetime/mark-positions.ts'
+import { formatList, getNodeName } from '#visualizer/scene/text/format.ts'
 
 export interface Callout extends Spot {
   /** The node that it is about. That of a message has none. */

@@ -1,5 +1,5 @@
 /** Gives the marks of a highlight their places in the visible part of the diagram, before any other label has one. */
-import { NO_HIGHLIGHT, type ConflictMark, type Mark, type MessageMark } from '#view-model/scene/highlight.ts'
+import { NO_HIGHLIGHT, type ConflictMark, type Mark, type MessageMark } from '#visualizer/scene/highlight.ts'
 import {
   clamp,
   distanceToRect,
@@ -7,7 +7,7 @@ import {
   rectsOverlap,
   type Point,
   type Rect,
-} from '#view-model/scene/layout/geometry.ts'
+} from '#visualizer/scene/layout/geometry.ts'
 import {
   getEventX,
   getLaneY,
@@ -15,8 +15,8 @@ import {
   getMessageArrowPixels,
   getTimeRange,
   isHiddenAsRoutine,
-} from '#view-model/scene/spacetime/coordinates.ts'
-import { locateMessage, locateOnLane } from '#view-model/scene/spacetime/mark-positions.ts'
+} from '#visualizer/scene/spacetime/coordinates.ts'
+import { locateMessage, locateOnLane } from '#visualizer/scene/spacetime/mark-positions.ts'
 import { getViewRect, getVisibleArrows, type PaintInput } from '../paint/input.ts'
 import { listFixedAreas } from '../paint/fixed-areas.ts'
 import { listCallouts, listQuietCallouts, type Callout } from './callouts.ts'

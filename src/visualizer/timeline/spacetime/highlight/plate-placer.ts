@@ -6,8 +6,8 @@ import {
   segmentTouchesRect,
   type Point,
   type Rect,
-} from '#view-model/scene/layout/geometry.ts'
-import { getLaneY, getLastLaneY } from '#view-model/scene/spacetime/coordinates.ts'
+} from '#visualizer/scene/layout/geometry.ts'
+import { getLaneY, getLastLaneY } from '#visualizer/scene/spacetime/coordinates.ts'
 import { getViewRect, type PaintInput } from '../paint/input.ts'
 import type { Plate, PlateForm } from './plate.ts'
 

@@ -1,20 +1,20 @@
-import { groupBy } from '#lib/lists.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
-import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#core/engine/trace.ts'
-import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
-import { getEventX, getLaneY, getTimeRange, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeEventMarker } from '#view-model/scene/spacetime/diagram-model.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
+import { isUnscriptedCrash, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
+import { clamp, type Point } from '#visualizer/scene/layout/geometry.ts'
+import { getEventX, getLaneY, getTimeRange, isHiddenAsRoutine } from '#visualizer/scene/spacetime/coordinates.ts'
+import type { SpaceTimeEventMarker } from '#visualizer/scene/spacetime/diagram-model.ts'
 import {
   getFigureLabel,
   getLabelKind,
   getProtocolNoteLabel,
   getEventLabel,
   isRoutineTimer,
-} from '#view-model/scene/spacetime/event-labels.ts'
-import { findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
+} from '#visualizer/scene/spacetime/event-labels.ts'
+import { findNamedEvent, getNamedEvents } from '#visualizer/scene/spacetime/named-events.ts'
 import { getPillStyle } from './columns.ts'
 import { getLabelWidth, LINE_HEIGHT, type LabelPlacer } from './label-placer.ts'
-import { circle, type DrawingBackend } from '#view-model/drawing/backend.ts'
+import { circle, type DrawingBackend } from '#visualizer/drawing/backend.ts'
 import {
   DIAGRAM_FADED_OPACITY,
   getDiagramIconScale,

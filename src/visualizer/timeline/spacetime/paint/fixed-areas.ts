@@ -1,7 +1,7 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Rect } from '#view-model/scene/layout/geometry.ts'
-import { getLaneY } from '#view-model/scene/spacetime/coordinates.ts'
-import { NARROW_PX } from '#view-model/scene/spacetime/figure-layout.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Rect } from '#visualizer/scene/layout/geometry.ts'
+import { getLaneY } from '#visualizer/scene/spacetime/coordinates.ts'
+import { NARROW_PX } from '#visualizer/scene/spacetime/figure-layout.ts'
 import type { PaintInput } from './input.ts'
 import { getCrackAreas } from './partitions.ts'
 

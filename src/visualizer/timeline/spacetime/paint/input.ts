@@ -1,17 +1,17 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { AwaitedTimerModel, Focus } from '#view-model/scene/focus/focus.ts'
-import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import type { CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { AwaitedTimerModel, Focus } from '#visualizer/scene/focus/focus.ts'
+import type { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import type { CausalCone } from '#visualizer/scene/spacetime/causal-cone.ts'
 import {
   getMessageArrowPixels,
   isHiddenAsRoutine,
   type SpaceTimeCoordinates,
-} from '#view-model/scene/spacetime/coordinates.ts'
-import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
-import type { Highlight } from '#view-model/scene/highlight.ts'
-import type { Rect } from '#view-model/scene/layout/geometry.ts'
-import { MIN_FONT_PX } from '#view-model/scene/spacetime/figure-layout.ts'
-import type { TextMeasure } from '#view-model/drawing/text-fit.ts'
+} from '#visualizer/scene/spacetime/coordinates.ts'
+import type { MessageArrow } from '#visualizer/scene/spacetime/message-arrows.ts'
+import type { Highlight } from '#visualizer/scene/highlight.ts'
+import type { Rect } from '#visualizer/scene/layout/geometry.ts'
+import { MIN_FONT_PX } from '#visualizer/scene/spacetime/figure-layout.ts'
+import type { TextMeasure } from '#visualizer/drawing/text-fit.ts'
 import type { DiagramPalette } from './palette.ts'
 
 export interface PaintInput {

@@ -7,9 +7,9 @@ import {
   segmentTouchesRect,
   type Point,
   type Rect,
-} from '#view-model/scene/layout/geometry.ts'
-import type { TextMeasure } from '#view-model/drawing/text-fit.ts'
-import { lineSegment, rectToPolygon, type TextStyle, type DrawingBackend } from '#view-model/drawing/backend.ts'
+} from '#visualizer/scene/layout/geometry.ts'
+import type { TextMeasure } from '#visualizer/drawing/text-fit.ts'
+import { lineSegment, rectToPolygon, type TextStyle, type DrawingBackend } from '#visualizer/drawing/backend.ts'
 
 export interface Label {
   readonly text: string

@@ -1,4 +1,4 @@
-import nodeColors from '#view-model/scene/nodes/node-colors.css?raw'
+import nodeColors from '#visualizer/scene/nodes/node-colors.css?raw'
 import { themeColors, type DiagramPalette } from './palette.ts'
 
 /** Mixes two `#rrggbb` colors. `share` is that of the first, from 0 to 1. */

@@ -1,4 +1,4 @@
-import { nodeLooks, type NodeLook } from '#view-model/scene/nodes/node-look.ts'
+import { nodeLooks, type NodeLook } from '#visualizer/scene/nodes/node-look.ts'
 
 /** The color variables of `theme.css` that the diagram uses, with their values in the light theme. */
 export const themeColors = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
+import type { PartitionInterval } from '#visualizer/scene/fault-intervals.ts'
 import { getCracks } from './partitions.ts'
 
 /** The lanes are at y = 50, 150 and 250. */

@@ -1,10 +1,10 @@
-import { formatPartitionSideName } from '#view-model/scene/text/format.ts'
-import type { Point, Rect } from '#view-model/scene/layout/geometry.ts'
-import { listZigzagCorners } from '#view-model/scene/layout/partition/zigzag.ts'
-import { getNowX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
-import type { PartitionInterval } from '#view-model/scene/fault-intervals.ts'
+import { formatPartitionSideName } from '#visualizer/scene/text/format.ts'
+import type { Point, Rect } from '#visualizer/scene/layout/geometry.ts'
+import { listZigzagCorners } from '#visualizer/scene/layout/partition/zigzag.ts'
+import { getNowX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
+import type { PartitionInterval } from '#visualizer/scene/fault-intervals.ts'
 import type { LabelPlacer } from './label-placer.ts'
-import { rectToPolygon, lineSegment, type DrawingBackend } from '#view-model/drawing/backend.ts'
+import { rectToPolygon, lineSegment, type DrawingBackend } from '#visualizer/drawing/backend.ts'
 import type { PaintInput } from './input.ts'
 
 const SIDE_TINTS = ['side-a', 'side-b', 'side-c', 'side-d'] as const

@@ -1,23 +1,23 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import { groupBy } from '#lib/lists.ts'
-import { circle, lineSegment, type DrawingWriter } from '#view-model/drawing/backend.ts'
-import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
-import { measureStandardFont as textWidth, truncateToFit, wrapToFit } from '#view-model/drawing/text-fit.ts'
-import { getFaultBands } from '#view-model/scene/fault-intervals.ts'
-import { clamp, type Point } from '#view-model/scene/layout/geometry.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { circle, lineSegment, type DrawingWriter } from '#visualizer/drawing/backend.ts'
+import { SvgWriter } from '#visualizer/drawing/svg-writer.ts'
+import { measureStandardFont as textWidth, truncateToFit, wrapToFit } from '#visualizer/drawing/text-fit.ts'
+import { getFaultBands } from '#visualizer/scene/fault-intervals.ts'
+import { clamp, type Point } from '#visualizer/scene/layout/geometry.ts'
 import {
   getColumnX,
   getEventX,
   getLaneY,
   getMessageArrowPixels,
   getTimeRange,
-} from '#view-model/scene/spacetime/coordinates.ts'
-import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
-import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+} from '#visualizer/scene/spacetime/coordinates.ts'
+import type { MessageArrow } from '#visualizer/scene/spacetime/message-arrows.ts'
+import { getLaneRoleAt, getLaneRoleSpans } from '#visualizer/scene/spacetime/role-spans.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 import { paintLossGlyph } from '../paint/arrows.ts'
 import { paintViolationSign } from '../highlight/paint.ts'
 import { getVisibleArrows, type PaintInput } from '../paint/input.ts'

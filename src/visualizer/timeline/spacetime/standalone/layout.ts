@@ -1,8 +1,8 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import { measureStandardFont } from '#view-model/drawing/text-fit.ts'
-import { clamp } from '#view-model/scene/layout/geometry.ts'
-import { getMedianServerDelay } from '#view-model/scene/network/median-delay.ts'
-import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { measureStandardFont } from '#visualizer/drawing/text-fit.ts'
+import { clamp } from '#visualizer/scene/layout/geometry.ts'
+import { getMedianServerDelay } from '#visualizer/scene/network/median-delay.ts'
+import { formatMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
 import {
   getColumnX,
   getEventX,
@@ -10,10 +10,10 @@ import {
   getTimeRange,
   getTimeX,
   type SpaceTimeCoordinates,
-} from '#view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import { measureDiagram } from '#view-model/scene/spacetime/figure-layout.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+} from '#visualizer/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import { measureDiagram } from '#visualizer/scene/spacetime/figure-layout.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { getVisibleArrows } from '../paint/input.ts'
 
 export const FONT_PX = 16

@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import type { Micros } from '#core/engine/protocol.ts'
-import { isLeaderlessInterval, type LeadershipInterval, type TermInterval } from '#core/engine/run/role-history.ts'
-import type { TimeBinChartColumn, LatencyStats } from '#view-model/scene/charts/columns.ts'
-import { getCallLatency, type CompletedCall } from '#view-model/scene/charts/time-bins.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { isLeaderlessInterval, type LeadershipInterval, type TermInterval } from '#engine/simulator/run/role-history.ts'
+import type { TimeBinChartColumn, LatencyStats } from '#visualizer/scene/charts/columns.ts'
+import { getCallLatency, type CompletedCall } from '#visualizer/scene/charts/time-bins.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
+import { textWidth } from '#visualizer/drawing/ui/graph/svg/text-width.ts'
 
 interface ColumnsProps {
   readonly columns: readonly TimeBinChartColumn[]

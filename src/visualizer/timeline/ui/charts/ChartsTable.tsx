@@ -1,20 +1,20 @@
 import { memo } from 'react'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 import {
   getLeaderlessTime,
   getLeadershipIntervals,
   isLeaderlessInterval,
   getRoleChanges,
   type LeadershipInterval,
-} from '#core/engine/run/role-history.ts'
-import { messageLossReasons } from '#core/engine/trace.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getAvailabilityUpTo } from '#view-model/scene/charts/columns.ts'
-import { getCallLatency, type TimeBinnedRunStats } from '#view-model/scene/charts/time-bins.ts'
-import { joinWithCommas, formatList, formatTime } from '#view-model/scene/text/format.ts'
-import { formatLossReason } from '#view-model/scene/network/undelivered-markers.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
+} from '#engine/simulator/run/role-history.ts'
+import { messageLossReasons } from '#engine/simulator/trace.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getAvailabilityUpTo } from '#visualizer/scene/charts/columns.ts'
+import { getCallLatency, type TimeBinnedRunStats } from '#visualizer/scene/charts/time-bins.ts'
+import { joinWithCommas, formatList, formatTime } from '#visualizer/scene/text/format.ts'
+import { formatLossReason } from '#visualizer/scene/network/undelivered-markers.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
 import {
   getVisibleChartIds,

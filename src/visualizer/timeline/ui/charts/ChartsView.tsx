@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo, useState, memo, type CSSProperties, type ReactNode } from 'react'
-import { getBinWidth, ceilToNiceNumber } from '#view-model/scene/charts/nice-numbers.ts'
+import { getBinWidth, ceilToNiceNumber } from '#visualizer/scene/charts/nice-numbers.ts'
 import {
   getCallLatency,
   countCompletedCalls,
@@ -7,16 +7,16 @@ import {
   type CompletedCall,
   type TimeBinnedRunStats,
   getTimeBinnedRunStats,
-} from '#view-model/scene/charts/time-bins.ts'
-import { getSuccessfulCallsBetween, getChartColumns, getLatencyStatsPerBin } from '#view-model/scene/charts/columns.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
-import { getMedianServerDelay } from '#view-model/scene/network/median-delay.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { useIsLargeTextMode } from '#ui/state/selectors/layout.ts'
-import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { seekToOperation } from '#ui/state/actions/inspector.ts'
+} from '#visualizer/scene/charts/time-bins.ts'
+import { getSuccessfulCallsBetween, getChartColumns, getLatencyStatsPerBin } from '#visualizer/scene/charts/columns.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { getMedianServerDelay } from '#visualizer/scene/network/median-delay.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { useIsLargeTextMode } from '#visualizer/player/ui/state/selectors/layout.ts'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { seekToOperation } from '#visualizer/player/ui/state/actions/inspector.ts'
 import {
   assignFaultLabelRows,
   getFaultHeaderHeight,
@@ -47,12 +47,12 @@ import {
   type PlotArea,
 } from './ChartRows.tsx'
 import './charts.css'
-import type { Micros } from '#core/engine/protocol.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
-import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '#core/engine/run/role-history.ts'
-import { getFaultBands } from '#view-model/scene/fault-intervals.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
+import { getLeadershipIntervals, getRoleChanges, getTermIntervals } from '#engine/simulator/run/role-history.ts'
+import { getFaultBands } from '#visualizer/scene/fault-intervals.ts'
 import { getFurthestPlayedMoment } from '../furthest-moment.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 const chartTitles = {
   answered: 'Responses',

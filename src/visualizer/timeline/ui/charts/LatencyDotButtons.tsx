@@ -1,15 +1,15 @@
 import { memo } from 'react'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import {
   countCallsEndedBy,
   getCallLatency,
   type CompletedCall,
   type TimeBinnedRunStats,
-} from '#view-model/scene/charts/time-bins.ts'
-import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
-import { formatRequest } from '#view-model/scene/text/requests.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
+} from '#visualizer/scene/charts/time-bins.ts'
+import { getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { formatRequest } from '#visualizer/scene/text/requests.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
 
 interface ResponseListProps {

@@ -1,9 +1,9 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getLeaderlessTime, type LeadershipInterval } from '#core/engine/run/role-history.ts'
-import { getAvailabilityUpTo, getColumnAtPlayhead } from '#view-model/scene/charts/columns.ts'
-import { countCallsEndedBy, getCallLatency, type TimeBinnedRunStats } from '#view-model/scene/charts/time-bins.ts'
-import { formatDuration } from '#view-model/scene/text/durations.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getLeaderlessTime, type LeadershipInterval } from '#engine/simulator/run/role-history.ts'
+import { getAvailabilityUpTo, getColumnAtPlayhead } from '#visualizer/scene/charts/columns.ts'
+import { countCallsEndedBy, getCallLatency, type TimeBinnedRunStats } from '#visualizer/scene/charts/time-bins.ts'
+import { formatDuration } from '#visualizer/scene/text/durations.ts'
 
 const chartIds = ['answered', 'latency', 'available', 'leaderless', 'messages'] as const
 export type TimeSeriesChartId = (typeof chartIds)[number]

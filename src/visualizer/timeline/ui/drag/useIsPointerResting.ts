@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { distance, type Point } from '#view-model/scene/layout/geometry.ts'
+import { distance, type Point } from '#visualizer/scene/layout/geometry.ts'
 import { useDragStore } from './store.ts'
 
 /** About the radius of a fault's handle. */

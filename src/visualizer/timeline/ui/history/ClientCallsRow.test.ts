@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
 import { createTestWriteCall as createCall } from './testing/call-builders.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
 import { getCallAriaLabel } from './ClientCallsRow.tsx'
 
 const text = (overrides: Partial<HistoryCall>) => formatHistoryOp(createCall('1', 'p', 4, 5, overrides))

@@ -1,7 +1,7 @@
 import { memo } from 'react'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
-import { Icon } from '#ui/components/Icon.tsx'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import {
   type layOutCallBars,
   type PositionedCallBar,
@@ -11,7 +11,7 @@ import {
 } from './layout.ts'
 import { getCounterexampleRole, type LinearizationPoint, type CounterexampleRole } from './linearization-points.ts'
 import { formatTimeSpan } from '../pane/FaultBands.tsx'
-import { withShownText } from '#ui/browser/accessible-name.ts'
+import { withShownText } from '#visualizer/base/ui/browser/accessible-name.ts'
 
 interface CallRowProps {
   readonly clientName: string

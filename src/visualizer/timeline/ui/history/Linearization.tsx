@@ -1,10 +1,10 @@
 import { useState, type ReactNode } from 'react'
-import type { HistoryCall } from '#core/checkers/history/history.ts'
-import type { LinearizabilityViolation } from '#core/checkers/linearizability/result.ts'
-import { capitalize, plural } from '#lib/format-text.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
+import type { HistoryCall } from '#engine/checkers/history/history.ts'
+import type { LinearizabilityViolation } from '#engine/checkers/linearizability/result.ts'
+import { capitalize, plural } from '#engine/lib/format-text.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
 
 export interface CallSelectionProps {
   readonly calls: ReadonlyMap<string, HistoryCall>

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, type CSSProperties } from 'react'
-import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
-import { useIsLargeTextMode } from '#ui/state/selectors/layout.ts'
+import type { HistoryCall, OperationHistory } from '#engine/checkers/history/history.ts'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { useIsLargeTextMode } from '#visualizer/player/ui/state/selectors/layout.ts'
 import {
   assignFaultLabelRows,
   getFaultHeaderHeight,
@@ -24,7 +24,7 @@ import {
   type LateResponseLookup,
 } from './layout.ts'
 import { getLinearizationPoints } from './linearization-points.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
 import './calls.css'
 
 interface HistoryChartProps {

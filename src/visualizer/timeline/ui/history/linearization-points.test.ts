@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { LinearizabilityResult } from '#core/checkers/linearizability/result.ts'
+import type { LinearizabilityResult } from '#engine/checkers/linearizability/result.ts'
 import { getCallEndTime, getCallStartTime } from './layout.ts'
 import { getLinearizationPoints, getCounterexampleRole } from './linearization-points.ts'
 import { createTestWriteCall as write, createTestRegisterHistory as history } from './testing/call-builders.ts'

@@ -1,9 +1,9 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import { ViolationIcon } from '#ui/components/Icon.tsx'
-import type { LaneDiff } from '#view-model/lanes/lane-diff.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { ViolationIcon } from '#visualizer/base/ui/components/Icon.tsx'
+import type { LaneDiff } from '#visualizer/timeline/lanes/lane-diff.ts'
 import { ResponseTicks, NodeRoleBandsView } from './NodeTimelineRow.tsx'
-import type { TimelineLane } from '#view-model/lanes/lanes.ts'
-import { formatNodeStatus, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+import type { TimelineLane } from '#visualizer/timeline/lanes/lanes.ts'
+import { formatNodeStatus, nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 import type { LaneAnnotationProps } from './layout.ts'
 
 interface CounterfactualLanesProps extends LaneAnnotationProps {

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import type { TimelineLane } from '#view-model/lanes/lanes.ts'
-import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+import type { TimelineLane } from '#visualizer/timeline/lanes/lanes.ts'
+import { nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 import { buildResponseTicksPath, buildCallDurationsPath } from './svg-paths.ts'
 import type { LaneSizes } from './layout.ts'
 

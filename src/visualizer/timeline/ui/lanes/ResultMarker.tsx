@@ -1,10 +1,10 @@
 import type { CSSProperties } from 'react'
-import { resultLabels } from '#core/engine/protocol/results.ts'
-import { Icon, ViolationIcon } from '#ui/components/Icon.tsx'
-import { getShownResult } from '#ui/state/highlight.ts'
-import { useHighlight } from '#ui/state/useHighlight.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import { UNSAFE_KINDS, type Result } from '#view-model/results/result.ts'
+import { resultLabels } from '#engine/simulator/protocol/results.ts'
+import { Icon, ViolationIcon } from '#visualizer/base/ui/components/Icon.tsx'
+import { getShownResult } from '#visualizer/player/ui/state/highlight.ts'
+import { useHighlight } from '#visualizer/player/ui/state/useHighlight.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { UNSAFE_KINDS, type Result } from '#visualizer/results/result.ts'
 
 interface ResultMarkerProps {
   readonly size: number

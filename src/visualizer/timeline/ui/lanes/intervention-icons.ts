@@ -1,5 +1,5 @@
-import type { InterventionKind } from '#core/engine/faults/interventions.ts'
-import type { IconName } from '#ui/components/Icon.tsx'
+import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import type { IconName } from '#visualizer/base/ui/components/Icon.tsx'
 
 export const interventionIcons: Readonly<Record<InterventionKind, IconName>> = {
   crash: 'kill',

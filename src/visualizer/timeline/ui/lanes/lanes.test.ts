@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { Run } from '#runtime/run.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { getRunVerdictSummary } from '#view-model/narration/verdict-summary.ts'
-import { getLaneDiff } from '#view-model/lanes/lane-diff.ts'
-import { buildTimelineLanes, type TimelineLanesModel } from '#view-model/lanes/lanes.ts'
-import { advanceTestRunToMs } from '#ui/stage/testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { Run } from '#engine/run/run.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { getRunVerdictSummary } from '#visualizer/captions/verdict-summary.ts'
+import { getLaneDiff } from '#visualizer/timeline/lanes/lane-diff.ts'
+import { buildTimelineLanes, type TimelineLanesModel } from '#visualizer/timeline/lanes/lanes.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const lanesAt = (run: Run, ms: number, isOutcomeHidden = false): TimelineLanesModel =>
   buildTimelineLanes(run, advanceTestRunToMs(run, ms).moment, isOutcomeHidden)

@@ -1,4 +1,4 @@
-import type { RunPlan } from '#core/engine/plan.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
 
 /** Dimensions of the timeline lanes, in pixels. */
 export interface LaneSizes {

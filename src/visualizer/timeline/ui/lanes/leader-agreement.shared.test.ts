@@ -1,14 +1,14 @@
 // @module-tag slow
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { createRandomFaultScenario } from '#content/protocols/testing/random-faults.ts'
-import { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import { getLaneRoleAt, getLaneRoleSpans } from '#view-model/scene/spacetime/role-spans.ts'
-import { getLeadershipIntervalsUpTo } from '#view-model/narration/visible-state.ts'
-import { Run } from '#runtime/run.ts'
-import { buildTimelineLanes } from '#view-model/lanes/lanes.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { createRandomFaultScenario } from '#testing/protocols/random-faults.ts'
+import { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import { getLaneRoleAt, getLaneRoleSpans } from '#visualizer/scene/spacetime/role-spans.ts'
+import { getLeadershipIntervalsUpTo } from '#visualizer/captions/visible-state.ts'
+import { Run } from '#engine/run/run.ts'
+import { buildTimelineLanes } from '#visualizer/timeline/lanes/lanes.ts'
 import { selectedProtocolIds } from '#testing/selection.ts'
 
 const REGRESSION_SEEDS: Readonly<Record<string, [number][]>> = { pbft: [[955_214]], locking: [[55_831]] }

@@ -1,4 +1,4 @@
-import type { FaultBand } from '#core/checkers/history/history.ts'
+import type { FaultBand } from '#engine/checkers/history/history.ts'
 
 /** The start and end of a time axis, in the data's own time unit. */
 export type TimeAxisRange = readonly [from: number, to: number]

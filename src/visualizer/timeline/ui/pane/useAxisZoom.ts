@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react'
-import { useAreaSize } from '#ui/hooks/useAreaSize.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+import { useAreaSize } from '#visualizer/base/ui/hooks/useAreaSize.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { getVisibleAxisWindow, roundScrollOffset, type TimeAxisRange, type TimePaneViewport } from './time-axis.ts'
 
 /** Maximum zoom, as a multiple of the smallest legible zoom. */

@@ -1,21 +1,21 @@
 import { useEffect, type KeyboardEvent, type PointerEvent } from 'react'
 import { createPortal } from 'react-dom'
-import type { NodeId } from '#core/engine/protocol.ts'
-import { hasQuestionAhead } from '#runtime/player/spoilers.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import { getLaneY, getMessageArrowPixels, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { hasQuestionAhead } from '#visualizer/player/spoilers.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import { getLaneY, getMessageArrowPixels, type SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
 import {
   describeCutConsistency,
   findMessagesCrossingCut,
   getCutAfterEvents,
-} from '#view-model/scene/spacetime/consistent-cut.ts'
-import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import { getNamedEvents, type NamedEvent } from '#view-model/scene/spacetime/named-events.ts'
-import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+} from '#visualizer/scene/spacetime/consistent-cut.ts'
+import type { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import { getNamedEvents, type NamedEvent } from '#visualizer/scene/spacetime/named-events.ts'
+import { useDiagramSelection } from '#visualizer/player/ui/state/diagram-selection.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
-import { toPagePx } from '#ui/browser/page-scale.ts'
+import { toPagePx } from '#visualizer/base/ui/browser/page-scale.ts'
 import './cut.css'
 
 interface CutOverlayProps {

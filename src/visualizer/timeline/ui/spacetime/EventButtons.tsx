@@ -1,22 +1,22 @@
 import { memo, type KeyboardEvent } from 'react'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getNodeName, formatTime } from '#view-model/scene/text/format.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import {
   getEventMarkersAroundTime,
   getEventMarkers,
   findNearestEventMarker,
   type SpaceTimeDiagramModel,
   type SpaceTimeEventMarker,
-} from '#view-model/scene/spacetime/diagram-model.ts'
-import type { CausalCone, CausalRelation } from '#view-model/scene/spacetime/causal-cone.ts'
-import { getEventX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
-import { getLaneRoleAt, getLaneRoleSpans, type LaneRoleAndStatus } from '#view-model/scene/spacetime/role-spans.ts'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
+} from '#visualizer/scene/spacetime/diagram-model.ts'
+import type { CausalCone, CausalRelation } from '#visualizer/scene/spacetime/causal-cone.ts'
+import { getEventX, getLaneY, getTimeX, type SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
+import { getLaneRoleAt, getLaneRoleSpans, type LaneRoleAndStatus } from '#visualizer/scene/spacetime/role-spans.ts'
+import { formatNodeStatus } from '#visualizer/scene/nodes/node-look.ts'
 import { useRovingFocus } from '../pane/useRovingFocus.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { findNamedEvent } from '#view-model/scene/spacetime/named-events.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { findNamedEvent } from '#visualizer/scene/spacetime/named-events.ts'
 import { openArrowMenu } from './faults/arrow-menu.ts'
 
 interface EventListProps {

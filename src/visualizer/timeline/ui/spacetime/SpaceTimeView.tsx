@@ -1,41 +1,41 @@
 import { useEffect, useReducer, useRef, useState, type ReactNode } from 'react'
-import { offers } from '#core/engine/capabilities.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import {
   getPreviewDiagram,
   getSpaceTimeDiagram,
   hasPreview,
   type SpaceTimeDiagramModel,
-} from '#view-model/scene/spacetime/diagram-model.ts'
-import { getCausalCone, type CausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
-import { describeConcurrentEvents } from '#view-model/scene/spacetime/concurrent-events.ts'
-import { describeCausalOrder, findNamedEvent, getNamedEvents } from '#view-model/scene/spacetime/named-events.ts'
-import { hasQuestionAhead } from '#runtime/player/spoilers.ts'
-import { useDiagramSelection } from '#ui/state/diagram-selection.ts'
-import { useUiStore, type UiSelection } from '#ui/state/ui-store.ts'
-import { useHighlight } from '#ui/state/useHighlight.ts'
-import { usePlayer, usePreviewState } from '#ui/state/usePlayer.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import type { TraceEvent } from '#core/engine/trace.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getEventNode } from '#view-model/scene/spacetime/drawn-events.ts'
+} from '#visualizer/scene/spacetime/diagram-model.ts'
+import { getCausalCone, type CausalCone } from '#visualizer/scene/spacetime/causal-cone.ts'
+import { describeConcurrentEvents } from '#visualizer/scene/spacetime/concurrent-events.ts'
+import { describeCausalOrder, findNamedEvent, getNamedEvents } from '#visualizer/scene/spacetime/named-events.ts'
+import { hasQuestionAhead } from '#visualizer/player/spoilers.ts'
+import { useDiagramSelection } from '#visualizer/player/ui/state/diagram-selection.ts'
+import { useUiStore, type UiSelection } from '#visualizer/player/ui/state/ui-store.ts'
+import { useHighlight } from '#visualizer/player/ui/state/useHighlight.ts'
+import { usePlayer, usePreviewState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getEventNode } from '#visualizer/scene/spacetime/drawn-events.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
-import { Icon } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { MenuButton } from '#ui/components/MenuButton.tsx'
-import type { ActionMenuProps } from '#ui/components/DropdownMenu.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { navigate } from '#ui/state/navigation.ts'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { MenuButton } from '#visualizer/base/ui/components/MenuButton.tsx'
+import type { ActionMenuProps } from '#visualizer/base/ui/components/DropdownMenu.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 import type { ChartProps, DiagramView } from './DiagramLayers.tsx'
 import { useFaultMapSwitch } from './faults/useFaultMapSwitch.tsx'
 import { FigureChart } from './FigureChart.tsx'
 import { TimeChart } from './TimeChart.tsx'
-import { showStatechart } from '#ui/state/actions/inspector.ts'
+import { showStatechart } from '#visualizer/player/ui/state/actions/inspector.ts'
 import './spacetime.css'
 
 const ActionMenu = lazyComponent<'ActionMenu', ActionMenuProps>(
-  () => import('#ui/components/DropdownMenu.tsx'),
+  () => import('#visualizer/base/ui/components/DropdownMenu.tsx'),
   'ActionMenu',
 )
 

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { hasMainDiagram } from '#core/engine/scenario/main-diagram.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { isRectWithin, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
+import { hasMainDiagram } from '#engine/simulator/scenario/main-diagram.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { isRectWithin, rectsOverlap } from '#visualizer/scene/layout/geometry.ts'
 import { loadDiagramSlugs, selectedScenarioIds } from '#testing/selection.ts'
 import { sizes, draw, getTexts } from './testing/drawn-texts.ts'
 

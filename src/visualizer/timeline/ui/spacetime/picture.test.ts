@@ -1,9 +1,9 @@
 import { beforeAll, expect, test, vi } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Run } from '#runtime/run.ts'
-import { hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Run } from '#engine/run/run.ts'
+import { hasPreview } from '#visualizer/scene/spacetime/diagram-model.ts'
 import { sizes, draw, getTexts } from './testing/drawn-texts.ts'
 
 // Without a canvas, text widths are estimated.

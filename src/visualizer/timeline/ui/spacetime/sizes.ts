@@ -1,6 +1,6 @@
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { getMedianServerDelay } from '#view-model/scene/network/median-delay.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { getMedianServerDelay } from '#visualizer/scene/network/median-delay.ts'
 import { LARGE_PANE_SIZES, DEFAULT_PANE_SIZES, type TimePaneRowSizes } from '../pane/time-axis.ts'
 
 export const DEFAULT_SPACE_TIME_SIZES: TimePaneRowSizes = { ...DEFAULT_PANE_SIZES, spacingRange: [20, 46] }

@@ -1,22 +1,22 @@
-import type { RunMoment } from '#core/engine/timeline.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
-import { SvgWriter } from '#view-model/drawing/svg-writer.ts'
-import type { StageViewport } from '#view-model/scene/layout/stage-sizes.ts'
-import { getPreviewDiagram, getSpaceTimeDiagram, hasPreview } from '#view-model/scene/spacetime/diagram-model.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
+import { SvgWriter } from '#visualizer/drawing/svg-writer.ts'
+import type { StageViewport } from '#visualizer/scene/layout/stage-sizes.ts'
+import { getPreviewDiagram, getSpaceTimeDiagram, hasPreview } from '#visualizer/scene/spacetime/diagram-model.ts'
 import {
   getFollowedLeft,
   layOutDiagram,
   measureDiagram,
   scrollDiagram,
   type DiagramExtent,
-} from '#view-model/scene/spacetime/figure-layout.ts'
-import { fitMarks, revealMarks } from '#view-model/scene/spacetime/mark-framing.ts'
-import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
-import { paintWithNames } from '#view-model/spacetime/paint/lane-names.ts'
-import type { DiagramPalette } from '#view-model/spacetime/paint/palette.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+} from '#visualizer/scene/spacetime/figure-layout.ts'
+import { fitMarks, revealMarks } from '#visualizer/scene/spacetime/mark-framing.ts'
+import type { PaintInput } from '#visualizer/timeline/spacetime/paint/input.ts'
+import { paintWithNames } from '#visualizer/timeline/spacetime/paint/lane-names.ts'
+import type { DiagramPalette } from '#visualizer/timeline/spacetime/paint/palette.ts'
+import { textWidth } from '#visualizer/drawing/ui/graph/svg/text-width.ts'
 
 /** Draws the diagram as SVG, without React and the checkers. `picture.ts` adds the outcome of the run. */
 

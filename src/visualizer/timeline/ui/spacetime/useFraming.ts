@@ -1,10 +1,10 @@
 /** The zoom and the scroll position of a figure. */
 import { useLayoutEffect, useMemo, useState, type RefObject } from 'react'
-import { interventionStartsFault } from '#core/checkers/learner-edits.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
-import { getTimeX } from '#view-model/scene/spacetime/coordinates.ts'
-import { getPreviewDiagram } from '#view-model/scene/spacetime/diagram-model.ts'
+import { interventionStartsFault } from '#engine/checkers/learner-edits.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
+import { getTimeX } from '#visualizer/scene/spacetime/coordinates.ts'
+import { getPreviewDiagram } from '#visualizer/scene/spacetime/diagram-model.ts'
 import {
   DEFAULT_EXTENT,
   getFollowedLeft,
@@ -14,9 +14,9 @@ import {
   type DiagramExtent,
   type DiagramLayout,
   type DiagramViewport,
-} from '#view-model/scene/spacetime/figure-layout.ts'
-import { fitMarks, revealMarks } from '#view-model/scene/spacetime/mark-framing.ts'
-import { useStableCallback } from '#ui/hooks/useStableCallback.ts'
+} from '#visualizer/scene/spacetime/figure-layout.ts'
+import { fitMarks, revealMarks } from '#visualizer/scene/spacetime/mark-framing.ts'
+import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { getDrawnMoment } from '../furthest-moment.ts'
 import { usePlayheadEffect } from '../usePlayheadEffect.ts'
 import type { ChartProps } from './DiagramLayers.tsx'

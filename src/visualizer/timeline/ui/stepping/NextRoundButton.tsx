@@ -1,9 +1,9 @@
-import { getRoundAt, getRoundStart } from '#core/engine/protocol/round-schedule.ts'
-import type { RoundSchedule } from '#core/engine/protocol/system-model.ts'
-import { isByzantineTurn } from '#runtime/player/byzantine-turns.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { ToolButton } from '#ui/stage/tools/ToolButton.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { getRoundAt, getRoundStart } from '#engine/simulator/protocol/round-schedule.ts'
+import type { RoundSchedule } from '#engine/simulator/protocol/system-model.ts'
+import { isByzantineTurn } from '#visualizer/player/byzantine-turns.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { ToolButton } from '#visualizer/gestures/ui/tools/ToolButton.tsx'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** Goes to the next round and on until its messages have left their senders, unless a traitor must act first. */
 function goToNextRound(player: Player, schedule: RoundSchedule): void {

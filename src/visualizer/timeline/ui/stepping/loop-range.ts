@@ -1,7 +1,7 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { PlaybackLoopInterval } from '#runtime/player/session.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { PlaybackLoopInterval } from '#visualizer/player/session.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 
 export type PlaybackLoopBound = 'from' | 'to'
 

@@ -1,17 +1,17 @@
-import type { Verdict } from '#core/checkers/verdict.ts'
-import type { RunMoment } from '#core/engine/timeline.ts'
+import type { Verdict } from '#engine/checkers/verdict.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
 import {
   isMomentAfter,
   findNextEventMoment,
   findPreviousEventMoment,
   getQuietPeriodUs,
   findNextQuietMoment,
-} from '#runtime/player/stepping.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { goToAdjacentStep } from '#runtime/player/step-navigation.ts'
-import type { Run } from '#runtime/run.ts'
-import { verdictsAt } from '#runtime/verdicts.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+} from '#visualizer/player/stepping.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { goToAdjacentStep } from '#visualizer/player/step-navigation.ts'
+import type { Run } from '#engine/run/run.ts'
+import { verdictsAt } from '#engine/run/verdicts.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 /** Returns the next moment at which another guarantee is violated, if any. Simulates the run to its end. */
 export function findNextViolation(run: Run, now: RunMoment): RunMoment | undefined {

@@ -1,11 +1,11 @@
-import type { Player } from '#runtime/player/player.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { getRoleChanges, getTermIntervals } from '#core/engine/run/role-history.ts'
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { Run } from '#runtime/run.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { getRoleChanges, getTermIntervals } from '#engine/simulator/run/role-history.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { Run } from '#engine/run/run.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { findNextViolation, findNextIdleOrViolation } from './next-violation.ts'
-import { runOrRetryAsLongTask } from '#ui/state/scheduling/time-slicing.ts'
+import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 
 export type SeekUntilCondition = 'broken' | 'leader' | 'quiet'
 

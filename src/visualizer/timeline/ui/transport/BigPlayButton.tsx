@@ -1,4 +1,4 @@
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { PlayButtonView } from './PlayButtonView.tsx'
 
 export function BigPlayButton() {

@@ -1,4 +1,4 @@
-import { Icon } from '#ui/components/Icon.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 
 /** Needs no player, so the build can prerender it. */
 export function PlayButtonView({ onClick }: { onClick?: () => void }) {

@@ -1,9 +1,9 @@
 import { useRef, useState, type ReactNode } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useDismiss } from '#ui/hooks/useDismiss.ts'
-import { usePlayerState, usePlayer } from '#ui/state/usePlayer.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useDismiss } from '#visualizer/base/ui/hooks/useDismiss.ts'
+import { usePlayerState, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 
 const SteppingControls = lazyComponent(() => import('../stepping/SteppingControls.tsx'), 'SteppingControls')
 

@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, useWorkspace } from '#ui/state/usePlayer.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { SpaceTimeView } from '../spacetime/SpaceTimeView.tsx'
-import { hasSameEvents } from '#runtime/player/pacer.ts'
+import { hasSameEvents } from '#visualizer/player/pacer.ts'
 
 /** The diagram of a scenario with `stage.diagram`. It is small while the graph is the main figure. */
 export function MainDiagram({ isSmall }: { isSmall: boolean }) {

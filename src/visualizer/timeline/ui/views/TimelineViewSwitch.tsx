@@ -1,6 +1,6 @@
-import { openTimeline } from '#ui/state/actions/figure.ts'
-import { useUiStore, type TimelineViewId } from '#ui/state/ui-store.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { openTimeline } from '#visualizer/player/ui/state/actions/figure.ts'
+import { useUiStore, type TimelineViewId } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 export const timelineViewNames = { lanes: 'Roles', calls: 'History', messages: 'Space-time', charts: 'Charts' }
 

@@ -1,4 +1,4 @@
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { AssignmentPage } from '#features/practice/questions/assignment/AssignmentPage.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { AssignmentPage } from '#practice/ui/questions/assignment/AssignmentPage.tsx'
 
 export const Page = () => <AssignmentPage {...getTopLevelPage('practice/assignment')} />

@@ -1,4 +1,4 @@
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { ExamPage } from '#features/practice/questions/exam/ExamPage.tsx'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { ExamPage } from '#practice/ui/questions/exam/ExamPage.tsx'
 
 export const Page = () => <ExamPage {...getTopLevelPage('practice/exam')} />

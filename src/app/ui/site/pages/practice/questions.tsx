@@ -1,7 +1,7 @@
-import { getTopicPracticePath, topics } from '#content/course/course.ts'
-import { ContinueLink } from '#features/course/path/ContinueLink.tsx'
-import { QuestionPage } from '#features/practice/questions/QuestionPage.tsx'
-import { TopicPracticePage } from '#features/practice/questions/TopicPracticePage.tsx'
+import { getTopicPracticePath, topics } from '#protocols/catalog/syllabus/course.ts'
+import { ContinueLink } from '#course/ui/path/ContinueLink.tsx'
+import { QuestionPage } from '#practice/ui/questions/QuestionPage.tsx'
+import { TopicPracticePage } from '#practice/ui/questions/TopicPracticePage.tsx'
 import { getQuestionTypePath, questionCatalog } from '#practice/questions/catalog.ts'
 import { NotFoundPage } from '../../NotFoundPage.tsx'
 

@@ -1,3 +1,3 @@
-import { WorksheetPage } from '#features/practice/worksheet/WorksheetPage.tsx'
+import { WorksheetPage } from '#practice/ui/worksheet/WorksheetPage.tsx'
 
 export const Page = () => <WorksheetPage />

@@ -1,3 +1,3 @@
-import { AssignPage } from '#features/teach/lecture/AssignPage.tsx'
+import { AssignPage } from '#teach/ui/lecture/AssignPage.tsx'
 
 export const Page = () => <AssignPage />

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
-import { getTopLevelPage } from '#features/course/catalog/top-level-pages.ts'
-import { GradingPage } from '#features/teach/gradebook/GradingPage.tsx'
-import { refreshLectures, useLectureStore } from '#features/teach/lecture/lecture-store.ts'
+import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
+import { GradingPage } from '#teach/ui/gradebook/GradingPage.tsx'
+import { refreshLectures, useLectureStore } from '#teach/ui/lecture/lecture-store.ts'
 
 /** Renders the grading page, and passes in what it needs from features that it may not import. */
 export function Page() {

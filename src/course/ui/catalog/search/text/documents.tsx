@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { getEssayPath, getNotesPath } from '#content/course/course.ts'
-import type { Chapter, Topic } from '#content/course/definition.ts'
-import { loadEssayMarkdown } from '#view-model/essay/book/chapters.ts'
-import { parseEssay } from '#view-model/essay/parser/essay.ts'
-import { loadNotes } from '#view-model/notes/sources.ts'
-import { EssayProse } from '#features/course/essays/components/EssayProse.tsx'
-import { renderBlocksWithoutImages } from '#features/course/notes/renderer.tsx'
+import { getEssayPath, getNotesPath } from '#protocols/catalog/syllabus/course.ts'
+import type { Chapter, Topic } from '#protocols/catalog/syllabus/definition.ts'
+import { loadEssayMarkdown } from '#course/essays/book/chapters.ts'
+import { parseEssay } from '#course/essays/parser/essay.ts'
+import { loadNotes } from '#course/notes/sources.ts'
+import { EssayProse } from '#course/ui/essays/components/EssayProse.tsx'
+import { renderBlocksWithoutImages } from '#course/ui/notes/renderer.tsx'
 import { splitSentences, type PageText, type Passage } from './page-text.ts'
 
 /** Reads notes and chapters from their rendered HTML, so that the search quotes what the page shows. */

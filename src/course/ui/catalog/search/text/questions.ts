@@ -1,5 +1,5 @@
-import { getTopicPracticePath } from '#content/course/course.ts'
-import type { Topic } from '#content/course/definition.ts'
+import { getTopicPracticePath } from '#protocols/catalog/syllabus/course.ts'
+import type { Topic } from '#protocols/catalog/syllabus/definition.ts'
 import { loadWrittenTypes } from '#practice/questions/question-registry.ts'
 import { getQuestionUrlPath } from '#practice/questions/url.ts'
 import { splitSentences, type PageText, type Passage } from './page-text.ts'

@@ -1,5 +1,5 @@
-import type { LinkPayload } from '#runtime/link/codec/payload.ts'
-import { encodeRunLink } from '#runtime/link/run-link.ts'
+import type { LinkPayload } from '#visualizer/share/link/codec/payload.ts'
+import { encodeRunLink } from '#visualizer/share/link/run-link.ts'
 
 /** Returns the fragment that opens a built-in scenario or sandbox. Version 1 with `AAAA` means that it has no checksum. */
 export const linkToRun = (

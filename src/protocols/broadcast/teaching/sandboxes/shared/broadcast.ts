@@ -5,10 +5,10 @@ import type {
   SandboxSetup,
   TrafficRound,
   ExplorationCase,
-} from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
-import { click, note, repeat } from '#content/sandbox-kit/tasks.ts'
-import type { NoteName } from '../../spec.ts'
+} from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
+import { click, note, repeat } from '#protocols/sandbox-kit/tasks.ts'
+import type { NoteName } from '#protocols/broadcast/spec.ts'
 
 interface BroadcastSandboxOptions
   extends

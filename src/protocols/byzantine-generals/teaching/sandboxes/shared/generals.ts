@@ -1,5 +1,5 @@
 import type { WorldSnapshot } from '#kit'
-import type { SandboxRequest, SandboxSetup } from '#content/sandbox-kit/definition.ts'
+import type { SandboxRequest, SandboxSetup } from '#protocols/sandbox-kit/definition.ts'
 
 export const createGeneralsSetup = (
   size: number,

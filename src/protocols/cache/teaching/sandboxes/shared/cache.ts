@@ -1,8 +1,13 @@
 import type { Intervention, WorldSnapshot } from '#kit'
-import type { AlgorithmSandbox, SandboxOperation, SandboxSetup, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import type { TaskEvent } from '#content/sandbox-kit/tasks.ts'
-import { findFaultTarget } from '#content/sandbox-kit/fault-traffic.ts'
-import type { NoteName } from '../../spec.ts'
+import type {
+  AlgorithmSandbox,
+  SandboxOperation,
+  SandboxSetup,
+  TrafficRound,
+} from '#protocols/sandbox-kit/definition.ts'
+import type { TaskEvent } from '#protocols/sandbox-kit/tasks.ts'
+import { findFaultTarget } from '#protocols/sandbox-kit/fault-traffic.ts'
+import type { NoteName } from '#protocols/cache/spec.ts'
 
 /** The parts that the caching sandboxes have in common. */
 

@@ -1,5 +1,5 @@
-import type { SandboxRequest, SandboxSetup, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
 
 /** The parts that the sandboxes of the protocol `logical-clocks` have in common. */
 

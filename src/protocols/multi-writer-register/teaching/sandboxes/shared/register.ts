@@ -1,6 +1,6 @@
 import { getReachableNodes, isRepair, type Intervention, type WorldSnapshot } from '#kit'
-import type { SandboxRequest, SandboxSetup, TrafficRound } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
 
 /** The parts that the sandboxes of the multi-writer register have in common. */
 

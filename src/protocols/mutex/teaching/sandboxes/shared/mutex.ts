@@ -1,6 +1,6 @@
 import type { NodeState, WorkloadOpSpec, WorldSnapshot } from '#kit'
-import type { SandboxRequest, SandboxSetup, TrafficRound, ExplorationCase } from '#content/sandbox-kit/definition.ts'
-import { pickRunningServer } from '#content/sandbox-kit/running-server.ts'
+import type { SandboxRequest, SandboxSetup, TrafficRound, ExplorationCase } from '#protocols/sandbox-kit/definition.ts'
+import { pickRunningServer } from '#protocols/sandbox-kit/running-server.ts'
 
 /** The parts that the sandboxes of the mutual exclusion algorithms share. */
 

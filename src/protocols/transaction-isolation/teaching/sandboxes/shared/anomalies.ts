@@ -1,7 +1,7 @@
 /** The checker reports only a run's first anomaly. These find the one between the user's two transactions. */
-import { listNotes, type LimitResultFinder } from '#content/sandbox-kit/tasks.ts'
+import { listNotes, type LimitResultFinder } from '#protocols/sandbox-kit/tasks.ts'
 import type { TraceEvent } from '#kit'
-import type { NoteName } from '../../spec.ts'
+import type { NoteName } from '#protocols/transaction-isolation/spec.ts'
 
 /** Returns the transaction of a response, if it has one read and one write. */
 function findTransaction(response: TraceEvent, trace: readonly TraceEvent<NoteName>[]) {

@@ -1,6 +1,6 @@
 import { msToMicros, type Intervention, type NodeId, type WorldSnapshot } from '#kit'
-import { isHealOrRestart } from '#content/sandbox-kit/fault-traffic.ts'
-import type { State } from '#content/protocols/two-phase-commit/two-phase.ts'
+import { isHealOrRestart } from '#protocols/sandbox-kit/fault-traffic.ts'
+import type { State } from '#protocols/two-phase-commit/two-phase.ts'
 
 /** The parts that the sandboxes of two-phase and three-phase commit have in common. */
 

@@ -1,5 +1,5 @@
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from './animator.ts'
 

@@ -1,8 +1,8 @@
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '#visualizer/scene/nodes/node-model.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
-import { crownGlyph } from '#view-model/drawing/glyphs.ts'
+import { crownGlyph } from '#visualizer/drawing/glyphs.ts'
 import { easedProgress, type Animator } from './animator.ts'
 
 const VOTE_MS = 120

@@ -1,6 +1,6 @@
-import { clamp, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { clamp, type Point, type Rect } from '#visualizer/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 
 /** Returns the SVG path of the line from a client to the card beside it, relative to the card's top left. */
 export function getConnectorPath(

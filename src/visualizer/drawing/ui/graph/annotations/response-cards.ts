@@ -1,23 +1,23 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { getLastResponses, type LastClientResponse } from '#view-model/scene/clients/last-responses.ts'
-import { joinWithCommas } from '#view-model/scene/text/format.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { getLastResponses, type LastClientResponse } from '#visualizer/scene/clients/last-responses.ts'
+import { joinWithCommas } from '#visualizer/scene/text/format.ts'
 import {
   findResponseCardSlot,
   type ResponseCardSize,
-} from '#view-model/scene/layout/annotations/response-card-slots.ts'
-import type { Rect } from '#view-model/scene/layout/geometry.ts'
-import type { OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import { LABEL_LINE_HEIGHT_EM } from '#view-model/scene/layout/label-slots.ts'
-import type { SceneNode } from '#view-model/scene/stage-scene.ts'
+} from '#visualizer/scene/layout/annotations/response-card-slots.ts'
+import type { Rect } from '#visualizer/scene/layout/geometry.ts'
+import type { OccupiedStageArea } from '#visualizer/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#visualizer/scene/layout/stage-layout.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import { LABEL_LINE_HEIGHT_EM } from '#visualizer/scene/layout/label-slots.ts'
+import type { SceneNode } from '#visualizer/scene/stage-scene.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
 import type { LinkRenderer } from '../network/link-layer.ts'
 import { textWidth } from '../svg/text-width.ts'
 import type { StageFrame } from '../frame-diff.ts'
 import { getConnectorPath } from './card-connector.ts'
-import { wrapText } from '#view-model/scene/text/text-wrapping.ts'
+import { wrapText } from '#visualizer/scene/text/text-wrapping.ts'
 
 /** Shows each client's last response on a card beside it, if the card fits. */
 export function addResponseCards(renderer: StageRenderer): void {

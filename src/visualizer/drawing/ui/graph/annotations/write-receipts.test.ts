@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
-import { buildWriteReceipts } from '#view-model/scene/clients/write-cards.ts'
-import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { getLostOrAtRiskWrites } from '#visualizer/player/ui/state/selectors/at-risk-writes.ts'
+import { buildWriteReceipts } from '#visualizer/scene/clients/write-cards.ts'
+import { advanceTestRunToMs } from '../../stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 const receiptsAt = (ms: number) => {

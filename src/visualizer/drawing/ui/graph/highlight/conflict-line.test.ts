@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { Run } from '#runtime/run.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { findRunHighlight } from '#view-model/results/highlight.ts'
-import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { Run } from '#engine/run/run.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { findRunHighlight } from '#visualizer/results/highlight.ts'
+import { advanceTestRunToMs } from '../../stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 const conflictAt = (source: Run, ms: number) =>

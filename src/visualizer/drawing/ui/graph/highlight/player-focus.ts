@@ -1,6 +1,6 @@
-import type { Player } from '#runtime/player/player.ts'
-import { getFocus, subscribeFocus } from '#ui/state/focus.ts'
-import { LabelTracks } from '#view-model/scene/network/label-tracks.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getFocus, subscribeFocus } from '#visualizer/player/ui/state/focus.ts'
+import { LabelTracks } from '#visualizer/scene/network/label-tracks.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
 
 /** Shows the player's focus on the graph. Returns a cleanup function. */

@@ -1,8 +1,8 @@
-import { captionCueAt } from '#runtime/player/caption-pacing.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { FAULT_ANIMATION_MS } from '#runtime/player/slow-motion.ts'
-import { getHighlight, subscribeHighlight } from '#ui/state/highlight.ts'
-import type { Highlight } from '#view-model/scene/highlight.ts'
+import { captionCueAt } from '#visualizer/player/caption-pacing.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { FAULT_ANIMATION_MS } from '#visualizer/player/slow-motion.ts'
+import { getHighlight, subscribeHighlight } from '#visualizer/player/ui/state/highlight.ts'
+import type { Highlight } from '#visualizer/scene/highlight.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
 import { HighlightLayer } from './highlight-layer.ts'
 

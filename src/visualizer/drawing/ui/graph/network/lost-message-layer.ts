@@ -1,8 +1,8 @@
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import { getUndeliveredMarkerScale, type PlacedUndeliveredMarker } from '#view-model/scene/network/packet-labels.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import { getUndeliveredMarkerScale, type PlacedUndeliveredMarker } from '#visualizer/scene/network/packet-labels.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
-import { undeliveredGlyphs } from '#view-model/drawing/glyphs.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
+import { undeliveredGlyphs } from '#visualizer/drawing/glyphs.ts'
 
 export class LostMessageLayer {
   private readonly layer: CachedSvgElement

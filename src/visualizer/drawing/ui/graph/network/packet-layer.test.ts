@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from 'vitest'
-import { getStageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import type { LabeledPacket } from '#view-model/scene/network/packet-labels.ts'
+import { getStageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { LabeledPacket } from '#visualizer/scene/network/packet-labels.ts'
 import { Animator } from '../animations/animator.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
 import { PacketLayer } from './packet-layer.ts'

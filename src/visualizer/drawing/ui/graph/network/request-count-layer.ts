@@ -1,10 +1,10 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { lerpPoint, type Point } from '#view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import type { LinkViewModel } from '#view-model/scene/network/link-model.ts'
-import type { NodePositions } from '#view-model/scene/network/flight-path.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { lerpPoint, type Point } from '#visualizer/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { LinkViewModel } from '#visualizer/scene/network/link-model.ts'
+import type { NodePositions } from '#visualizer/scene/network/flight-path.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 import { textWidth } from '../svg/text-width.ts'
 
 /** Shows a request count on each client's link while playback is too fast to see individual messages. */

@@ -1,4 +1,4 @@
-import { distanceToPolyline, type Point } from '#view-model/scene/layout/geometry.ts'
+import { distanceToPolyline, type Point } from '#visualizer/scene/layout/geometry.ts'
 
 /** A user clicks where a message was about 300 ms ago. */
 const TRAIL_MS = 400

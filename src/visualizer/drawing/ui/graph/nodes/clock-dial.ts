@@ -1,4 +1,4 @@
-import type { Micros } from '#core/engine/protocol.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { easedProgress, type Animator } from '../animations/animator.ts'
 

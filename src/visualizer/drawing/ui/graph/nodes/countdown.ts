@@ -1,14 +1,14 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import { placeCountdown, type CountdownPlacement } from '#view-model/scene/layout/annotations/countdown.ts'
-import { rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import { placeCountdown, type CountdownPlacement } from '#visualizer/scene/layout/annotations/countdown.ts'
+import { rectAround, type Point, type Rect } from '#visualizer/scene/layout/geometry.ts'
 import {
   circularOccupiedArea,
   overlapsOccupiedArea,
   type OccupiedStageArea,
-} from '#view-model/scene/layout/occupied-areas.ts'
-import type { StageLayout } from '#view-model/scene/layout/stage-layout.ts'
-import type { SceneNode } from '#view-model/scene/stage-scene.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+} from '#visualizer/scene/layout/occupied-areas.ts'
+import type { StageLayout } from '#visualizer/scene/layout/stage-layout.ts'
+import type { SceneNode } from '#visualizer/scene/stage-scene.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { textWidth } from '../svg/text-width.ts'
 

@@ -1,4 +1,4 @@
-import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
+import type { NodeViewModel } from '#visualizer/scene/nodes/node-model.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 
 /** A timer other than the node's main timer is shown only when at most this fraction of it is left. */

@@ -1,20 +1,20 @@
-import { getCrossPath, getNodeLook, nodeLooks } from '#view-model/scene/nodes/node-look.ts'
-import { CROWN_HEIGHT } from '#view-model/scene/layout/nodes/extents.ts'
-import { clamp, rectAround, type Point, type Rect } from '#view-model/scene/layout/geometry.ts'
-import { circularOccupiedArea, type OccupiedStageArea } from '#view-model/scene/layout/occupied-areas.ts'
+import { getCrossPath, getNodeLook, nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
+import { CROWN_HEIGHT } from '#visualizer/scene/layout/nodes/extents.ts'
+import { clamp, rectAround, type Point, type Rect } from '#visualizer/scene/layout/geometry.ts'
+import { circularOccupiedArea, type OccupiedStageArea } from '#visualizer/scene/layout/occupied-areas.ts'
 import {
   layOutNodeText,
   NODE_TEXT_EXTENT_EM,
   type NodeTextLayout,
   type NodeTextLine,
-} from '#view-model/scene/layout/nodes/text.ts'
-import { getClientNameFontSize, type StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import type { NodeViewModel } from '#view-model/scene/nodes/node-model.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+} from '#visualizer/scene/layout/nodes/text.ts'
+import { getClientNameFontSize, type StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { NodeViewModel } from '#visualizer/scene/nodes/node-model.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 import type { CachedSvgElement } from '../svg/cached-element.ts'
 import { CrashAnimation } from '../animations/crash.ts'
 import { ElectionAnimation, parseVoteBadge } from '../animations/election.ts'
-import { traitorHornsGlyph, pauseGlyph, personGlyph } from '#view-model/drawing/glyphs.ts'
+import { traitorHornsGlyph, pauseGlyph, personGlyph } from '#visualizer/drawing/glyphs.ts'
 import { truncateToWidth, textWidth } from '../svg/text-width.ts'
 import type { Animator } from '../animations/animator.ts'
 

@@ -1,9 +1,9 @@
-import type { Point } from '#view-model/scene/layout/geometry.ts'
-import type { StageElementSizes } from '#view-model/scene/layout/stage-sizes.ts'
-import type { StoredItemCell } from '#view-model/scene/nodes/stored-items.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
+import type { StageElementSizes } from '#visualizer/scene/layout/stage-sizes.ts'
+import type { StoredItemCell } from '#visualizer/scene/nodes/stored-items.ts'
 import { CachedSvgElement } from '../svg/cached-element.ts'
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
-import { checkmarkSvgPath } from '#view-model/drawing/glyphs.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
+import { checkmarkSvgPath } from '#visualizer/drawing/glyphs.ts'
 import { textWidth, abbreviateToWidth } from '../svg/text-width.ts'
 
 /** Returns the width of a stored item's box, such as a log entry. Includes room for the "committed" tick. */

@@ -1,4 +1,4 @@
-import { roundToTenth } from '#view-model/drawing/rounding.ts'
+import { roundToTenth } from '#visualizer/drawing/rounding.ts'
 
 type Tag = 'g' | 'path' | 'circle' | 'rect' | 'line' | 'text' | 'polyline'
 

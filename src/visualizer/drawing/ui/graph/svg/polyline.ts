@@ -1,4 +1,4 @@
-import { formatSvgPoint } from '#view-model/drawing/rounding.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import { formatSvgPoint } from '#visualizer/drawing/rounding.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 
 export const formatPolyline = (points: readonly Point[]): string => `M${points.map(formatSvgPoint).join('L')}`

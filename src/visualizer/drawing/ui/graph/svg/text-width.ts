@@ -1,4 +1,4 @@
-import { truncateToFit } from '#view-model/drawing/text-fit.ts'
+import { truncateToFit } from '#visualizer/drawing/text-fit.ts'
 
 /** Cached text widths. Measuring on a canvas avoids a page layout. */
 const widths = new Map<string, number>()

@@ -1,4 +1,4 @@
-import type { Run } from '#runtime/run.ts'
+import type { Run } from '#engine/run/run.ts'
 
 /** Simulates a run up to `ms`, and returns that moment and the state of the world there. */
 export function advanceTestRunToMs({ timeline }: Run, ms: number) {

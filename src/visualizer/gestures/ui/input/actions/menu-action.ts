@@ -1,7 +1,7 @@
-import type { Value } from '#core/engine/protocol.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import type { IconName } from '#ui/components/Icon.tsx'
-import type { Command } from '../../commands.ts'
+import type { Value } from '#engine/simulator/protocol.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { IconName } from '#visualizer/base/ui/components/Icon.tsx'
+import type { Command } from '../../tools/commands.ts'
 
 /** A form field. `name` is the intervention property that it sets, or a path such as `patch.term` or `value.0`. */
 export type FormFieldSpec = {

@@ -1,16 +1,16 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import { arePartitioned, isLinkBlocked, topologyHasLinks } from '#view-model/scene/network/link-model.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { commands } from '../../commands.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import { arePartitioned, isLinkBlocked, topologyHasLinks } from '#visualizer/scene/network/link-model.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { commands } from '../../tools/commands.ts'
 import {
   buildCutOff,
   buildLinkCutOrHeal,
   buildPartitionIntervention,
   hasLinkFault,
   isCutOff,
-} from '../interventions.ts'
+} from '../../tools/interventions.ts'
 import { createNumberFormField, mainIf, type FormFieldSpec, type InterventionMenuAction } from './menu-action.ts'
 
 type Actions = readonly InterventionMenuAction[]

@@ -1,13 +1,13 @@
-import { formatClockSpeed } from '#lib/clock-speed.ts'
-import { microsToMs, type NodeId } from '#core/engine/protocol.ts'
-import { getByzantineStrategies } from '#core/engine/byzantine/strategies.ts'
-import { isFaultOrRepair, onOffNodeFaultKinds } from '#core/engine/faults/interventions.ts'
-import { DRIFT_PPM_RANGE } from '#core/engine/scenario/schema-primitives.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
-import { getFirstSkew, suggestClockOffset, suggestClockSpeed } from '#runtime/first-skew.ts'
-import { getOfferedFaultTools, usesClientClocks } from '#view-model/scene/offered-tools.ts'
-import { commands } from '../../commands.ts'
+import { formatClockSpeed } from '#engine/lib/clock-speed.ts'
+import { microsToMs, type NodeId } from '#engine/simulator/protocol.ts'
+import { getByzantineStrategies } from '#engine/simulator/byzantine/strategies.ts'
+import { isFaultOrRepair, onOffNodeFaultKinds } from '#engine/simulator/faults/interventions.ts'
+import { DRIFT_PPM_RANGE } from '#engine/simulator/scenario/schema-primitives.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
+import { getFirstSkew, suggestClockOffset, suggestClockSpeed } from '#visualizer/player/first-skew.ts'
+import { getOfferedFaultTools, usesClientClocks } from '#visualizer/scene/offered-tools.ts'
+import { commands } from '../../tools/commands.ts'
 import { getNodeNetworkActions } from './network-actions.ts'
 import {
   createMainAction,
@@ -17,9 +17,9 @@ import {
   type FormFieldSpec,
   type InterventionMenuAction,
 } from './menu-action.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getIdLabel } from '#core/engine/protocol/labels.ts'
-import { toggleFaultLabels } from '#view-model/scene/text/toggle-fault-labels.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
+import { toggleFaultLabels } from '#visualizer/scene/text/toggle-fault-labels.ts'
 import { getClientRequestActions, getAdminActions, getServerRequestActions } from './request-actions.ts'
 
 /** A menu starts with at most this many of a node's own requests. */

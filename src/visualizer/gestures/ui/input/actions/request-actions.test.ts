@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
 import { getMenuActions } from './target-actions.ts'
 import {
   getFormFieldValue,
@@ -8,8 +8,8 @@ import {
   type InterventionMenuAction,
   type FormValues,
 } from './menu-action.ts'
-import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 async function loadMenu(scenario: string, node: string, atMs: number) {
   const run = await loadLibraryRunForTest(scenario)

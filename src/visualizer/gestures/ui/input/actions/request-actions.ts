@@ -1,20 +1,20 @@
-import type { NodeId, Value } from '#core/engine/protocol.ts'
-import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '#core/engine/protocol/operations.ts'
-import { areConnected, getReachableNodes } from '#core/engine/network/reachability.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { NodeSnapshot, WorldSnapshot } from '#core/engine/world.ts'
-import type { UntimedIntervention } from '#runtime/player/player.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
+import type { NodeId, Value } from '#engine/simulator/protocol.ts'
+import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
+import { areConnected, getReachableNodes } from '#engine/simulator/network/reachability.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
+import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import {
   canClientTargetServer,
   getServerArgumentOptions,
   formatServerIdOrPair,
-} from '#view-model/scene/text/server-arguments.ts'
-import { canSubmitOpFromForm, nextUniqueWriteValue } from '#view-model/scene/text/requests.ts'
+} from '#visualizer/scene/text/server-arguments.ts'
+import { canSubmitOpFromForm, nextUniqueWriteValue } from '#visualizer/scene/text/requests.ts'
 import type { InterventionMenuAction, FormFieldSpec } from './menu-action.ts'
-import { offers } from '#core/engine/capabilities.ts'
-import { hasNodeInitiatedCommands } from '#core/engine/protocol/applicable-settings.ts'
-import { appliesWithSettings } from '#core/engine/protocol/settings.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import { hasNodeInitiatedCommands } from '#engine/simulator/protocol/applicable-settings.ts'
+import { appliesWithSettings } from '#engine/simulator/protocol/settings.ts'
 
 export function getServerRequestActions(
   server: NodeId,

@@ -1,13 +1,13 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import type { Run } from '#runtime/run.ts'
+import type { Run } from '#engine/run/run.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { canApplyFaultTool } from '../../tools/fault-tools.ts'
 import { getMenuActions } from './target-actions.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import type { InterventionMenuAction } from './menu-action.ts'
-import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const actionsAt = (source: Run, atMs: number, target: StageClickTarget): readonly InterventionMenuAction[] =>
   getMenuActions(target, advanceTestRunToMs(source, atMs).world, source.plan)

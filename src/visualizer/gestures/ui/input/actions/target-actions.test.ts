@@ -1,14 +1,14 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { interventionKinds, isFaultKind, type Intervention } from '#core/engine/faults/interventions.ts'
-import type { WorldSnapshot } from '#core/engine/world.ts'
-import type { Run } from '#runtime/run.ts'
+import { interventionKinds, isFaultKind, type Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { WorldSnapshot } from '#engine/simulator/world.ts'
+import type { Run } from '#engine/run/run.ts'
 import { getMenuActions } from './target-actions.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import { buildInterventionFromForm, type InterventionMenuAction } from './menu-action.ts'
-import { buildLinkCutOrHeal } from '../interventions.ts'
-import { advanceTestRunToMs } from '../../testing/run.ts'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { buildLinkCutOrHeal } from '../../tools/interventions.ts'
+import { advanceTestRunToMs } from '#visualizer/drawing/ui/stage/testing/run.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 
 const run = await loadLibraryRunForTest('E3')
 

@@ -1,6 +1,6 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { WorldSnapshot, InFlightMessage } from '#core/engine/world.ts'
-import type { StageClickTarget } from '#ui/state/stage-targets.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { WorldSnapshot, InFlightMessage } from '#engine/simulator/world.ts'
+import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import {
   createMainAction,
   createMenuAction,
@@ -8,17 +8,17 @@ import {
   type InterventionMenuAction,
   type FormFieldSpec,
 } from './menu-action.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } from '../interventions.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import { buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } from '../../tools/interventions.ts'
 import { getNodeMenuActions } from './node-actions.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getEditRules, getToolWorld } from '#runtime/player/edit-rules.ts'
-import { runOffers } from '#ui/state/selectors/capabilities.ts'
-import { commands } from '../../commands.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getEditRules, getToolWorld } from '#visualizer/player/edit-rules.ts'
+import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { commands } from '../../tools/commands.ts'
 import { getLinkActions } from './network-actions.ts'
-import { isStateHidden } from '../../hidden-state.ts'
+import { isStateHidden } from '#visualizer/drawing/ui/graph/hidden-state.ts'
 
 /** Returns the context menu entries for a node, message, link or region. Empty if it no longer exists. */
 export function getMenuActions(

@@ -1,8 +1,8 @@
 import { use, useEffect, useLayoutEffect } from 'react'
-import { Button } from '#ui/components/Button.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector, usePlayerState } from '#ui/state/usePlayer.ts'
-import { createStepSource } from '#view-model/narration/steps/source.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { awaitOpeningCrash, isAtOpeningCrash } from '../opening-crash.ts'
 import type { CaptionProps } from '../result/ResultCaption.tsx'
 import { CaptionBox } from './CaptionBox.tsx'
@@ -11,8 +11,8 @@ import { Caption } from './Caption.tsx'
 import { LessonCaption } from '../LessonCaption.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { StepCaption } from '../why/StepCaption.tsx'
-import { getShownStep, useWhyStore } from '#ui/state/why.ts'
-import { PageExtrasContext } from '#ui/state/page-extras.ts'
+import { getShownStep, useWhyStore } from '#visualizer/player/ui/state/why.ts'
+import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
 
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand({ afterResult }: CaptionProps) {

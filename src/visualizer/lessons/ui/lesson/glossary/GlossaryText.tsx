@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
-import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
-import { useOffers, usePlayerState } from '#ui/state/usePlayer.ts'
-import { pageReady } from '#ui/browser/page-ready-marker.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
+import { withNbspAroundOperators } from '#visualizer/base/ui/browser/non-breaking-spaces.ts'
+import { useOffers, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { pageReady } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 import './terms.css'
 
 const TextWithTerms = lazyComponent(() => import('./GlossaryTerms.tsx'), 'TextWithTerms')

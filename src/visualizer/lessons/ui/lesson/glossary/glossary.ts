@@ -1,4 +1,4 @@
-import { algorithmTerms } from '#content/algorithm-terms.ts'
+import { algorithmTerms } from '#protocols/catalog/algorithm-terms.ts'
 
 /**
  * The glossary: each term, spelled as it appears in a sentence, with a short definition. A term that belongs to one

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenarioCards } from '#content/scenario-cards.ts'
+import { scenarioCards } from '#protocols/catalog/scenario-cards.ts'
 import { selectedScenarioIds } from '#testing/selection.ts'
 import { findGlossaryTerm } from './terms.ts'
 

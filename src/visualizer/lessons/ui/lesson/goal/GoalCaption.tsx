@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { create } from 'zustand'
-import { BigPlayButton } from '#ui/timeline/transport/BigPlayButton.tsx'
+import { BigPlayButton } from '#visualizer/timeline/ui/transport/BigPlayButton.tsx'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { GoalStatusBar } from './GoalStatusBar.tsx'
 

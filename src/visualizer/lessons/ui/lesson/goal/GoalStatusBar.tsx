@@ -1,9 +1,9 @@
 import { useEffect, type ComponentProps } from 'react'
-import { countWithNoun } from '#lib/format-text.ts'
-import { Button } from '#ui/components/Button.tsx'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { recordScenarioProgress } from '../progress.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '#ui/state/usePlayer.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import {
   findEditedAttemptIndex,
   hasReached,
@@ -11,15 +11,15 @@ import {
   startGoalAttempt,
   type GoalAttemptStatus,
 } from './attempt.ts'
-import { revealInspectorTab } from '#ui/state/actions/inspector.ts'
+import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { switchToRun } from '../result/original-run.ts'
 import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from '../store.ts'
 import { getCurrentGoal, needsStudentId, type GoalWithScenario } from './current-goal.ts'
-import { countLearnerEdits } from '#core/checkers/learner-edits.ts'
+import { countLearnerEdits } from '#engine/checkers/learner-edits.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { useGoalStatus } from './useGoalStatus.ts'
-import { describeGoalLimits } from '#view-model/narration/goal-limits.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { describeGoalLimits } from '#visualizer/captions/goal-limits.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */
 export function useLearnerGoalText(): string | undefined {

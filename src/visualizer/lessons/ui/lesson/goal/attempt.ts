@@ -1,24 +1,24 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import {
   findChangedLockedFields,
   evaluateGoalAttempt,
   getAuthoredRun,
   type GoalAttemptResult,
-} from '#runtime/exercise/goal-attempt.ts'
-import { getShownRunEntry, type RunListEntry } from '#runtime/player/run-list.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+} from '#visualizer/lessons/exercise/goal-attempt.ts'
+import { getShownRunEntry, type RunListEntry } from '#visualizer/player/run-list.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { isLearnerGoalShown, updateLessonState } from '../store.ts'
 import { getCurrentGoal, isGoalAttemptRun, type GoalWithScenario } from './current-goal.ts'
-import { explainMissedGoal } from '#view-model/narration/missed-goal.ts'
-import { provideEditRules } from '#runtime/player/edit-rules.ts'
-import { createGoalEditRules } from '#runtime/exercise/goal-edits.ts'
-import { toExerciseSolution } from '#runtime/exercise/grade.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { explainMissedGoal } from '#visualizer/captions/missed-goal.ts'
+import { provideEditRules } from '#visualizer/player/edit-rules.ts'
+import { createGoalEditRules } from '#visualizer/lessons/exercise/goal-edits.ts'
+import { toExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 export type GoalAttemptStatus =
   /** The displayed run is not an attempt at the goal, e.g. it uses another variant or seed. */

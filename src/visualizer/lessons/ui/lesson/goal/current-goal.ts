@@ -1,11 +1,11 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { withoutCaptions } from '#core/engine/scenario/parser.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { LearnerGoalSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import type { LecturePart } from '#runtime/lecture/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { withoutCaptions } from '#engine/simulator/scenario/parser.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 /** A goal for the learner (its text `say` and its conditions `reached`) and the scenario it applies to. */
 export interface GoalWithScenario {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scenario as authored } from '#content/protocols/primary-backup/scenarios/write-concern.ts'
+import { scenario as authored } from '#protocols/primary-backup/teaching/scenarios/write-concern.ts'
 import { countSolutionFaults, describeGoalReached } from './GoalStatusBar.tsx'
 
 test('par is the number of faults the solution adds, and undefined without a solution', () => {

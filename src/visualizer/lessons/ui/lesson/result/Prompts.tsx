@@ -1,9 +1,9 @@
-import { getUnansweredQuestions } from '#runtime/player/pause-points.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { getUnansweredQuestions } from '#visualizer/player/pause-points.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { askAdHocQuestion } from '../ad-hoc-question.ts'
 import { askForPrediction, canAskForPrediction, describeAnswerCorrectness, usePredictionStore } from './prediction.ts'
-import { dismissWhy } from '#ui/state/why.ts'
+import { dismissWhy } from '#visualizer/player/ui/state/why.ts'
 
 /** Invites the learner to predict the effect of their edit, or shows the prediction they made. */
 export function PredictionPrompt() {

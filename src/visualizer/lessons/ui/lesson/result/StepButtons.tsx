@@ -1,6 +1,6 @@
-import { findReplayTime, findResultAhead, jumpToTime, skipToResult } from '#runtime/player/step-navigation.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { findReplayTime, findResultAhead, jumpToTime, skipToResult } from '#visualizer/player/step-navigation.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 export function SkipButton() {
   const player = usePlayer()

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { getUserScriptEdits } from '#core/engine/scenario/user-edits.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
+import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
 import { findCaptionEdit, getCaptionPlan } from './caption-edit.ts'
 
 /** Returns the intervention whose result is shown at the end of a demo. */

@@ -1,23 +1,23 @@
-import { usesManualDelivery } from '#core/engine/network/scheduler-moves.ts'
-import { createRunPlan, type RunPlan } from '#core/engine/plan.ts'
-import { isEndlessRun } from '#core/engine/run/extension.ts'
-import { applyScenarioVariant } from '#core/engine/scenario/parser.ts'
+import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
+import { createRunPlan, type RunPlan } from '#engine/simulator/plan.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { applyScenarioVariant } from '#engine/simulator/scenario/parser.ts'
 import {
   getAddedInterventions,
   getUserScriptEdits,
   isUneditedRun,
   type UserScriptEdit,
-} from '#core/engine/scenario/user-edits.ts'
-import { memoizeWeak } from '#lib/memoize.ts'
-import { getUserPausePoints } from '#runtime/player/pause-points.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { getShownRunSource, type Workspace } from '#ui/state/workspace.ts'
-import { findExplainedEdit, getExplainedPlan, type ExplainedEdit } from '#view-model/results/explained-edit.ts'
-import { isFaultOrRepair } from '#core/engine/faults/interventions.ts'
-import { getShownRunEntry, WITNESS_TITLE } from '#runtime/player/run-list.ts'
-import { getLecturePosition } from '#ui/state/lecture-position.ts'
+} from '#engine/simulator/scenario/user-edits.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
+import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
+import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { findExplainedEdit, getExplainedPlan, type ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
+import { getShownRunEntry, WITNESS_TITLE } from '#visualizer/player/run-list.ts'
+import { getLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { isGoalAttemptRun } from '../goal/current-goal.ts'
 
 /** Returns the edit whose result the caption shows, if there is one. */

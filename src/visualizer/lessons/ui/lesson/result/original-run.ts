@@ -1,9 +1,9 @@
-import { getEditTime, getUserScriptEdits, isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import type { Player } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Workspace } from '#ui/state/workspace.ts'
-import { hasFixApplied } from '#ui/state/actions/fixed-runs.ts'
+import { getEditTime, getUserScriptEdits, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { hasFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
 
 /** Returns true for a run with no user edits and no fix applied. */
 const isAuthoredEntry = ({ run }: RunListEntry, workspace: Workspace): boolean =>

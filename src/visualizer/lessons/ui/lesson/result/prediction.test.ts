@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createPlayer } from '#runtime/player/player.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
 import { describePredictionOutcome, describeAnswerCorrectness } from './prediction.ts'
 
 const answer = 'my guess'

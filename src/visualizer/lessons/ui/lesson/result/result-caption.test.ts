@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import { buildResultCaption } from './result-caption.ts'
 
 test('the time of an earlier result is its own, and does not read as the fault’s', { tags: 'slow' }, async () => {

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { afterAll, expect, test } from 'vitest'
-import { getSandboxProtocolId } from '#content/sandbox-registry.ts'
-import { groupBy } from '#lib/lists.ts'
-import { MAX_STEPS } from '#view-model/narration/steps/shorten.ts'
-import { formatCaptions, formatSeconds } from '#view-model/narration/testing/watch-captions.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
-import { getOfferedFaultTools } from '#view-model/scene/offered-tools.ts'
+import { getSandboxProtocolId } from '#protocols/catalog/sandbox-registry.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { MAX_STEPS } from '#visualizer/captions/steps/shorten.ts'
+import { formatCaptions, formatSeconds } from '#visualizer/captions/testing/watch-captions.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
+import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import { getProtocolPath, selectedSandboxSlugs } from '#testing/selection.ts'
 import { watchAction } from './testing/watch-action.ts'
 

@@ -1,4 +1,4 @@
-import type { ListedStep } from '#ui/state/why.ts'
+import type { ListedStep } from '#visualizer/player/ui/state/why.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 
 /** The caption while the figure shows a step of Why? or of a counterexample. */

@@ -1,10 +1,10 @@
 import { Fragment } from 'react'
-import { copyToClipboard } from '#ui/browser/clipboard.ts'
-import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import type { Step } from '#view-model/results/why/steps.ts'
+import { copyToClipboard } from '#visualizer/base/ui/browser/clipboard.ts'
+import { withNbspAroundOperators } from '#visualizer/base/ui/browser/non-breaking-spaces.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Step } from '#visualizer/results/why/steps.ts'
 import './step-list.css'
 
 interface StepListProps<Item> {

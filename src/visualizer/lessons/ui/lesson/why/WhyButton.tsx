@@ -1,7 +1,7 @@
-import { Button } from '#ui/components/Button.tsx'
-import { useThrowToBoundary } from '#ui/components/ErrorBoundary.tsx'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import type { Result } from '#view-model/results/result.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useThrowToBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import type { Result } from '#visualizer/results/result.ts'
 
 /** Pauses, and opens the list of events that led to a result. `getResult` is called on a click. */
 export function WhyButton({ getResult }: { getResult: () => Result | undefined }) {

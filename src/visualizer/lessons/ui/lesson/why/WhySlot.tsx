@@ -1,10 +1,10 @@
 import { useEffect } from 'react'
-import { getShownRunEntry } from '#runtime/player/run-list.ts'
-import { hasSameEvents } from '#runtime/player/pacer.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import { dismissWhy, useWhyStore, type Why } from '#ui/state/why.ts'
+import { getShownRunEntry } from '#visualizer/player/run-list.ts'
+import { hasSameEvents } from '#visualizer/player/pacer.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { dismissWhy, useWhyStore, type Why } from '#visualizer/player/ui/state/why.ts'
 
 const WhyPanel = lazyComponent<'WhyPanel', { why: Why }>(() => import('./WhyPanel.tsx'), 'WhyPanel')
 

@@ -1,9 +1,9 @@
-import type { RunPlan } from '#core/engine/plan.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { getCaptionCues } from '#runtime/player/caption-pacing.ts'
-import type { Run } from '#runtime/run.ts'
-import type { Step } from '#view-model/results/why/steps.ts'
-import type { Mark } from '#view-model/scene/highlight.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { getCaptionCues } from '#visualizer/player/caption-pacing.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { Step } from '#visualizer/results/why/steps.ts'
+import type { Mark } from '#visualizer/scene/highlight.ts'
 
 const MAX_STEPS = 7
 

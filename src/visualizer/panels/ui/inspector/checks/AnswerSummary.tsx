@@ -1,8 +1,8 @@
-import type { Player } from '#runtime/player/player.ts'
-import { getPausePointAnswerKey, getApplicablePausePoints } from '#runtime/player/pause-points.ts'
-import { formatAnswerForSentence } from '#runtime/player/question-verdicts.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { getAnswerOptions } from '#features/course/lesson/answer-callout.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPausePointAnswerKey, getApplicablePausePoints } from '#visualizer/player/pause-points.ts'
+import { formatAnswerForSentence } from '#visualizer/player/question-verdicts.ts'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { getAnswerOptions } from '#visualizer/lessons/ui/lesson/answer-callout.ts'
 
 /** Shows whether the learner's answer was right, once the run has ended. */
 export function AnswerSummary() {

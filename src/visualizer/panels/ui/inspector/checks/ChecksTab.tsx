@@ -1,7 +1,7 @@
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useLearnerGoalText } from '#visualizer/lessons/ui/lesson/goal/GoalStatusBar.tsx'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
 import { CrashCombinationsView } from './CrashCombinationsView.tsx'
 import { CounterfactualTable } from './CounterfactualTable.tsx'
 import { EditEffects } from './EditEffects.tsx'
@@ -10,7 +10,7 @@ import { GuaranteeStatusList } from './GuaranteeStatusList.tsx'
 import { ClientResponseList } from './ClientResponseList.tsx'
 import { AnswerSummary } from './AnswerSummary.tsx'
 import { ReplicaWrites } from './ReplicaWrites.tsx'
-import { RelatedRecordings } from '#features/algorithms/recordings/RecordingLinks.tsx'
+import { RelatedRecordings } from '#visualizer/panels/ui/recording/RecordingLinks.tsx'
 
 const GoalPanel = lazyComponent(() => import('../goal/GoalPanel.tsx'), 'GoalPanel')
 const InFlightMessages = lazyComponent(() => import('./InFlightMessages.tsx'), 'InFlightMessages')

@@ -1,14 +1,14 @@
 import { useState } from 'react'
-import { formatTime } from '#view-model/scene/text/format.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { groupRequestsByOutcome, type RequestGroup } from './request-groups.ts'
 import { getVisibleRequestRows } from './request-rows.ts'
-import { countWithNoun } from '#lib/format-text.ts'
-import { durabilityLabels } from '#lib/durability-status.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { durabilityLabels } from '#engine/lib/durability-status.ts'
 
 const MAX_GROUPS = 6
 

@@ -1,15 +1,15 @@
-import { plural } from '#lib/format-text.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { formatList, getNodeName } from '#view-model/scene/text/format.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { spellOutSmallCount } from '#view-model/narration/phrases.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { formatList, getNodeName } from '#visualizer/scene/text/format.ts'
+import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
+import { spellOutSmallCount } from '#visualizer/captions/phrases.ts'
 import {
   buildCrashInterventions,
   getCrashCombinations,
   type CrashCombination,
-} from '#view-model/narration/crash-combinations.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { usePlayer, usePlayerState, usePlayerSelector } from '#ui/state/usePlayer.ts'
+} from '#visualizer/captions/crash-combinations.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { usePlayer, usePlayerState, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** How long playback runs before the servers crash, so that the viewer first sees them all running. */
 const LEAD_IN_MS = 300

@@ -1,22 +1,26 @@
-import { plural } from '#lib/format-text.ts'
+import { plural } from '#engine/lib/format-text.ts'
 import { useState } from 'react'
-import { formatViolationTime } from '#view-model/scene/text/format.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { seekToViolationEvidence } from '#ui/state/actions/inspector.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { getGuaranteeGroups, type GuaranteeGroups, type GuaranteeStatus } from '#ui/state/selectors/guarantee-status.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { linearizationAt } from '#runtime/verdicts.ts'
-import { humanizeIdsAndTimes } from '#view-model/scene/text/event-sentences.ts'
-import { formatHistoryOp } from '#view-model/scene/text/requests.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { IfEditable } from '#ui/components/IfEditable.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { useLearnerGoalText } from '#features/course/lesson/goal/GoalStatusBar.tsx'
-import { WhyButton } from '#features/course/lesson/why/WhyButton.tsx'
-import { toViolationResult } from '#view-model/results/violation-result.ts'
+import { formatViolationTime } from '#visualizer/scene/text/format.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { seekToViolationEvidence } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
+import {
+  getGuaranteeGroups,
+  type GuaranteeGroups,
+  type GuaranteeStatus,
+} from '#visualizer/player/ui/state/selectors/guarantee-status.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { linearizationAt } from '#engine/run/verdicts.ts'
+import { humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
+import { formatHistoryOp } from '#visualizer/scene/text/requests.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { IfEditable } from '#visualizer/base/ui/components/IfEditable.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { useLearnerGoalText } from '#visualizer/lessons/ui/lesson/goal/GoalStatusBar.tsx'
+import { WhyButton } from '#visualizer/lessons/ui/lesson/why/WhyButton.tsx'
+import { toViolationResult } from '#visualizer/results/violation-result.ts'
 import { describeCurrentStakes, isAboutStakes } from './stakes.ts'
 
 export function GuaranteeStatusList() {
@@ -169,7 +173,7 @@ function StatusLabel({ guarantee, isOver }: { guarantee: GuaranteeStatus; isOver
 }
 
 const PartialLinearizationView = lazyComponent(async () => {
-  const { PartialLinearizationView: Part } = await import('#ui/timeline/history/Linearization.tsx')
+  const { PartialLinearizationView: Part } = await import('#visualizer/timeline/ui/history/Linearization.tsx')
   return { Part }
 }, 'Part')
 

@@ -1,11 +1,11 @@
-import { metricsAt } from '#runtime/verdicts.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayerState, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useFixCost } from '#features/simulator/runs/compare/fix-cost.ts'
-import { getRunWithFixApplied, findBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
-import { getMetricLabel, formatNumber } from '#view-model/narration/metrics.ts'
-import { IfEditable } from '#ui/components/IfEditable.tsx'
+import { metricsAt } from '#engine/run/verdicts.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerState, usePlayer, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useFixCost } from '#visualizer/panels/ui/runs/compare/fix-cost.ts'
+import { getRunWithFixApplied, findBrokenAndFixedRuns } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { getMetricLabel, formatNumber } from '#visualizer/captions/metrics.ts'
+import { IfEditable } from '#visualizer/base/ui/components/IfEditable.tsx'
 
 export function MetricsTable() {
   const openDrawer = useUiStore((ui) => ui.openDrawer)

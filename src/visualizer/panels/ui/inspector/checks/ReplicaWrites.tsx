@@ -1,17 +1,17 @@
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { Prose } from '#ui/components/Prose.tsx'
-import { useLazyRows } from '#ui/hooks/useLazyRows.ts'
-import { openNodeInInspector } from '#ui/state/actions/inspector.ts'
-import { usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
+import { useLazyRows } from '#visualizer/base/ui/hooks/useLazyRows.ts'
+import { openNodeInInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import {
   getWritesByReplica,
   type ReplicaWriteStatesRow,
   type WritesByReplica,
   type WriteGroup,
 } from './write-groups.ts'
-import { durabilityLabels } from '#lib/durability-status.ts'
-import { nodeLooks } from '#view-model/scene/nodes/node-look.ts'
+import { durabilityLabels } from '#engine/lib/durability-status.ts'
+import { nodeLooks } from '#visualizer/scene/nodes/node-look.ts'
 
 /** Shows which server stores which writes. Writes that are on the same servers share a column. */
 export function ReplicaWrites() {

@@ -1,8 +1,8 @@
-import { formatTime } from '#view-model/scene/text/format.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
-import { narrateEvent } from '#view-model/scene/text/event-sentences.ts'
-import { getRecentNarratedEvents } from '#view-model/narration/caption.ts'
-import { Prose } from '#ui/components/Prose.tsx'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
+import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
+import { getRecentNarratedEvents } from '#visualizer/captions/caption.ts'
+import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 
 interface SeekableEventItem {
   readonly key: string

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import { groupRequestsByOutcome, formatRequestRange } from './request-groups.ts'
-import { getOperationTableRows } from '#view-model/narration/operation-rows.ts'
+import { getOperationTableRows } from '#visualizer/captions/operation-rows.ts'
 
 async function groupsAt(id: string, ms: number): Promise<readonly string[]> {
   const run = await loadLibraryRunForTest(id)

@@ -1,4 +1,4 @@
-import type { OperationTableRow } from '#view-model/narration/operation-rows.ts'
+import type { OperationTableRow } from '#visualizer/captions/operation-rows.ts'
 
 /** Consecutive requests of one client with the same kind and outcome, shown as one row. */
 export interface RequestGroup {

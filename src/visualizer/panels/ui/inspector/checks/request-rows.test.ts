@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createPlayer, type Player } from '#runtime/player/player.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 import { getWritesByReplica } from './write-groups.ts'
 import { getVisibleRequestRows } from './request-rows.ts'
 

@@ -1,8 +1,8 @@
-import { msToMicros, type Micros } from '#core/engine/protocol.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { getRequestOutcomeKey } from './request-groups.ts'
-import { getOperationTableRows, type OperationTableRow } from '#view-model/narration/operation-rows.ts'
-import { isPausedAtQuestion } from '#ui/state/selectors/open-question.ts'
+import { getOperationTableRows, type OperationTableRow } from '#visualizer/captions/operation-rows.ts'
+import { isPausedAtQuestion } from '#visualizer/player/ui/state/selectors/open-question.ts'
 
 /** How long a new request stays hidden, in playback time rather than simulated time. */
 const DEBOUNCE_SECONDS = 0.25

@@ -1,8 +1,8 @@
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { describeImpactMetric } from '#view-model/narration/phrases.ts'
-import { getImpactMetricAt } from '#view-model/narration/visible-state.ts'
-import { toSentence } from '#view-model/scene/text/event-sentences.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { describeImpactMetric } from '#visualizer/captions/phrases.ts'
+import { getImpactMetricAt } from '#visualizer/captions/visible-state.ts'
+import { toSentence } from '#visualizer/scene/text/event-sentences.ts'
 
 /** Returns true if a scenario's failure violates no guarantee, such as an outage. Only its stakes measure that failure. */
 export const isAboutStakes = ({ stakes, expect, sandbox }: Scenario): boolean =>

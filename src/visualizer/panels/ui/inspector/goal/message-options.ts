@@ -1,12 +1,12 @@
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { MessageId } from '#core/engine/trace.ts'
-import { partitionPoint } from '#lib/lists.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { messageIdToKey } from '#view-model/scene/network/packet-model.ts'
-import { formatMessageLabel } from '#view-model/scene/protocol-view-cache.ts'
-import { formatTime, getNodeName } from '#view-model/scene/text/format.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { MessageId } from '#engine/simulator/trace.ts'
+import { partitionPoint } from '#engine/lib/lists.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { messageIdToKey } from '#visualizer/scene/network/packet-model.ts'
+import { formatMessageLabel } from '#visualizer/scene/protocol-view-cache.ts'
+import { formatTime, getNodeName } from '#visualizer/scene/text/format.ts'
 
 interface MessageOption {
   readonly id: string

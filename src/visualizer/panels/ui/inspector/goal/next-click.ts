@@ -1,10 +1,10 @@
-import { countLearnerEdits, getInterventionName } from '#core/checkers/learner-edits.ts'
-import { getPermission, mayAddFault } from '#core/checkers/learner-goal.ts'
-import { getInterventionTraits, interventionKinds, isFaultKind } from '#core/engine/faults/interventions.ts'
-import { isSeparateFigure } from '#core/engine/protocol/figures/kinds.ts'
-import type { LearnerGoalSpec } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getMenuActions } from '#ui/stage/input/actions/target-actions.ts'
+import { countLearnerEdits, getInterventionName } from '#engine/checkers/learner-edits.ts'
+import { getPermission, mayAddFault } from '#engine/checkers/learner-goal.ts'
+import { getInterventionTraits, interventionKinds, isFaultKind } from '#engine/simulator/faults/interventions.ts'
+import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
+import type { LearnerGoalSpec } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getMenuActions } from '#visualizer/gestures/ui/input/actions/target-actions.ts'
 
 /** Says what to click in the figure. Undefined if the goal needs only the settings and times in its panel. */
 export function describeNextClick(goal: LearnerGoalSpec, player: Player): string | undefined {

@@ -1,17 +1,17 @@
 import { useRef } from 'react'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { getSpoilerHiddenNodes } from '#runtime/player/spoilers.ts'
-import { getNodesWithHiddenState } from '#view-model/scene/hidden-nodes.ts'
-import { useAreaSize, type AreaSize } from '#ui/hooks/useAreaSize.ts'
-import { getDefaultTab, closeInspector, followInPseudocode } from '#ui/state/actions/inspector.ts'
-import { useIsDeliveryManual, useIsQueueAboveTabs } from '#ui/state/selectors/delivery-mode.ts'
-import { Select } from '#ui/components/Select.tsx'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { useOffers, usePlayer, usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
+import { getNodesWithHiddenState } from '#visualizer/scene/hidden-nodes.ts'
+import { useAreaSize, type AreaSize } from '#visualizer/base/ui/hooks/useAreaSize.ts'
+import { getDefaultTab, closeInspector, followInPseudocode } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { useIsDeliveryManual, useIsQueueAboveTabs } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
+import { Select } from '#visualizer/base/ui/components/Select.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useOffers, usePlayer, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
 import { getNodeBeliefs } from './beliefs.ts'
 import {
   getNodeSummary,
@@ -19,15 +19,15 @@ import {
   describeNodeCollections,
   type NodeStateFieldRow,
 } from './summary.ts'
-import { NodeStatechart, NodeTimers } from '#features/simulator/statechart/NodeStatechart.tsx'
-import { buildNodeModels } from '#view-model/scene/nodes/node-model.ts'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { formatNodeStatus } from '#view-model/scene/nodes/node-look.ts'
-import { getHiddenNodes } from '#ui/stage/hidden-state.ts'
+import { NodeStatechart, NodeTimers } from '#visualizer/panels/ui/statechart/NodeStatechart.tsx'
+import { buildNodeModels } from '#visualizer/scene/nodes/node-model.ts'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { formatNodeStatus } from '#visualizer/scene/nodes/node-look.ts'
+import { getHiddenNodes } from '#visualizer/drawing/ui/graph/hidden-state.ts'
 import './node-tab.css'
 
 const StderrView = lazyComponent<'StderrView', { node: string }>(
-  () => import('#features/algorithms/recordings/StderrView.tsx'),
+  () => import('#visualizer/panels/ui/recording/StderrView.tsx'),
   'StderrView',
 )
 

@@ -1,11 +1,11 @@
-import { plural } from '#lib/format-text.ts'
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { NodeSnapshot } from '#core/engine/world.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { formatList, getNodeName, formatTime } from '#view-model/scene/text/format.ts'
-import { getNodeRoleDisplay } from '#view-model/scene/protocol-view-cache.ts'
-import { isLinkBlocked } from '#view-model/scene/network/link-model.ts'
-import { isPausedAtQuestion } from '#ui/state/selectors/open-question.ts'
+import { plural } from '#engine/lib/format-text.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { NodeSnapshot } from '#engine/simulator/world.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { formatList, getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { getNodeRoleDisplay } from '#visualizer/scene/protocol-view-cache.ts'
+import { isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
+import { isPausedAtQuestion } from '#visualizer/player/ui/state/selectors/open-question.ts'
 
 /** A node's local view of a fact, paired with the actual global state. */
 export interface NodeBelief {

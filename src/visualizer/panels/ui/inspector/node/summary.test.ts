@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { clusterTestScenario } from '#content/protocols/testing/scenario-builders.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Run } from '#runtime/run.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { runDefaultScenario } from '#view-model/narration/testing/default-run.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { clusterTestScenario } from '#testing/protocols/scenario-builders.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Run } from '#engine/run/run.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 import { getNodeSummary } from './summary.ts'
 
 test('lists the slow fault only while the server is running', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toChunkedList } from '#core/engine/primitives/chunked-list.ts'
+import { toChunkedList } from '#engine/simulator/primitives/chunked-list.ts'
 import { formatStateValue } from './summary.ts'
 
 test('formats state values to fit in a table row', () => {

@@ -1,14 +1,14 @@
 import { Link } from 'wouter'
-import { recordingCatalog } from '#content/recording-catalog.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { getReadOnlyReason } from '#ui/state/selectors/capabilities.ts'
-import { useWorkspace } from '#ui/state/usePlayer.ts'
-import { describeIntervention } from '#view-model/scene/text/intervention-labels.ts'
-import { RecordingLinks } from '#features/algorithms/recordings/RecordingLinks.tsx'
+import { recordingCatalog } from '#protocols/catalog/recording-catalog.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { getReadOnlyReason } from '#visualizer/player/ui/state/selectors/capabilities.ts'
+import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
+import { RecordingLinks } from '#visualizer/panels/ui/recording/RecordingLinks.tsx'
 import { SeekableEventList } from '../checks/SeekableEventList.tsx'
-import { getShownRunSource } from '#ui/state/workspace.ts'
-import { withNbspAroundOperators } from '#ui/browser/non-breaking-spaces.ts'
+import { getShownRunSource } from '#visualizer/player/ui/state/workspace.ts'
+import { withNbspAroundOperators } from '#visualizer/base/ui/browser/non-breaking-spaces.ts'
 
 /** Replaces the Setup tab for a recording: its origin, its faults and, for a built-in one, its relatives. */
 export function RecordingTab() {

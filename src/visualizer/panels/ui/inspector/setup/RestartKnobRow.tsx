@@ -1,11 +1,11 @@
 import { useId, useState } from 'react'
-import type { ProtocolKnob } from '#core/engine/protocol/settings.ts'
-import { KnobRow } from '#ui/components/ProtocolKnobs.tsx'
-import { FieldErrorMessage, textFieldClass } from '#ui/components/TextArea.tsx'
-import { usePlayerSelector, useWorkspace } from '#ui/state/usePlayer.ts'
-import { useWorkspaceOpener } from '#ui/state/workspace-context.ts'
-import { restartWithKnob } from '#features/algorithms/sandbox/knob-restart.ts'
-import { queueRestart } from '#features/algorithms/sandbox/restart-queue.ts'
+import type { ProtocolKnob } from '#engine/simulator/protocol/settings.ts'
+import { KnobRow } from '#visualizer/base/ui/components/ProtocolKnobs.tsx'
+import { FieldErrorMessage, textFieldClass } from '#visualizer/base/ui/components/TextArea.tsx'
+import { usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
+import { restartWithKnob } from '#visualizer/sandbox/ui/controls/knob-restart.ts'
+import { queueRestart } from '#visualizer/sandbox/ui/controls/restart-queue.ts'
 
 /** Edits a knob that cannot change during a run. A new value restarts the run, or opens another algorithm's sandbox. */
 export function RestartKnobRow({ name, knob }: { name: string; knob: ProtocolKnob }) {

@@ -1,24 +1,27 @@
 import { use } from 'react'
-import { lazyComponent } from '#ui/components/lazy-component.tsx'
-import { Button } from '#ui/components/Button.tsx'
-import { openJsonEditor, useScenarioDrafts } from '#features/simulator/setup/drafts.ts'
-import { usePlayer } from '#ui/state/usePlayer.ts'
-import { LessonInfoSection } from '#features/course/lesson/LessonInfoSection.tsx'
-import { Collapsible } from '#ui/components/Collapsible.tsx'
-import { PanelUndoButton } from '#ui/stage/tools/UndoButtons.tsx'
+import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { openJsonEditor, useScenarioDrafts } from '#visualizer/panels/ui/setup/drafts.ts'
+import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { LessonInfoSection } from '#visualizer/lessons/ui/lesson/LessonInfoSection.tsx'
+import { Collapsible } from '#visualizer/base/ui/components/Collapsible.tsx'
+import { PanelUndoButton } from '#visualizer/gestures/ui/tools/UndoButtons.tsx'
 import { SettingsPanel } from './SettingsPanel.tsx'
 import { editScript, ScriptList } from './ScriptList.tsx'
-import { PageExtrasContext } from '#ui/state/page-extras.ts'
+import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
 
-const ClusterSection = lazyComponent(() => import('#features/simulator/setup/ClusterSection.tsx'), 'ClusterSection')
-const NetworkSection = lazyComponent(() => import('#features/simulator/setup/NetworkSection.tsx'), 'NetworkSection')
-const WorkloadSection = lazyComponent(() => import('#features/simulator/setup/WorkloadSection.tsx'), 'WorkloadSection')
+const ClusterSection = lazyComponent(() => import('#visualizer/panels/ui/setup/ClusterSection.tsx'), 'ClusterSection')
+const NetworkSection = lazyComponent(() => import('#visualizer/panels/ui/setup/NetworkSection.tsx'), 'NetworkSection')
+const WorkloadSection = lazyComponent(
+  () => import('#visualizer/panels/ui/setup/WorkloadSection.tsx'),
+  'WorkloadSection',
+)
 const SimulationSection = lazyComponent(
-  () => import('#features/simulator/setup/SimulationSection.tsx'),
+  () => import('#visualizer/panels/ui/setup/SimulationSection.tsx'),
   'SimulationSection',
 )
 const ScenarioDraftList = lazyComponent(
-  () => import('#features/simulator/setup/ScenarioDraftList.tsx'),
+  () => import('#visualizer/panels/ui/setup/ScenarioDraftList.tsx'),
   'ScenarioDraftList',
 )
 

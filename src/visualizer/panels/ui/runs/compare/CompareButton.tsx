@@ -1,5 +1,5 @@
-import { Button } from '#ui/components/Button.tsx'
-import { usePlayer, usePlayerState } from '#ui/state/usePlayer.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { toggleRunComparison } from './compared-runs.ts'
 
 export function CompareButton() {

@@ -1,23 +1,23 @@
 import { use } from 'react'
-import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '#ui/state/usePlayer.ts'
+import { usePlayerState, usePlayer, useWorkspace, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useComparedRuns, stopComparing, getComparedRuns, getComparedRunIndexes, getRunLabel } from './compared-runs.ts'
 import { RunPanes } from './RunPanes.tsx'
 import type { CSSProperties } from 'react'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { type FixCostSummary, useFixCost } from './fix-cost.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { areBrokenAndFixedRuns } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import {
   haveSameInitialState,
   describeDivergence,
   findRunDivergence,
   type TraceDivergence,
-} from '#view-model/narration/compare/trace-divergence.ts'
-import { LessonCaption } from '#features/course/lesson/LessonCaption.tsx'
-import { PageExtrasContext } from '#ui/state/page-extras.ts'
+} from '#visualizer/captions/compare/trace-divergence.ts'
+import { LessonCaption } from '#visualizer/lessons/ui/lesson/LessonCaption.tsx'
+import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
 
 /** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
 export function CompareView() {

@@ -2,7 +2,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
-import { loadLibraryRunForTest } from '#view-model/narration/testing/sample-runs.ts'
+import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { SideOutcome } from './RunPanes.tsx'
 
 async function renderWithoutDifference(id: string): Promise<string> {

@@ -1,21 +1,21 @@
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
-import { usePlayerState, usePlayerSelector, useWorkspace, usePlayer } from '#ui/state/usePlayer.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
+import { usePlayerState, usePlayerSelector, useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import './compare.css'
 import { useComparedRuns, stopComparing, getRunLabel, getComparedRunMoments } from './compared-runs.ts'
 import { ComparedRunPane } from './ComparedRunPane.tsx'
-import { ViolationIcon, Icon } from '#ui/components/Icon.tsx'
-import { formatList } from '#view-model/scene/text/format.ts'
+import { ViolationIcon, Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { formatList } from '#visualizer/scene/text/format.ts'
 import {
   type ComparedRunAtMoment,
   type RunOutcomeSummary,
   summarizeComparedRuns,
-} from '#view-model/narration/compare/outcomes.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import { areBrokenAndFixedRuns } from '#ui/state/actions/fixed-runs.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import { Button } from '#ui/components/Button.tsx'
-import type { Workspace } from '#ui/state/workspace.ts'
+} from '#visualizer/captions/compare/outcomes.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { areBrokenAndFixedRuns } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 
 export function RunPanes() {
   const pair = useComparedRuns()

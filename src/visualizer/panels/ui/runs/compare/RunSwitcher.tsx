@@ -1,12 +1,12 @@
-import { usePlayerState, usePlayer } from '#ui/state/usePlayer.ts'
-import { ShowFixButton } from '#features/course/lesson/ShowFixButton.tsx'
+import { usePlayerState, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { ShowFixButton } from '#visualizer/lessons/ui/lesson/ShowFixButton.tsx'
 import { useId } from 'react'
-import { formatTime } from '#view-model/scene/text/format.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
 import { CompareButton } from './CompareButton.tsx'
 import { getRunLabel } from './compared-runs.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { Icon } from '#ui/components/Icon.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
+import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 
 export function RunSwitcher() {
   const { runs } = usePlayerState()

@@ -1,10 +1,10 @@
-import { isUneditedRun } from '#core/engine/scenario/user-edits.ts'
-import type { RunListEntry } from '#runtime/player/run-list.ts'
-import type { Player, PlayerState } from '#runtime/player/player.ts'
-import type { ComparedRunAtMoment } from '#view-model/narration/compare/outcomes.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePreviewState } from '#ui/state/usePlayer.ts'
-import { capitalize } from '#lib/format-text.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import type { Player, PlayerState } from '#visualizer/player/player.ts'
+import type { ComparedRunAtMoment } from '#visualizer/captions/compare/outcomes.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePreviewState } from '#visualizer/player/ui/state/usePlayer.ts'
+import { capitalize } from '#engine/lib/format-text.ts'
 
 export function getComparedRunIndexes({ shown, beside }: PlayerState): readonly [number, number] | undefined {
   if (!beside) return undefined

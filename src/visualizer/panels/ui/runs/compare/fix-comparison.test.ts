@@ -1,17 +1,21 @@
 import { expect, test } from 'vitest'
-import type { Player } from '#runtime/player/player.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
-import { hasUserChanges } from '#features/share/saved-work/unsaved-changes.ts'
-import { findAuthoredAndEditedRuns } from '#features/course/lesson/result/original-run.ts'
-import { isAtLessonEnd } from '#features/course/lesson/lesson-end.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { hasUserChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
+import { findAuthoredAndEditedRuns } from '#visualizer/lessons/ui/lesson/result/original-run.ts'
+import { isAtLessonEnd } from '#visualizer/lessons/ui/lesson/lesson-end.ts'
 import {
   haveSameInitialState,
   describeDivergence,
   findRunDivergence,
-} from '#view-model/narration/compare/trace-divergence.ts'
+} from '#visualizer/captions/compare/trace-divergence.ts'
 import { stopComparing, getComparedRuns } from './compared-runs.ts'
-import { hasFixApplied, getRunWithFixApplied, showVariantSideBySide } from '#ui/state/actions/fixed-runs.ts'
-import { summarizeComparedRuns } from '#view-model/narration/compare/outcomes.ts'
+import {
+  hasFixApplied,
+  getRunWithFixApplied,
+  showVariantSideBySide,
+} from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { summarizeComparedRuns } from '#visualizer/captions/compare/outcomes.ts'
 
 const getPair = (player: Player) => getComparedRuns(player.getState()) ?? expect.unreachable('no comparison is active')
 

@@ -1,17 +1,17 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { groupBy } from '#lib/lists.ts'
-import { getScenarioProtocolId, loadScenario } from '#content/scenario-registry.ts'
-import { createOpKindLookup } from '#core/checkers/operation-predicates.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import type { Run } from '#runtime/run.ts'
-import { runScenarioHeadless, type HeadlessRunResult } from '#runtime/verdicts.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
-import { formatVerdictTitle } from '#view-model/narration/verdict-summary.ts'
+import { groupBy } from '#engine/lib/lists.ts'
+import { getScenarioProtocolId, loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createOpKindLookup } from '#engine/checkers/operation-predicates.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import type { Run } from '#engine/run/run.ts'
+import { runScenarioHeadless, type HeadlessRunResult } from '#engine/run/verdicts.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
+import { formatVerdictTitle } from '#visualizer/captions/verdict-summary.ts'
 import { getProtocolPath, selectedScenarioIds } from '#testing/selection.ts'
 import { computeFixCost } from './fix-cost.ts'
-import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { summarizeComparedRuns } from '#view-model/narration/compare/outcomes.ts'
+import { getRunWithFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { summarizeComparedRuns } from '#visualizer/captions/compare/outcomes.ts'
 
 /** Tests the outcome summaries and the fix cost shown for each scenario and its fix. */
 

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
-import { getLostOrAtRiskWrites } from '#ui/state/selectors/at-risk-writes.ts'
-import { openPresetScenario } from '#ui/state/workspace.ts'
-import { getRunWithFixApplied } from '#ui/state/actions/fixed-runs.ts'
-import { summarizeComparedRuns, type ComparedRunAtMoment } from '#view-model/narration/compare/outcomes.ts'
+import { getLostOrAtRiskWrites } from '#visualizer/player/ui/state/selectors/at-risk-writes.ts'
+import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
+import { getRunWithFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
+import { summarizeComparedRuns, type ComparedRunAtMoment } from '#visualizer/captions/compare/outcomes.ts'
 
 test('the summary counts as many at-risk writes as the stage marks', async () => {
   const workspace = await openPresetScenario('J5')

@@ -1,9 +1,9 @@
 // @module-tag slow
 import { describe, expect, test } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { loadProtocolById } from '#content/protocol-registry.ts'
-import { parseNodeIds } from '#view-model/scene/text/server-arguments.ts'
-import { runScenarioHeadless } from '#runtime/verdicts.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
+import { parseNodeIds } from '#visualizer/scene/text/server-arguments.ts'
+import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { selectedProtocolIds, selectedScenarioIds } from '#testing/selection.ts'
 import { createStarterScenario, toCustomScenario } from './new-scenario.ts'
 import { expandNodeCounts } from './node-specs.ts'

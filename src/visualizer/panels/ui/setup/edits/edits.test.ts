@@ -1,12 +1,12 @@
 // @module-tag slow
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { loadProtocolById, protocolIds } from '#content/protocol-registry.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { createRunPlan, resolveInitialConfig } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { assertKnownCheckIds } from '#runtime/verdicts.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { loadProtocolById, protocolIds } from '#protocols/catalog/protocol-registry.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { createRunPlan, resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { assertKnownCheckIds } from '#engine/run/verdicts.ts'
 import { createStarterScenario, switchScenarioProtocol } from './new-scenario.ts'
 import {
   addNetworkLink,
@@ -18,8 +18,8 @@ import {
   setRegionDelay,
 } from './network-links.ts'
 import { getAllNodeSpecs, expandNodeCounts, getServerKinds } from './node-specs.ts'
-import { omit } from '#lib/omit.ts'
-import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
 import { addNode, setNodeKind, setNodeClock, setNodeRegion, removeNode, renameNode } from './nodes.ts'
 import {
   addWorkloadOp,

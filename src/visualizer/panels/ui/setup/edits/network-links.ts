@@ -1,8 +1,8 @@
-import type { NetworkLinkSpec, NetworkSpec, Scenario, ScenarioNodeSpec } from '#core/engine/scenario/schema.ts'
+import type { NetworkLinkSpec, NetworkSpec, Scenario, ScenarioNodeSpec } from '#engine/simulator/scenario/schema.ts'
 import { isSameNodeId, expandNodeCounts } from './node-specs.ts'
-import { omit } from '#lib/omit.ts'
-import { microsToMs } from '#core/engine/protocol.ts'
-import { getNetworkLinkParams } from '#core/engine/network/links.ts'
+import { omit } from '#engine/lib/omit.ts'
+import { microsToMs } from '#engine/simulator/protocol.ts'
+import { getNetworkLinkParams } from '#engine/simulator/network/links.ts'
 
 type Pair = NonNullable<NetworkSpec['topology']>[number]
 

@@ -1,7 +1,7 @@
-import type { Protocol } from '#core/engine/protocol.ts'
-import { toNodeSpecs, getNodeDisplayName } from '#core/engine/scenario/node-names.ts'
-import { getAssignableNodeKinds } from '#core/engine/scenario/references.ts'
-import type { ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { toNodeSpecs, getNodeDisplayName } from '#engine/simulator/scenario/node-names.ts'
+import { getAssignableNodeKinds } from '#engine/simulator/scenario/references.ts'
+import type { ScenarioNodeSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
 
 /** A scenario whose servers and clients are explicit lists instead of counts. */
 export interface ScenarioWithNodeLists extends Scenario {

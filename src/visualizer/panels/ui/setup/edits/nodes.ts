@@ -1,9 +1,9 @@
-import { resolveInitialConfig } from '#core/engine/plan.ts'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { scenarioWithSetting } from '#core/engine/scenario/setting-change.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '#core/engine/scenario/schema.ts'
+import { resolveInitialConfig } from '#engine/simulator/plan.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { scenarioWithSetting } from '#engine/simulator/scenario/setting-change.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { NetworkSpec, ScenarioNodeSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
 import { connectToAllNodes } from './network-links.ts'
 import {
   nextFreeNodeId,
@@ -13,7 +13,7 @@ import {
   getScenarioRegions,
   getAllNodeSpecs,
 } from './node-specs.ts'
-import { omit } from '#lib/omit.ts'
+import { omit } from '#engine/lib/omit.ts'
 
 /** Adds a server (`n`) or a client (`c`), linked to all other nodes. */
 export function addNode(scenario: Scenario, prefix: 'n' | 'c'): Scenario {

@@ -8,11 +8,11 @@ import {
   type CSSProperties,
   type RefObject,
 } from 'react'
-import { Button } from '#ui/components/Button.tsx'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import type { ScenarioTextProblem } from './scenario-parser.ts'
 import { MAX_SCENARIO_TEXT_LENGTH, parseStrictJson } from './json-parser.ts'
 import './text.css'
-import { prettyPrintJson } from '#lib/format-json.ts'
+import { prettyPrintJson } from '#engine/lib/format-json.ts'
 
 interface JsonEditorProps {
   readonly text: string

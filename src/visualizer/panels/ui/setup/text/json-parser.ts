@@ -1,7 +1,7 @@
 import { parseTree, type Node, findNodeAtLocation } from 'jsonc-parser'
-import { untrustedInputLimits } from '#core/engine/scenario/input-limits.ts'
-import { locateJsonSyntaxError, isJsonTooDeep } from '#core/history/json/scanner.ts'
-import { MAX_INFLATED_PART_BYTES } from '#runtime/link/codec/deflate.ts'
+import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
+import { locateJsonSyntaxError, isJsonTooDeep } from '#engine/formats/json-scanner.ts'
+import { MAX_INFLATED_PART_BYTES } from '#visualizer/share/link/codec/deflate.ts'
 
 /** The longest scenario JSON that can be edited, the same limit as in links. Much more would slow typing. */
 export const MAX_SCENARIO_TEXT_LENGTH = MAX_INFLATED_PART_BYTES

@@ -2,10 +2,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { propertyRuns } from '#testing/property-runs.ts'
-import { loadScenario, scenarioIds } from '#content/scenario-registry.ts'
-import { isRecord } from '#core/engine/scenario/errors.ts'
+import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { parseScenarioText, type ScenarioTextProblem } from './scenario-parser.ts'
-import { prettyPrintJson } from '#lib/format-json.ts'
+import { prettyPrintJson } from '#engine/lib/format-json.ts'
 
 const scenarios = await Promise.all(scenarioIds.map(loadScenario))
 const e3 = await loadScenario('E3')

@@ -1,14 +1,14 @@
 import { parseTree } from 'jsonc-parser'
-import type { Protocol } from '#core/engine/protocol.ts'
-import { formatAllowedValues } from '#core/engine/scenario/errors.ts'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { WorkloadOpSpec, Scenario } from '#core/engine/scenario/schema.ts'
-import { engineNoteNames } from '#core/engine/trace.ts'
+import type { Protocol } from '#engine/simulator/protocol.ts'
+import { formatAllowedValues } from '#engine/simulator/scenario/errors.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { WorkloadOpSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
+import { engineNoteNames } from '#engine/simulator/trace.ts'
 import { isScenarioClient, isSameNodeId, expandNodeCounts } from '../edits/node-specs.ts'
 import { locateJsonPath } from './json-parser.ts'
 import { toScenarioTextProblem, type ScenarioTextProblem } from './scenario-parser.ts'
-import { getMachines } from '#core/engine/plan.ts'
-import { getDescendantStates } from '#core/engine/statechart/traversal.ts'
+import { getMachines } from '#engine/simulator/plan.ts'
+import { getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
 
 interface Warning {
   readonly path: string

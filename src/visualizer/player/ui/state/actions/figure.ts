@@ -1,5 +1,5 @@
-import type { LogSortOrder } from '#core/engine/scenario/schema.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore, type PredictionResultCallout } from '../ui-store.ts'
 
 /** Actions for what the figure, the state table and the timeline show. */

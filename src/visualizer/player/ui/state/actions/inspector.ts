@@ -1,9 +1,9 @@
-import type { NodeId } from '#core/engine/protocol.ts'
-import type { OperationRecord } from '#core/engine/world.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { NodeId } from '#engine/simulator/protocol.ts'
+import type { OperationRecord } from '#engine/simulator/world.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore, type InspectorTab } from '../ui-store.ts'
-import type { ReadableVerdict } from '#view-model/narration/verdict-summary.ts'
-import { matchesPage } from '#ui/browser/page-scale.ts'
+import type { ReadableVerdict } from '#visualizer/captions/verdict-summary.ts'
+import { matchesPage } from '#visualizer/base/ui/browser/page-scale.ts'
 
 /** Seeks to the moment when a violation became detectable, and selects its operation or node. */
 export function seekToViolationEvidence(player: Player, { evidence, since }: ReadableVerdict): void {

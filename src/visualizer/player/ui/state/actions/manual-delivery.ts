@@ -1,5 +1,5 @@
-import { hasSameJsonText } from '#core/engine/scenario/user-edits.ts'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
+import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
 import { getDeliveryChoices } from '../manual-delivery-store.ts'
 import { useUiStore } from '../ui-store.ts'
 

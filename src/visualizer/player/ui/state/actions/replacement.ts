@@ -1,4 +1,4 @@
-import type { Player } from '#runtime/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore } from '../ui-store.ts'
 
 /** A run's controls stay on screen while its replacement loads. What the user does with them is meant for the new run. */

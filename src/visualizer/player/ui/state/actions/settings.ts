@@ -1,7 +1,7 @@
-import { scenarioWithSetting, type SettingChange } from '#core/engine/scenario/setting-change.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { scenarioWithSetting, type SettingChange } from '#engine/simulator/scenario/setting-change.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { applyUserInterventions, tryEdit, warnIfEditInvalidatesLesson } from './interventions.ts'
-import { getEditRules } from '#runtime/player/edit-rules.ts'
+import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import { deferForSameAlgorithm } from './replacement.ts'
 
 /**

@@ -1,5 +1,5 @@
-import type { Player } from '#runtime/player/player.ts'
-import { findLatestAction, followAction, prepareDrop } from '#runtime/traffic/follow.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { findLatestAction, followAction, prepareDrop } from '#visualizer/sandbox/traffic/follow.ts'
 import { loadSandboxTraffic } from '../sandbox-loader.ts'
 import { useTrafficSetting } from '../traffic-setting.ts'
 import { useUiStore } from '../ui-store.ts'

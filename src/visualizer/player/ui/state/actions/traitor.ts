@@ -1,8 +1,8 @@
-import type { Intervention, InterventionOf } from '#core/engine/faults/interventions.ts'
-import { isSchedulerMove } from '#core/engine/network/scheduler-moves.ts'
-import { getAddedInterventions } from '#core/engine/scenario/user-edits.ts'
-import { isByzantineTurn } from '#runtime/player/byzantine-turns.ts'
-import type { Player } from '#runtime/player/player.ts'
+import type { Intervention, InterventionOf } from '#engine/simulator/faults/interventions.ts'
+import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
+import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
+import { isByzantineTurn } from '#visualizer/player/byzantine-turns.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { revealInspectorTab } from './inspector.ts'
 
 export const openTraitorTab = (): void => revealInspectorTab('traitor')

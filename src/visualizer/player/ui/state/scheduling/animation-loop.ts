@@ -1,4 +1,4 @@
-import type { Player } from '#runtime/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore } from '../ui-store.ts'
 
 /** Caps the time per frame, so that playback does not jump after the tab was in the background. */

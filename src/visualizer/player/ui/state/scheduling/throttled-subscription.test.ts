@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { createPlayer } from '#runtime/player/player.ts'
-import { Run } from '#runtime/run.ts'
-import { createStepSource } from '#view-model/narration/steps/source.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import { Run } from '#engine/run/run.ts'
+import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { subscribeThrottled } from './throttled-subscription.ts'
 
 async function play(id: string) {

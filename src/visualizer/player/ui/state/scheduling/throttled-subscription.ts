@@ -1,5 +1,5 @@
-import { memoizeWeak } from '#lib/memoize.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** Interval between updates during playback. Users cannot read faster than this. */
 const POLL_INTERVAL_MS = 400

@@ -1,9 +1,9 @@
-import type { RunMoment } from '#core/engine/timeline.ts'
-import { getDurabilityStatus, type DurabilityStatus } from '#lib/durability-status.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import type { Run } from '#runtime/run.ts'
-import type { AckedWriteRiskByOp } from '#view-model/scene/nodes/stored-items.ts'
+import type { RunMoment } from '#engine/simulator/timeline.ts'
+import { getDurabilityStatus, type DurabilityStatus } from '#engine/lib/durability-status.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
+import type { Run } from '#engine/run/run.ts'
+import type { AckedWriteRiskByOp } from '#visualizer/scene/nodes/stored-items.ts'
 
 export function getLostOrAtRiskWrites(run: Run, moment: RunMoment): AckedWriteRiskByOp {
   const risks = new Map<string, 'atRisk' | 'lost'>()

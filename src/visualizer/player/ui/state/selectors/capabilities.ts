@@ -1,6 +1,6 @@
-import { offers, type Capability } from '#core/engine/capabilities.ts'
-import { RecordingEditError } from '#core/engine/tape.ts'
-import type { Player } from '#runtime/player/player.ts'
+import { offers, type Capability } from '#engine/simulator/capabilities.ts'
+import { RecordingEditError } from '#engine/simulator/tape.ts'
+import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore, type DrawerId } from '../ui-store.ts'
 
 export const runOffers = (player: Player, capability: Capability): boolean =>

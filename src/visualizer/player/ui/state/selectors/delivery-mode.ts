@@ -1,4 +1,4 @@
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '../actions/inspector.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector } from '../usePlayer.ts'

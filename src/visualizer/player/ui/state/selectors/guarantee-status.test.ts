@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createPlayer } from '#runtime/player/player.ts'
-import type { Run } from '#runtime/run.ts'
-import { runLibraryScenario } from '#view-model/narration/testing/sample-runs.ts'
-import { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { createPlayer } from '#visualizer/player/player.ts'
+import type { Run } from '#engine/run/run.ts'
+import { runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
+import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { getGuaranteeGroups, getOverallGuaranteeStatus } from './guarantee-status.ts'
 
 const guaranteeAtEnd = (run: Run, check: string) => {

@@ -1,15 +1,15 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { Micros } from '#core/engine/protocol.ts'
-import { DURABILITY_CHECK } from '#lib/durability-status.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { isOutcomeHidden } from '#runtime/player/spoilers.ts'
-import { isVerdictListed } from '#runtime/verdicts.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
+import { isVerdictListed } from '#engine/run/verdicts.ts'
 import { isPausedAtQuestion } from './open-question.ts'
 import {
   getRunVerdictSummary,
   type RunVerdictSummary,
   type ReadableVerdict,
-} from '#view-model/narration/verdict-summary.ts'
+} from '#visualizer/captions/verdict-summary.ts'
 
 /** A guarantee's status so far: violated, holding, undecided, vacuous (nothing could have violated it) or not guaranteed. */
 type Status = keyof RunVerdictSummary

@@ -1,5 +1,5 @@
 import { useHasPresentationLayout } from '../theme.ts'
-import { useMediaQuery } from '#ui/hooks/useMediaQuery.ts'
+import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { useUiStore } from '../ui-store.ts'
 import { usePlayerSelector, useSandboxSlug, useWorkspace } from '../usePlayer.ts'
 import { isBuildingExecution } from './execution.ts'

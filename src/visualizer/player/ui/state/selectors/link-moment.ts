@@ -1,6 +1,6 @@
-import type { RunMoment, Timeline } from '#core/engine/timeline.ts'
-import type { LinkMoment } from '#runtime/link/codec/payload.ts'
-import { simulateToTime } from '#runtime/player/session.ts'
+import type { RunMoment, Timeline } from '#engine/simulator/timeline.ts'
+import type { LinkMoment } from '#visualizer/share/link/codec/payload.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
 
 /**
  * Converts a position in a run to the form stored in links and files: a time, and how many of the events at that time

@@ -1,4 +1,4 @@
-import type { Player } from '#runtime/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** Whether the player is stopped at a question. The UI must then hide anything that reveals the answer. */
 export function isPausedAtQuestion(player: Player): boolean {

@@ -1,7 +1,7 @@
-import { offers } from '#core/engine/capabilities.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { matchesPage } from '#ui/browser/page-scale.ts'
+import { offers } from '#engine/simulator/capabilities.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { matchesPage } from '#visualizer/base/ui/browser/page-scale.ts'
 import { WIDE_SCREEN_QUERY } from '../actions/inspector.ts'
 
 export type StateTableSize = NonNullable<NonNullable<Scenario['stage']>['table']>

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import { cacheWholeSite, supportsServiceWorker } from '#ui/browser/service-worker.ts'
-import { TitledSection } from '#ui/components/TitledSection.tsx'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { cacheWholeSite, supportsServiceWorker } from '#visualizer/base/ui/browser/service-worker.ts'
+import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { downloadStandalonePage, singleFileBuildUrl } from './standalone-page.ts'
 
 async function saveFile(): Promise<void> {

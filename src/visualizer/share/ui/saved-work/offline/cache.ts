@@ -1,5 +1,5 @@
-import { registerServiceWorker } from '#ui/browser/service-worker.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
+import { registerServiceWorker } from '#visualizer/base/ui/browser/service-worker.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { isAppPage } from './standalone-page.ts'
 
 /** Registers the service worker, and tells the user if the host serves something else than the open page. */

@@ -18,5 +18,5 @@ test("does not download a captive portal's page in place of the app", async () =
 })
 
 test('recognizes index.html', () => {
-  expect(isAppPage(readFileSync(new URL('../../../../../index.html', import.meta.url), 'utf8'))).toBe(true)
+  expect(isAppPage(readFileSync(new URL('../../../../../../index.html', import.meta.url), 'utf8'))).toBe(true)
 })

@@ -1,4 +1,4 @@
-import { downloadText, toSafeFileName } from '#ui/browser/download.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
 import { addStartupLink } from './startup-link.ts'
 
 /** The URL of the single-file build of the app. Defined only in the regular production build. */

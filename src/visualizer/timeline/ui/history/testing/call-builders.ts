@@ -1,4 +1,4 @@
-import type { HistoryCall, OperationHistory } from '#core/checkers/history/history.ts'
+import type { HistoryCall, OperationHistory } from '#engine/checkers/history/history.ts'
 
 /** Creates a write for tests, with history file line numbers as times. No `endLine` means an unknown outcome. */
 export function createTestWriteCall(

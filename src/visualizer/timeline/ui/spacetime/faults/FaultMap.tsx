@@ -1,10 +1,10 @@
 import { useCallback, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Timeline } from '#core/engine/timeline.ts'
-import type { Player } from '#runtime/player/player.ts'
-import { getPlacedFault } from '#runtime/player/session.ts'
-import { getTrafficLog } from '#runtime/traffic/log.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Timeline } from '#engine/simulator/timeline.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
+import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import {
   describeBand,
   drawCopy,
@@ -14,14 +14,14 @@ import {
   joinBands,
   mapCrashes,
   whyNoMap,
-} from '#view-model/drag/fault-map.ts'
-import { createDrop, getMovableFaults, type MovableFault } from '#view-model/drag/faults.ts'
-import { getLaneY, type SpaceTimeCoordinates } from '#view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import { getNodeName } from '#view-model/scene/text/format.ts'
-import { findDroppableMessage } from '#ui/stage/input/interventions.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector } from '#ui/state/usePlayer.ts'
+} from '#visualizer/gestures/drag/fault-map.ts'
+import { createDrop, getMovableFaults, type MovableFault } from '#visualizer/gestures/drag/faults.ts'
+import { getLaneY, type SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
+import { findDroppableMessage } from '#visualizer/gestures/ui/tools/interventions.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useDragStore } from '../../drag/store.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { getArrowsInView, getDrawn, type Drawn } from './drawn.ts'

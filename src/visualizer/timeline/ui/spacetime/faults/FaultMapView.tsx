@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react'
 import { createPortal } from 'react-dom'
-import type { MappedFault } from '#content/sandbox-kit/definition.ts'
-import { resultLabels, type ResultKind } from '#core/engine/protocol/results.ts'
-import type { FaultTrial } from '#view-model/results/trial.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { MappedFault } from '#protocols/sandbox-kit/definition.ts'
+import { resultLabels, type ResultKind } from '#engine/simulator/protocol/results.ts'
+import type { FaultTrial } from '#visualizer/results/trial.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 import './fault-map.css'
 
 /** A part of a lane or an arrow, and the result of a fault there. */

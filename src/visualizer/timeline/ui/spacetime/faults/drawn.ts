@@ -1,13 +1,13 @@
-import type { Micros } from '#core/engine/protocol.ts'
-import type { Point } from '#view-model/scene/layout/geometry.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import type { Point } from '#visualizer/scene/layout/geometry.ts'
 import {
   getMessageArrowPixels,
   getTimeRange,
   isHiddenAsRoutine,
   type SpaceTimeCoordinates,
-} from '#view-model/scene/spacetime/coordinates.ts'
-import type { SpaceTimeDiagramModel } from '#view-model/scene/spacetime/diagram-model.ts'
-import type { MessageArrow } from '#view-model/scene/spacetime/message-arrows.ts'
+} from '#visualizer/scene/spacetime/coordinates.ts'
+import type { SpaceTimeDiagramModel } from '#visualizer/scene/spacetime/diagram-model.ts'
+import type { MessageArrow } from '#visualizer/scene/spacetime/message-arrows.ts'
 
 /** The run that the user can aim at, up to the time `until`. It includes the faint arrows of its future. */
 export interface Drawn {

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { loadAlgorithmSandbox, sandboxSlugs } from '#content/sandbox-registry.ts'
-import type { MappedFault } from '#content/sandbox-kit/definition.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { usePlayer, useSandboxSlug } from '#ui/state/usePlayer.ts'
+import { loadAlgorithmSandbox, sandboxSlugs } from '#protocols/catalog/sandbox-registry.ts'
+import type { MappedFault } from '#protocols/sandbox-kit/definition.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayer, useSandboxSlug } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** The fault map that is switched on. */
 export interface ShownFaultMap {

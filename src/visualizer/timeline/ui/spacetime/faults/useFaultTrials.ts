@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useReducer } from 'react'
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import type { RunPlan } from '#core/engine/plan.ts'
-import type { FaultTrial } from '#view-model/results/trial.ts'
-import { callResultWorker, enqueueResultJob, getRunKey } from '#ui/state/result-worker.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { FaultTrial } from '#visualizer/results/trial.ts'
+import { callResultWorker, enqueueResultJob, getRunKey } from '#visualizer/player/ui/state/result-worker.ts'
 
 /** The caption's answer uses the same worker, and waits for at most this many trials. */
 const BATCH_SIZE = 4

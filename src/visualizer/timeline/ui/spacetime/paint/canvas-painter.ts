@@ -1,13 +1,17 @@
-import type { Player } from '#runtime/player/player.ts'
-import { getAwaitedTimer } from '#view-model/scene/focus/focus.ts'
-import { getTimeRange } from '#view-model/scene/spacetime/coordinates.ts'
-import { getVisibleArrows, lanesHaveRoomForLabels, type PaintInput } from '#view-model/spacetime/paint/input.ts'
-import { paintSpaceTimeDiagram } from '#view-model/spacetime/paint/painter.ts'
-import { textWidth } from '#ui/stage/draw/svg/text-width.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import { getAwaitedTimer } from '#visualizer/scene/focus/focus.ts'
+import { getTimeRange } from '#visualizer/scene/spacetime/coordinates.ts'
+import {
+  getVisibleArrows,
+  lanesHaveRoomForLabels,
+  type PaintInput,
+} from '#visualizer/timeline/spacetime/paint/input.ts'
+import { paintSpaceTimeDiagram } from '#visualizer/timeline/spacetime/paint/painter.ts'
+import { textWidth } from '#visualizer/drawing/ui/graph/svg/text-width.ts'
 import { getDrawnMoment } from '../../furthest-moment.ts'
 import { CanvasDrawingBackend } from './canvas-backend.ts'
 import { getPictureState, hasSameSettings, isSamePicture, OVERHANG_PX, type PictureState } from './picture-state.ts'
-import { pageScale } from '#ui/browser/page-scale.ts'
+import { pageScale } from '#visualizer/base/ui/browser/page-scale.ts'
 
 const DENSE_MESSAGES_PER_PX = 1.2
 

@@ -1,18 +1,18 @@
 import { beforeAll, expect, test, vi } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import type { LabelMark, LossMark, Mark } from '#view-model/scene/highlight.ts'
-import { isRectWithin, rectsOverlap } from '#view-model/scene/layout/geometry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import type { LabelMark, LossMark, Mark } from '#visualizer/scene/highlight.ts'
+import { isRectWithin, rectsOverlap } from '#visualizer/scene/layout/geometry.ts'
 import {
   getFollowedLeft,
   layOutDiagram,
   scrollDiagram,
   type DiagramExtent,
-} from '#view-model/scene/spacetime/figure-layout.ts'
-import { fitMarks, revealMarks } from '#view-model/scene/spacetime/mark-framing.ts'
-import { layOutHighlight } from '#view-model/spacetime/highlight/layout.ts'
-import { getViewRect, type PaintInput } from '#view-model/spacetime/paint/input.ts'
-import { getCrackAreas } from '#view-model/spacetime/paint/partitions.ts'
+} from '#visualizer/scene/spacetime/figure-layout.ts'
+import { fitMarks, revealMarks } from '#visualizer/scene/spacetime/mark-framing.ts'
+import { layOutHighlight } from '#visualizer/timeline/spacetime/highlight/layout.ts'
+import { getViewRect, type PaintInput } from '#visualizer/timeline/spacetime/paint/input.ts'
+import { getCrackAreas } from '#visualizer/timeline/spacetime/paint/partitions.ts'
 import { getTexts } from '../testing/drawn-texts.ts'
 import { createRun, getInput, toSvg } from '../testing/test-painter.ts'
 

@@ -1,11 +1,11 @@
 // @module-tag slow
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { loadScenario } from '#content/scenario-registry.ts'
-import { toMessageRef } from '#core/engine/network/message-id.ts'
-import { microsToMs, msToMicros } from '#core/engine/protocol.ts'
-import { Run } from '#runtime/run.ts'
-import { getCausalCone } from '#view-model/scene/spacetime/causal-cone.ts'
-import type { PaintInput } from '#view-model/spacetime/paint/input.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { toMessageRef } from '#engine/simulator/network/message-id.ts'
+import { microsToMs, msToMicros } from '#engine/simulator/protocol.ts'
+import { Run } from '#engine/run/run.ts'
+import { getCausalCone } from '#visualizer/scene/spacetime/causal-cone.ts'
+import type { PaintInput } from '#visualizer/timeline/spacetime/paint/input.ts'
 import { createPalette, createPainter, createRun, getInput, toSvg, withCrash } from '../testing/test-painter.ts'
 
 beforeAll(() => {

@@ -1,9 +1,9 @@
-import type { TraceEvent } from '#core/engine/trace.ts'
-import { getNowX, isHiddenAsRoutine } from '#view-model/scene/spacetime/coordinates.ts'
-import { hasSpaceTimeMarker } from '#view-model/scene/spacetime/drawn-events.ts'
-import { isWaitingMark } from '#view-model/spacetime/highlight/paint.ts'
-import { getArrowPoints, getVisibleArrows, type PaintInput } from '#view-model/spacetime/paint/input.ts'
-import { TIMER_STEPS } from '#view-model/spacetime/paint/step.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
+import { getNowX, isHiddenAsRoutine } from '#visualizer/scene/spacetime/coordinates.ts'
+import { hasSpaceTimeMarker } from '#visualizer/scene/spacetime/drawn-events.ts'
+import { isWaitingMark } from '#visualizer/timeline/spacetime/highlight/paint.ts'
+import { getArrowPoints, getVisibleArrows, type PaintInput } from '#visualizer/timeline/spacetime/paint/input.ts'
+import { TIMER_STEPS } from '#visualizer/timeline/spacetime/paint/step.ts'
 
 /** Maximum distance by which labels and glyphs extend beyond their event. */
 export const OVERHANG_PX = 240

@@ -1,7 +1,7 @@
-import { loadProtocolFor } from '#content/protocol-registry.ts'
-import type { Scenario } from '#core/engine/scenario/schema.ts'
-import { Run } from '#runtime/run.ts'
-import { rectAround, rotatePoint } from '#view-model/scene/layout/geometry.ts'
+import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
+import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { Run } from '#engine/run/run.ts'
+import { rectAround, rotatePoint } from '#visualizer/scene/layout/geometry.ts'
 import { renderStaticDiagram } from '../picture.ts'
 
 export const sizes = { laptop: { width: 1080, height: 640, scale: 1 }, phone: { width: 390, height: 420, scale: 1 } }

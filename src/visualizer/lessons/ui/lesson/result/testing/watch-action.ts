@@ -1,6 +1,6 @@
-import { watch } from '#view-model/narration/testing/watch-captions.ts'
-import { tellAnswer } from '#view-model/results/tell.ts'
-import type { SandboxUser } from '#view-model/results/testing/sandbox-faults.ts'
+import { watch } from '#visualizer/captions/testing/watch-captions.ts'
+import { tellAnswer } from '#visualizer/results/tell.ts'
+import type { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { buildResultCaption, describeEdit } from '../result-caption.ts'
 
 /** Plays from the user's last action to its last result, and returns the captions with that of the result. */

@@ -1,23 +1,23 @@
-import type { Intervention } from '#core/engine/faults/interventions.ts'
-import { msToMicros } from '#core/engine/protocol.ts'
-import type { SettingChange } from '#core/engine/scenario/setting-change.ts'
+import type { Intervention } from '#engine/simulator/faults/interventions.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
+import type { SettingChange } from '#engine/simulator/scenario/setting-change.ts'
 import {
   advanceGoalVerdict,
   followGoalLimits,
   getGoalAttemptStatus,
   startGoalAttempt,
-} from '#features/course/lesson/goal/attempt.ts'
-import { describeGoalStatus } from '#features/course/lesson/goal/GoalStatusBar.tsx'
-import { isSameJsonValue } from '#lib/json-equality.ts'
-import type { Player, UntimedIntervention } from '#runtime/player/player.ts'
-import { buildInterventionFromForm, type FormValues } from '#ui/stage/input/actions/menu-action.ts'
-import { getOfferedActions } from '#ui/stage/input/actions/target-actions.ts'
-import { applyActiveFaultTool, toggleFaultTool } from '#ui/stage/tools/active-tool.ts'
-import { applyUserInterventions } from '#ui/state/actions/interventions.ts'
-import { changeProtocolSetting } from '#ui/state/actions/settings.ts'
-import type { FaultTool, StageClickTarget } from '#ui/state/stage-targets.ts'
-import { useUiStore } from '#ui/state/ui-store.ts'
-import { openPresetScenario, type Workspace } from '#ui/state/workspace.ts'
+} from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
+import { describeGoalStatus } from '#visualizer/lessons/ui/lesson/goal/GoalStatusBar.tsx'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import { buildInterventionFromForm, type FormValues } from '#visualizer/gestures/ui/input/actions/menu-action.ts'
+import { getOfferedActions } from '#visualizer/gestures/ui/input/actions/target-actions.ts'
+import { applyActiveFaultTool, toggleFaultTool } from '#visualizer/gestures/ui/tools/active-tool.ts'
+import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
+import { changeProtocolSetting } from '#visualizer/player/ui/state/actions/settings.ts'
+import type { FaultTool, StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { editScript, setEntryTime } from '../../setup/ScriptList.tsx'
 import { applyToMessage, listMessageOptions } from '../message-options.ts'
 
