@@ -22,7 +22,7 @@ const isSoak = process.env['E2E'] === 'all'
 /** `E2E=journeys` runs only the tests tagged `@journey`. Loading the other files would take as long as two of them. */
 const journeys = process.env['E2E'] === 'journeys' && {
   grep: /@journey/,
-  testMatch: readdirSync(join(root, 'e2e')).filter(
+  testMatch: readdirSync(join(root, 'e2e'), { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.spec.ts') && readFileSync(join(root, 'e2e', name), 'utf8').includes('@journey'),
   ),
 }

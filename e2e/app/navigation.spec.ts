@@ -141,7 +141,7 @@ test('the root opens the course with the last scenario, or Teach, for a returnin
   await page.waitForFunction(() => localStorage.getItem('faultline.last-scenario'))
   await page.goto(host.url)
   await expectPage(page, `${host.url}course/`)
-  await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', `../${raftElection}`)
+  await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', `./${raftElection}`)
   await pageLink(page, 'teach/').click()
   await expectPage(page, `${host.url}teach/`)
   await page.goto(host.url)

@@ -1,4 +1,4 @@
-/** Builds `src/cli` if it has changed, and runs it. Only the command writes to stdout. */
+/** Builds `src/app/cli` if it has changed, and runs it. Only the command writes to stdout. */
 import { relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { root } from '../process.mjs'

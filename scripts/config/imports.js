@@ -30,8 +30,8 @@ export function visitImports(visit) {
 }
 
 /**
- * Returns the absolute path that a relative or subpath import names, or undefined for a package. `#core/a.ts` is
- * `src/core/a.ts`, as in `imports` in package.json.
+ * Returns the absolute path that a relative or subpath import names, or undefined for a package. `#engine/a.ts` is
+ * `src/engine/a.ts`, as in `imports` in package.json.
  * @param {string} specifier @param {string} file the importing file @param {string} root the project's folder
  */
 export function resolveImport(specifier, file, root) {
@@ -41,6 +41,9 @@ export function resolveImport(specifier, file, root) {
   return specifier.startsWith('.') ? resolve(dirname(file), specifier) : undefined
 }
 
+/** Returns the path relative to `src`, with forward slashes. @param {string} file @param {string} root */
+export const toSourcePath = (file, root) => relative(resolve(root, 'src'), file).split(sep).join('/')
+
 /** A rule gets the syntax tree of one file only, so other files are scanned as text. */
 const projectImport = /\b(?:from|import|import\(|new URL\()\s*['"]([.#][^'"\n]*\.tsx?|#kit)['"]/g
 
@@ -48,7 +51,7 @@ const projectImport = /\b(?:from|import|import\(|new URL\()\s*['"]([.#][^'"\n]*\
 const importsByFile = new Map()
 
 /** @param {string} file @param {string} root @returns {string[]} the absolute paths of the TypeScript files that it imports */
-function importsOf(file, root) {
+export function importsOf(file, root) {
   let imports = importsByFile.get(file)
   if (!imports) {
     const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
@@ -59,14 +62,14 @@ function importsOf(file, root) {
 }
 
 /**
- * @param {string} from @param {string} to @param {string} root
+ * @param {string} from @param {string} to @param {(item: string) => string[]} listNext
  * @returns {string[] | undefined} a shortest chain of imports, including both ends
  */
-function findImportChain(from, to, root) {
+export function findChain(from, to, listNext) {
   const chains = new Map([[from, [from]]])
-  for (const [file, chain] of chains) {
-    if (file === to) return chain
-    for (const next of importsOf(file, root)) if (!chains.has(next)) chains.set(next, [...chain, next])
+  for (const [item, chain] of chains) {
+    if (item === to) return chain
+    for (const next of listNext(item)) if (!chains.has(next)) chains.set(next, [...chain, next])
   }
   return undefined
 }
@@ -80,7 +83,7 @@ export const noDynamicCycle = {
       const target = resolveImport(specifier, file, context.cwd)
       if (node['type'].endsWith('Declaration') || target === undefined) return
 
-      const chain = findImportChain(target, file, context.cwd)
+      const chain = findChain(target, file, (next) => importsOf(next, context.cwd))
       if (!chain) return
 
       const cycle = [file, ...chain].map((path) => relative(context.cwd, path)).join(' → ')
@@ -88,7 +91,7 @@ export const noDynamicCycle = {
     }),
 }
 
-/** Reports a relative import that leaves its top-level folder of `src`, or that climbs three folders. */
+/** Reports a relative import that leaves its part, or that climbs three folders. */
 export const subpathImports = {
   /** @param {Context} context */
   create: (context) =>
@@ -99,7 +102,7 @@ export const subpathImports = {
       const [folder] = relative(src, context.filename).split(sep)
       const target = relative(src, resolve(dirname(context.filename), specifier)).split(sep)
       const isNear = target[0] === folder && !specifier.startsWith('../../../')
-      if (isNear || target[0] === '..' || target.length === 1) return
+      if (isNear || target[0] === '..') return
 
       context.report({ node, message: `Use the subpath import '#${target.join('/')}'.` })
     }),

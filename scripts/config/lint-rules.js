@@ -1,5 +1,6 @@
 import { noDynamicCycle, subpathImports } from './imports.js'
-import { layers } from './layers.js'
+import { noFolderCycle } from './folder-cycles.js'
+import { parts } from './parts.js'
 
 /** @typedef {import('./imports.js').Node} Node @typedef {import('./imports.js').Context} Context */
 
@@ -98,7 +99,8 @@ const exactArithmetic = {
 export default {
   meta: { name: 'faultline' },
   rules: {
-    layers,
+    parts,
+    'no-folder-cycle': noFolderCycle,
     'no-dynamic-cycle': noDynamicCycle,
     'subpath-imports': subpathImports,
     'no-reexport': noReexport,

@@ -25,9 +25,9 @@ const budgets = {
 }
 
 /** Modules that a first gesture does not need. */
-const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/runtime\/verdicts\.ts|^src\/core\/interpreter\//
+const lateModules = /^node_modules\/(react-dom|idb|@codemirror)\/|^src\/engine\/(run\/verdicts\.ts|interpreter\/)/
 /** Modules that the Raft sandbox loads only after it is ready. */
-const laterModules = /^node_modules\/d3-(shape|zoom)\/|\/glossary\/glossary\.ts|\/teach\/lecture\/playback\//
+const laterModules = /^node_modules\/d3-(shape|zoom)\/|\/glossary\/glossary\.ts|\/teach\/ui\/lecture\/playback\//
 
 /** @typedef {Record<string, { file: string, name?: string, imports?: string[] }>} Manifest */
 
@@ -114,7 +114,9 @@ function getChapterModules(page) {
   if (protocol === undefined) throw new Error(`${page} names no protocol`)
   return [
     'src/course/ui/essays/static/main.ts',
-    ...['protocol', 'figures'].map((part) => `src/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`),
+    ...['protocol', 'teaching/figures'].map(
+      (part) => `src/protocols/${basename(findProtocolFolder(protocol))}/${part}.ts`,
+    ),
   ]
 }
 

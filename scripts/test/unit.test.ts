@@ -18,6 +18,6 @@ test('a protocol’s folder selects its own tests and the shared suites, and loa
   expect(stdout).toMatch(/✓ .*protocols\.shared.* raft > is registered/)
 
   // A file with a query, such as `?id`, gives only metadata.
-  const loaded = [...stderr.matchAll(/src\/content\/protocols\/([\w-]+)\/[\w/-]+\.ts(?!\?)/g)]
-  expect(new Set(loaded.map(([, folder]) => folder))).toEqual(new Set(['raft', 'testing']))
+  const loaded = [...stderr.matchAll(/src\/protocols\/([\w-]+)\/[\w/-]+\.ts(?!\?)/g)]
+  expect(new Set(loaded.map(([, folder]) => folder))).toEqual(new Set(['raft', 'catalog', 'sandbox-kit', 'tests']))
 })

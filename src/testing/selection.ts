@@ -33,6 +33,6 @@ export async function loadDiagramSlugs(): Promise<readonly string[]> {
   return sandboxes.filter(hasMainDiagram).flatMap(({ sandbox }) => sandbox ?? [])
 }
 
-/** Returns the absolute path of a file in a protocol's folder, such as `golden/pseudocode.txt`. */
+/** Returns the absolute path of a file in a protocol's folder, such as `tests/golden/pseudocode.txt`. */
 export const getProtocolPath = (protocolId: string, file: string): string =>
   fileURLToPath(new URL(`../protocols/${getProtocolFolder(protocolId)}/${file}`, import.meta.url))

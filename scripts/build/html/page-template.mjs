@@ -14,7 +14,7 @@ export const templateFile = '.vite/template.html'
 export const firstScreenFile = '.vite/first-screen.json'
 
 /** The source files of the run that the app opens if the URL names none. */
-const defaultRunFiles = ['protocol.ts', 'scenarios/write-concern.ts'].map(
+const defaultRunFiles = ['protocol.ts', 'teaching/scenarios/write-concern.ts'].map(
   (file) => `src/protocols/primary-backup/${file}`,
 )
 const linkDecoderFile = 'src/visualizer/share/link/share-link.ts'

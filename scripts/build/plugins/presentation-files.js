@@ -6,7 +6,7 @@ import { getProtocolFolder, moduleId, simulatorFiles } from '../../config/chunks
 
 /** Lazy imports that lead away from a run: to the pages without one, and to their content. */
 const otherPages =
-  /\/src\/(app\/(site|navigation\/(linked-|file-opener)|run\/(embedded-page|pages\/welcome))|practice|grading|content\/(essays|notes|recall|written)|features\/(practice|course\/(essays|notes|catalog)))/
+  /\/src\/(app\/ui\/(site|location\/linked-|navigation\/file-opener|run\/(embedded-page|pages\/welcome))|practice|\w+\/grading|course\/(chapters|notes|ui\/(essays|notes|catalog)))/
 
 /** Tools that prepare or analyze a run, and those that need a network or another window anyway. */
 const otherTools =
@@ -14,15 +14,15 @@ const otherTools =
 
 /** The first pattern that matches a lazy import names its group. The others are in the group `tools`. */
 const groupPatterns = Object.entries({
-  code: /\/src\/.*\b(challenges?|interpreter|recordings?|RecordingTab|gunzip|changeable|strip-types|operation-requests|algorithms\/change)\b/,
+  code: /\/src\/.*\b(challenges?|interpreter|recordings?|RecordingTab|gunzip|changeable|strip-types|operation-requests|ui\/code-change)\b/,
   fix: /\/(CompareView|LessonNextSteps)\./,
   formula: /\/Formula\./,
   text: /\/TextSlidePage\./,
   sandbox:
     /\/(pages\/(sandbox|execution)|outage-registry|actions\/traffic|ManualDeliveryBar|manual-delivery\/keyboard-shortcuts)\./,
-  results: /\/(worker\/result|result-playback|share-link|link-comparison|SharedContentLabel|runtime\/verdicts)\./,
+  results: /\/(worker\/result|result-playback|share-link|link-comparison|SharedContentLabel|run\/verdicts)\./,
   slides:
-    /\/(view-model\/scene\/.*|ui\/stage\/(draw|input|figures)\/.*|figure|pages\/scenario|workspace-switch|position-sync|playback\/(navigation|questions)|GlossaryTerms|sandbox-registry|lecture-link|serializer|LectureMenu|RunMenu|MainDiagram|SeparateFigure|CutOverlay|StateTablePanel|StateGraphsView|DiagnosticLogView|SliderHandles|TimelineLanes|TimelineViewContainers|ChartsView)\.tsx?$/,
+    /\/(visualizer\/scene\/.*|ui\/(graph|input)\/.*|figure|pages\/scenario|workspace-switch|position-sync|playback\/(navigation|questions)|GlossaryTerms|sandbox-registry|lecture-link|serializer|LectureMenu|RunMenu|MainDiagram|SeparateFigure|CutOverlay|StateTablePanel|StateGraphsView|DiagnosticLogView|SliderHandles|TimelineLanes|TimelineViewContainers|ChartsView)\.tsx?$/,
 })
 
 /** @param {string} id */

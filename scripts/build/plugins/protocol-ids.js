@@ -22,7 +22,7 @@ export function readId(file) {
 /** Returns the absolute paths of the sandboxes or scenarios of all protocols. @param {'sandboxes' | 'scenarios'} kind */
 export const listProtocolFiles = (kind) =>
   readdirSync(protocolsFolder)
-    .map((name) => join(protocolsFolder, name, kind))
+    .map((name) => join(protocolsFolder, name, 'teaching', kind))
     .filter((folder) => existsSync(folder))
     .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
     .filter((file) => file.endsWith('.ts'))
@@ -56,7 +56,7 @@ export const protocolIdsPlugin = () => ({
     filter: { id: /\?id$/ },
     handler(id) {
       const hasOwnId = /\/scenarios\/[^/]+$|\/challenge\.ts\?id$/.test(id)
-      const file = hasOwnId ? id.replace(/\?.*/, '') : join(id, '../protocol.ts')
+      const file = hasOwnId ? id.replace(/\?.*/, '') : id.replace(/teaching\/[^/]+$|[^/]+$/, 'protocol.ts')
       this.addWatchFile(file)
       return {
         code: `export const id = ${JSON.stringify(readId(file))}`,

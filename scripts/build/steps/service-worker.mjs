@@ -5,7 +5,7 @@ import { root } from '../../process.mjs'
 
 const plugins = VitePWA({
   strategies: 'injectManifest',
-  srcDir: 'src',
+  srcDir: 'src/app/service-worker',
   filename: 'sw.ts',
   manifest: false,
   integration: { configureCustomSWViteBuild: (config) => void (config.logLevel = 'error') },

@@ -14,7 +14,10 @@ const executable = fileURLToPath(new URL('../../../scripts/faultline.mjs', impor
 const faultline = (...args: string[]) =>
   spawnSync(process.execPath, [executable, ...args], { cwd: folder, encoding: 'utf8' })
 
-const commands = readdirSync(new URL('.', import.meta.url)).filter((name) => !name.includes('.') && name !== 'shared')
+/** Each command has a folder in the `cli` folder of its part. */
+const commands = readdirSync(new URL('../..', import.meta.url), { recursive: true, encoding: 'utf8' }).flatMap(
+  (file) => /cli[\\/](?!shared)([\w-]+)[\\/]command\.ts$/.exec(file)?.[1] ?? [],
+)
 
 test('--help lists every command', () => {
   const { status, stdout } = faultline('--help')

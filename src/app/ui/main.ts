@@ -1,4 +1,4 @@
-/** How a page starts. Each step downloads only what it needs. See “Loading” in `docs/architecture.md`. */
+/** How a page starts. Each step downloads only what it needs. See “Loading” in `src/app/README.md`. */
 import { createElement, type ReactNode } from 'react'
 import { openFirstPage, findFirstPath } from './start/first-page.ts'
 import { loadStandalonePage } from './start/standalone-page.ts'

@@ -1,4 +1,4 @@
-/** The globals that QuickJS needs. Every runtime has them, but the types of `src/core` omit them. */
+/** The globals that QuickJS needs. Every runtime has them, but the types of pure code omit them. */
 interface Platform {
   readonly WebAssembly: {
     instantiate(bytes: Uint8Array, imports: object): Promise<{ readonly instance: { readonly exports: unknown } }>

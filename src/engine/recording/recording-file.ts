@@ -49,7 +49,7 @@ const PIECE_BYTES = (untrustedInputLimits.paragraphChars / 4) * 3
 /** The streams of a tape, by their number in its rows. */
 const STREAMS = ['request', 'stdout', 'stderr'] as const
 
-/** Every runtime has these globals, but the types of `src/core` omit them. */
+/** Every runtime has these globals, but the types of pure code omit them. */
 const base64 = globalThis as unknown as Record<'atob' | 'btoa', (text: string) => string>
 
 /** Pass a native `deflate` where there is one, because it is several times faster. */

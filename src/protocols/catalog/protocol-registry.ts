@@ -18,12 +18,12 @@ const idsByFile = import.meta.glob<string>('../*/protocol.ts', {
 
 const protocolFiles = indexFilePathsById(Object.entries(idsByFile))
 
-const filesByName = indexFilePathsById(Object.keys(idsByFile).map((file) => [file, file.split('/')[2] ?? '']))
+const filesByName = indexFilePathsById(Object.keys(idsByFile).map((file) => [file, file.split('/')[1] ?? '']))
 
 export const protocolIds: readonly string[] = [...protocolFiles.keys()].sort()
 
 /** Returns the name of a protocol's folder in `src/protocols`, which may differ from its id. */
-export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[2]
+export const getProtocolFolder = (id: string): string | undefined => protocolFiles.get(id)?.split('/')[1]
 
 /** Returns the name that users see and type, which is the folder's: `chandy-lamport` for `money`. Returns any other id unchanged. */
 export const getProtocolName = (id: string): string => getProtocolFolder(id) ?? id
@@ -36,7 +36,7 @@ export function toProtocolId(nameOrId: string): string {
 
 /** Returns the id of the protocol whose folder has this file. The path starts with `../`. */
 export const getProtocolIdOfFile = (file: string): string | undefined =>
-  idsByFile[`./protocols/${file.split('/')[2]}/protocol.ts`]
+  idsByFile[`../${file.split('/')[1]}/protocol.ts`]
 
 const builtInProtocols = new WeakSet<Protocol>()
 

@@ -63,7 +63,7 @@ function summarizeRun(scenario: Scenario, protocol: Protocol) {
 
 describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
   test('has the code that its golden file shows', async () => {
-    await expect(await loadCode({ protocol: id })).toMatchFileSnapshot(getProtocolPath(id, 'golden/source.txt'))
+    await expect(await loadCode({ protocol: id })).toMatchFileSnapshot(getProtocolPath(id, 'tests/golden/source.txt'))
   })
 
   test('has only plain facts as its captions, once it is changed', async () => {
@@ -73,7 +73,7 @@ describe.each(changeableProtocolIds.filter(isSelected))('%s', (id) => {
     timeline.advanceTo(plan.endsAt)
 
     const captions = timeline.trace.filter(isCaptionWorthy).map((event) => `${narrateEvent(event, timeline)}\n`)
-    await expect(captions.join('')).toMatchFileSnapshot(getProtocolPath(id, 'golden/facts.txt'))
+    await expect(captions.join('')).toMatchFileSnapshot(getProtocolPath(id, 'tests/golden/facts.txt'))
   })
 
   describe.each(Object.entries(modes))('%s', (mode, replacement) => {

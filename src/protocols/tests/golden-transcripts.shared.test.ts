@@ -38,7 +38,7 @@ it.each(runs.flat())(
     const run = simulateTestRunToEnd(Run.create(scenario, protocol))
     const { trace } = run.timeline
 
-    const file = getProtocolPath(protocol.id, `scenarios/golden/${name.toLowerCase()}.txt`)
+    const file = getProtocolPath(protocol.id, `teaching/scenarios/golden/${name.toLowerCase()}.txt`)
     await expect(buildTranscript(run)).toMatchFileSnapshot(file)
 
     expect(trace.filter((event) => event.kind === 'script' && !event.applied)).toEqual([])

@@ -28,7 +28,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
     const rules = await loadResultRules(id)
     const hasOutput =
       protocol.operations.some(({ by }) => by === 'client') || Boolean(rules?.milestones) || rules?.find !== undefined
-    expect(hasOutput, 'Without clients, results.ts must list `milestones`. See docs/extending.md.').toBe(true)
+    expect(hasOutput, 'Without clients, teaching/results.ts must list `milestones`. See docs/extending.md.').toBe(true)
   })
 
   it('a client sends to the requested server unless it picks servers itself', () => {

@@ -49,7 +49,7 @@ const loaded = await Promise.all(
 
 describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protocol, pseudocode, stateTables, runs }) => {
   if (!pseudocode || !runs)
-    throw new Error(`${id} needs panels.ts and testing/pseudocode-runs.ts. See docs/pseudocode.md.`)
+    throw new Error(`${id} needs teaching/panels.ts and tests/pseudocode-runs.ts. See docs/pseudocode.md.`)
   const lines = getPseudocodeLines(pseudocode)
   const namedFacts = new Set(
     lines.flatMap(({ alternatives, holds }) => alternatives.flat().concat(holds ?? [])).map((f) => f.replace('!', '')),
@@ -150,7 +150,7 @@ describe.each(loaded.map((one) => [one.id, one] as const))('%s:', (id, { protoco
         ? await loadScenario(scenario)
         : parseScenario(clusterTestScenario(protocol, scenario))
     const text = listLitLines(variant ? applyScenarioVariant(base, variant) : base, protocol, pseudocode, untilMs)
-    await expect(text).toMatchFileSnapshot(getProtocolPath(id, 'golden/pseudocode.txt'))
+    await expect(text).toMatchFileSnapshot(getProtocolPath(id, 'tests/golden/pseudocode.txt'))
   })
 
   it('has well-formed state tables and message fields from time 0 on', () => {

@@ -44,7 +44,7 @@ it.each([...groupBy(selectedSandboxSlugs, getSandboxProtocolId)])(
     const ids = await Promise.all(slugs.map(listOpenings))
     const runs = await Promise.all(ids.flat().map(async (id) => (await openPlayer(id)).run()))
     const lines = runs.map(({ plan, timeline }) => `${plan.scenario.id} ${timeline.checksum()}\n`)
-    await expect(lines.join('')).toMatchFileSnapshot(getProtocolPath(protocolId, 'golden/sandbox-checksums.txt'))
+    await expect(lines.join('')).toMatchFileSnapshot(getProtocolPath(protocolId, 'tests/golden/sandbox-checksums.txt'))
   },
 )
 

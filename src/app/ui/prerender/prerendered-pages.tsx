@@ -142,7 +142,7 @@ async function getRunSources(scenario: Scenario): Promise<string[]> {
     `${folder}/protocol.ts`,
     ...(figure ? [`src/visualizer/scene/figures/${figure}/figure.ts`] : []),
     ...(scenario.sandbox === undefined
-      ? [`${folder}/scenarios/${getScenarioName(scenario.id)}.ts`]
-      : ['src/visualizer/sandbox/ui/controls/route.ts', `${folder}/sandboxes/${scenario.sandbox}.ts`]),
+      ? [`${folder}/teaching/scenarios/${getScenarioName(scenario.id)}.ts`]
+      : ['src/visualizer/sandbox/ui/controls/route.ts', `${folder}/teaching/sandboxes/${scenario.sandbox}.ts`]),
   ]
 }

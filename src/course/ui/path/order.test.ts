@@ -6,8 +6,8 @@ import { isScenarioStep, requiredSteps, type Step } from './steps.ts'
 
 /** Returns the ids of the scenarios in a reading's figures and links. */
 function listShownScenarios({ topic, chapter }: Step): readonly string[] {
-  const file = topic ? `notes/${topic.id}` : `essays/${chapter?.id}`
-  const text = readFileSync(`src/protocols/catalog/${file}.md`, 'utf8')
+  const file = topic ? `notes/text/${topic.id}` : `chapters/${chapter?.id}`
+  const text = readFileSync(`src/course/${file}.md`, 'utf8')
   const matches = text.matchAll(/scenario[:=] ?(?:scenarios\/)?([\w-]+)/g)
   return Array.from(matches, ([, name = '']) => toScenarioId(name))
 }

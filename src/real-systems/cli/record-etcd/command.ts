@@ -24,7 +24,7 @@ The files in src/protocols/catalog/recordings change only if all checks pass.`
 
 const MAX_ATTEMPTS = 6
 /** The built program is in a subfolder of `.cache`. */
-const root = fileURLToPath(new URL('../../..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const interrupt = new AbortController()
 
 function readEtcdVersion(etcd: string): string {

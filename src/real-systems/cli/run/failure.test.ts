@@ -11,11 +11,7 @@ test.each([
   ['Java’s cause', ['Caused by: java.io.IOException: closed'], repeat('\tat Node.run(Node.java:8)')],
   ['Node', ['TypeError: ids is not iterable'], [...repeat('    at handle (node.js:3:9)'), '', 'Node.js v22.1.0']],
   ['Python', ["KeyError: 'msg_id'"], repeat('Waiting for other threads')],
-  [
-    'Rust',
-    ["thread 'main' panicked at src/app/ui/main.rs:4:5:", 'no topology'],
-    ['stack backtrace:', ...repeat('  0: main')],
-  ],
+  ['Rust', ["thread 'main' panicked at src/main.rs:4:5:", 'no topology'], ['stack backtrace:', ...repeat('  0: main')]],
   ['another language', ['** (crash) no match'], repeat('    lib/node.ex:7')],
 ])('the quote of a crash in %s has the cause and the last line, and is short', (_language, cause, trace) => {
   const quote = quoteCrashLog([...repeat('Received a message'), ...cause, ...trace])

@@ -34,6 +34,6 @@ test.each([...groupBy(selectedSandboxSlugs, getSandboxProtocolId)])(
   'the openings of %s tell their key events',
   async (protocolId = '', slugs) => {
     const openings = await Promise.all(slugs.map(describeOpening))
-    await expect(openings.join('\n')).toMatchFileSnapshot(getProtocolPath(protocolId, 'golden/openings.txt'))
+    await expect(openings.join('\n')).toMatchFileSnapshot(getProtocolPath(protocolId, 'tests/golden/openings.txt'))
   },
 )

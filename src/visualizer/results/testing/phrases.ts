@@ -29,7 +29,7 @@ function listImported(entry: string): readonly string[] {
 /** Returns the files that a protocol's results need, and its algorithm does not. */
 export function listResultFiles(folder: string): readonly string[] {
   const ofAlgorithm = listImported(resolve(folder, 'protocol.ts'))
-  return listImported(resolve(folder, 'results.ts')).filter(
+  return listImported(resolve(folder, 'teaching/results.ts')).filter(
     (file) => file.startsWith(folder) && !ofAlgorithm.includes(file),
   )
 }

@@ -3,7 +3,7 @@
 const SCRIPT = './sw.js'
 const OFFLINE_QUERY = '?offline'
 
-const getScope = () => new URL('.//', document.baseURI).href
+const getScope = () => new URL('./', document.baseURI).href
 
 /** Returns false in development, in the single-file build, and on a host without HTTPS. */
 export const supportsServiceWorker = (): boolean =>

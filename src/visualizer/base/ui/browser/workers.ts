@@ -3,7 +3,7 @@ import pLimit, { type LimitFunction } from 'p-limit'
 import type { CallService, Service, ServiceName } from '#app/worker/main.ts'
 import { reportIfDownloadError } from './load-error.ts'
 
-/** The page's pool of Web Workers. Any worker can run any service of `src/worker`. */
+/** The page's pool of Web Workers. Any worker can run any service that `src/app/worker/main.ts` lists. */
 
 const MAX_WORKERS = 8
 /** How long a cancelled job may continue before its worker is terminated. A new worker is slow to start. */

@@ -53,7 +53,7 @@ test.each([...groupBy(selectedSandboxSlugs, getSandboxProtocolId)])(
   'in the sandboxes of %s, each fault and repair is told in steps that can be read, up to its result',
   async (protocolId = '', slugs) => {
     const transcripts = await Promise.all(slugs.map(describeSandbox))
-    await expect(transcripts.join('\n')).toMatchFileSnapshot(getProtocolPath(protocolId, 'golden/steps.txt'))
+    await expect(transcripts.join('\n')).toMatchFileSnapshot(getProtocolPath(protocolId, 'tests/golden/steps.txt'))
   },
 )
 

@@ -105,5 +105,5 @@ test.each([...idsByProtocol])('%s: summaries and costs match the golden file', a
     const summaries = verdicts?.map(({ tone, text, cost: price = '' }) => `${tone}: ${text} ${price}`.trim())
     lines.push([id, ...(summaries ?? []), cost?.text, cost?.bars?.map(({ text }) => text).join(' → ')].join('\n  '))
   }
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getProtocolPath(protocolId, 'golden/fixes.txt'))
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getProtocolPath(protocolId, 'tests/golden/fixes.txt'))
 })

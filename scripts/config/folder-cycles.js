@@ -1,0 +1,70 @@
+/** The lint rule `faultline/no-folder-cycle`: the folders of a part, and those of its `ui`, must not import each other in a cycle. */
+import { readdirSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { findChain, importsOf, resolveImport, toSourcePath, visitImports } from './imports.js'
+import { getEnvironment, isTestCode } from './parts.js'
+
+/** @typedef {Map<string, Map<string, number>>} Graph the number of imports from each folder to each other one */
+
+/** Returns the folder directly below the part, or below `ui`, `cli` or `worker`. @param {string} path relative to `src` */
+function getFolder(path) {
+  const names = path.split('/').slice(0, -1)
+  const parent = Math.max(0, names.indexOf(getEnvironment(path)))
+  return names.slice(0, parent + 2).join('/')
+}
+
+/** @param {string} path @param {string} target */
+const isBetweenFolders = (path, target) =>
+  !isTestCode(path) && path.split('/')[0] === target.split('/')[0] && getFolder(path) !== getFolder(target)
+
+/** @param {string} root @returns {Graph} */
+function readGraph(root) {
+  /** @type {Graph} */
+  const graph = new Map()
+  const names = readdirSync(resolve(root, 'src'), { recursive: true, encoding: 'utf8' })
+  for (const file of names
+    .filter((name) => /(?<!\.test)\.tsx?$/.test(name))
+    .map((name) => resolve(root, 'src', name))) {
+    const path = toSourcePath(file, root)
+    const counts = graph.get(getFolder(path)) ?? new Map()
+    graph.set(getFolder(path), counts)
+
+    for (const target of importsOf(file, root).map((imported) => toSourcePath(imported, root)))
+      if (isBetweenFolders(path, target)) counts.set(getFolder(target), (counts.get(getFolder(target)) ?? 0) + 1)
+  }
+  return graph
+}
+
+/**
+ * Returns a cycle in which the fewest imports go from `from` to `to`. Those are most likely the ones that point the wrong way.
+ * @param {Graph} graph @param {string} from @param {string} to
+ */
+function findCycle(graph, from, to) {
+  const count = graph.get(from)?.get(to) ?? 0
+  const listNext = (/** @type {string} */ folder) =>
+    [...(graph.get(folder) ?? [])].flatMap(([next, nextCount]) => (nextCount >= count ? next : []))
+
+  const chain = findChain(to, from, listNext)
+  return chain && [from, ...chain]
+}
+
+/** @type {Graph | undefined} */
+let graph
+
+export const noFolderCycle = {
+  /** @param {import('./imports.js').Context} context */
+  create: (context) =>
+    visitImports((node, specifier) => {
+      const file = resolveImport(specifier, context.filename, context.cwd)
+      if (file === undefined) return
+
+      const path = toSourcePath(context.filename, context.cwd)
+      const target = toSourcePath(file, context.cwd)
+      if (!isBetweenFolders(path, target)) return
+
+      const cycle = findCycle((graph ??= readGraph(context.cwd)), getFolder(path), getFolder(target))
+      if (!cycle) return
+
+      context.report({ node, message: `Folder cycle: ${cycle.join(' → ')}. Move the module to where it belongs.` })
+    }),
+}

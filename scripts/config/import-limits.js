@@ -1,0 +1,121 @@
+/**
+ * The limits on imports beyond the two rules of `parts.js`. Most of them keep a page from loading what it does not run.
+ * Paths are relative to `src`, and have no extension. `*` stands for the folder of one protocol.
+ */
+
+const remedy = 'Pass it in, or change scripts/config/import-limits.js.'
+
+/** A protocol's teaching material, which loads before the protocol's code or without it. */
+const material = { imports: ['engine/kit', 'protocols/sandbox-kit'], types: ['protocols/*'] }
+
+/**
+ * Folders that may import only themselves, `engine/lib` and `imports`, and the types of `types`. The first match counts.
+ * @type {Record<string, { imports?: string[], types?: string[] }>}
+ */
+const narrowFolders = {
+  'protocols/*/teaching/scenarios': { types: ['engine/kit', 'protocols/*'] },
+  'protocols/*/teaching/sandboxes': material,
+  'protocols/*/teaching/outages': material,
+  'protocols/*/teaching/known-runs': material,
+  'protocols/*/teaching/changes-to-try': { types: ['protocols/sandbox-kit'] },
+  'protocols/*/teaching/changeable': {
+    imports: ['engine/kit', 'engine/code-change/schemas', 'protocols/*'],
+    types: ['engine/code-change/facts'],
+  },
+  'protocols/*': { imports: ['engine/kit'] },
+  'engine/kit': { imports: ['engine/simulator', 'engine/protocol-kit'] },
+  'challenges/levels': { types: ['engine/simulator'] },
+  // A run is opened and drawn before the checkers have loaded.
+  'visualizer/scene': { imports: ['engine/simulator'] },
+  'visualizer/share/link': { imports: ['engine/simulator', 'visualizer/share/lecture'] },
+}
+
+/**
+ * Folders that only they themselves and `users` may import, and whose types `typeUsers` may import.
+ * @type {Record<string, { users?: string[], typeUsers?: string[] }>}
+ */
+const privateFolders = {
+  // Other code loads a protocol through `protocols/catalog`.
+  'protocols/*': { typeUsers: ['practice'] },
+  'engine/kit': { users: ['protocols'] },
+  'engine/protocol-kit': { users: ['engine', 'visualizer/results', 'visualizer/cli'] },
+  'engine/interpreter': { users: ['engine/code-change', 'protocols/catalog'] },
+  'engine/code-change': { users: ['protocols', 'visualizer/sandbox/ui', 'visualizer/results', 'visualizer/cli'] },
+  'engine/library': { users: ['visualizer/cli', 'app/cli'] },
+}
+
+const layoutFolders = ['visualizer/scene', 'visualizer/panels/explore']
+
+/**
+ * The folders and environments that may import each package. A `ui` folder may import any package except Node's.
+ * @type {Record<string, string[]>}
+ */
+const packageUsers = {
+  'node:': ['cli'],
+  valibot: ['pure', 'cli'],
+  xstate: ['engine', 'protocols', 'visualizer/player', 'cli'],
+  fflate: ['engine/interpreter', 'engine/recording', 'visualizer/share/link', 'teach'],
+  '@noble/': ['engine/recording', 'challenges/grading', 'teach'],
+  papaparse: ['teach/grading'],
+  'quickjs-wasi': ['engine/interpreter'],
+  acorn: ['engine/code-change'],
+  diff: ['engine/code-change'],
+  sucrase: ['engine/code-change'],
+  'd3-contour': layoutFolders,
+  'd3-ease': layoutFolders,
+  'd3-force': layoutFolders,
+  'd3-polygon': layoutFolders,
+  'd3-scale': layoutFolders,
+  'd3-shape': layoutFolders,
+  '@dagrejs/dagre': layoutFolders,
+  // A page that shows a chapter or a note loads neither parser.
+  marked: ['course/essays/parser', 'course/notes'],
+  yaml: ['course/essays/parser'],
+  comlink: ['worker'],
+  'modern-gif': ['worker'],
+  'workbox-': ['service-worker'],
+  'p-limit': ['service-worker'],
+}
+
+/** @param {string} path @returns {string | undefined} the name of the protocol whose folder has this file */
+const getProtocol = (path) => /^protocols\/(?!catalog\/|sandbox-kit\/|tests\/)([^/]+)\//.exec(path)?.[1]
+
+/** @param {string} path @param {string} folder @param {string} [protocol] what `*` stands for */
+const isWithin = (path, folder, protocol = getProtocol(path)) =>
+  `${path.replace(/\.tsx?$/, '')}/`.startsWith(`${folder.replace('*', protocol ?? '*')}/`)
+
+/** @param {string} path @param {string} target @param {boolean} isTypeOnly */
+function checkNarrowFolder(path, target, isTypeOnly) {
+  const [folder, limit] = Object.entries(narrowFolders).find(([name]) => isWithin(path, name)) ?? []
+  if (!folder || !limit) return undefined
+
+  const hasTarget = (/** @type {string} */ name) => isWithin(target, name, getProtocol(path) ?? '*')
+  if ([folder, 'engine/lib', ...(limit.imports ?? [])].some(hasTarget)) return undefined
+  if (!limit.types?.some(hasTarget)) return `'${folder}' may not import '${target}'. ${remedy}`
+  return isTypeOnly ? undefined : `'${folder}' may import only types from '${target}'. Use \`import type\`.`
+}
+
+/** @param {string} path @param {string} target @param {boolean} isTypeOnly */
+function checkPrivateFolder(path, target, isTypeOnly) {
+  const [folder, limit] = Object.entries(privateFolders).find(([name]) => isWithin(target, name)) ?? []
+  if (!folder || !limit) return undefined
+
+  const users = [folder, ...(limit.users ?? []), ...((isTypeOnly && limit.typeUsers) || [])]
+  if (users.some((user) => isWithin(path, user, getProtocol(target) ?? '*'))) return undefined
+  return `'${path}' may not import from '${folder}'. ${remedy}`
+}
+
+/** Returns the error message, if any. @param {string} path @param {string} target @param {boolean} isTypeOnly */
+export const checkLimits = (path, target, isTypeOnly) =>
+  checkNarrowFolder(path, target, isTypeOnly) ?? checkPrivateFolder(path, target, isTypeOnly)
+
+/** Returns the error message, if any. @param {string} path @param {string} environment @param {string} specifier */
+export function checkPackage(path, environment, specifier) {
+  if (environment === 'ui' && !specifier.startsWith('node:')) return undefined
+
+  const isNamed = (/** @type {string} */ name) =>
+    /\W$/.test(name) ? specifier.startsWith(name) : `${specifier}/`.startsWith(`${name}/`)
+  const [, users = []] = Object.entries(packageUsers).find(([name]) => isNamed(name)) ?? []
+  if (users.some((user) => user === environment || (environment === 'pure' && isWithin(path, user)))) return undefined
+  return `'${path}' may not import the package '${specifier}'. ${remedy}`
+}

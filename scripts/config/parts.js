@@ -1,0 +1,102 @@
+/**
+ * The lint rule `faultline/parts`. A part imports only from the parts before it, and a folder's name says where its code
+ * runs. `import-limits.js` adds the limits that these two rules cannot express.
+ */
+import { resolveImport, toSourcePath, visitImports } from './imports.js'
+import { checkLimits, checkPackage } from './import-limits.js'
+
+/** @typedef {import('./imports.js').Node} Node @typedef {import('./imports.js').Context} Context */
+
+/** The folders of `src`, without the test helpers in `testing`. */
+export const partOrder = [
+  'engine',
+  'protocols',
+  'visualizer',
+  'real-systems',
+  'challenges',
+  'practice',
+  'course',
+  'teach',
+  'app',
+]
+
+/** The environments, each with those whose code it may import. Code in a folder without such a name is `pure`. */
+const environments = {
+  pure: ['pure'],
+  worker: ['pure', 'worker'],
+  ui: ['pure', 'worker', 'ui'],
+  cli: ['pure', 'cli'],
+  'service-worker': ['service-worker'],
+}
+
+/** @typedef {keyof typeof environments} Environment */
+
+/** @param {string} path relative to `src` @returns {Environment} */
+export const getEnvironment = (path) =>
+  /** @type {Environment} */ (path.split('/').find((name) => Object.hasOwn(environments, name)) ?? 'pure')
+
+/** @param {string} path relative to `src` */
+export const isTestCode = (path) => /\.test\.tsx?$|(^|\/)(tests|testing)\//.test(path)
+
+/** @param {string} path relative to `src` */
+const getPart = (path) => path.split('/')[0] ?? ''
+
+/** The bundler finds the workers' script only if the file that starts a worker names it. */
+const startsWorker = (/** @type {string} */ path, /** @type {string} */ target) =>
+  path === 'visualizer/base/ui/browser/workers.ts' && target === 'app/worker/main.ts'
+
+/** @param {string} path @param {string} target */
+function checkOrder(path, target) {
+  const from = getPart(path)
+  const to = getPart(target)
+  if (partOrder.indexOf(to) <= partOrder.indexOf(from) || startsWorker(path, target)) return undefined
+  return `'${from}' may not import from '${to}', which comes after it. Move '${target}' to an earlier part, or let the app pass it in.`
+}
+
+/** @param {string} path @param {string} target */
+function checkEnvironment(path, target) {
+  const from = getEnvironment(path)
+  const to = getEnvironment(target)
+  if (environments[from].includes(to)) return undefined
+  return `${from === 'pure' ? 'Pure code' : `Code in a '${from}' folder`} may not import '${target}'. Move what both need to a pure folder.`
+}
+
+/** @param {string} path @param {string} target */
+function checkTestCode(path, target) {
+  if (!isTestCode(target) || isTestCode(path) || path.startsWith('app/cli/bench/')) return undefined
+  return `Only tests and benchmarks may import '${target}'.`
+}
+
+/**
+ * Returns the error message, or undefined if the import is allowed. A test may import any code that needs no page.
+ * @param {string} path the importing file @param {string} target the imported file @param {boolean} isTypeOnly
+ */
+function checkImport(path, target, isTypeOnly) {
+  if (isTestCode(path) && getEnvironment(target) !== 'ui') return undefined
+  return (
+    checkOrder(path, target) ??
+    checkEnvironment(path, target) ??
+    checkTestCode(path, target) ??
+    (isTestCode(path) ? undefined : checkLimits(path, target, isTypeOnly))
+  )
+}
+
+export const parts = {
+  /** @param {Context} context */
+  create(context) {
+    const path = toSourcePath(context.filename, context.cwd)
+    if (![...partOrder, 'testing'].includes(getPart(path))) {
+      const message = `'src/${path}' belongs to no part. Move it into one of ${partOrder.join(', ')}.`
+      return { Program: (/** @type {Node} */ node) => context.report({ node, message }) }
+    }
+
+    return visitImports((node, specifier, isTypeOnly) => {
+      const file = resolveImport(specifier, context.filename, context.cwd)
+      const message =
+        file === undefined
+          ? !isTestCode(path) && checkPackage(path, getEnvironment(path), specifier)
+          : checkImport(path, toSourcePath(file, context.cwd), isTypeOnly)
+      if (message) context.report({ node, message })
+    })
+  },
+}
