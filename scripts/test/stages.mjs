@@ -1,11 +1,13 @@
 /**
  * Runs the stages of the named jobs, and stops at the first stage that fails. `npm test` is the job `quick`. Without a
  * name, this script runs all other jobs, as `.ci/run` does. `--shard=1/3` selects a third of the unit or browser tests.
+ * The name of a part, as in `npm test -- challenges`, runs all tests of that part instead.
  */
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { buildSite, pageSteps } from '../build/site.mjs'
+import { partOrder } from '../config/parts.js'
 import { installBrowser, installOtherBrowsers } from './browsers.mjs'
 import { runNpm, root, runProcess } from '../process.mjs'
 
@@ -90,8 +92,12 @@ const unitResults = {
   },
 }
 
-/** A failure can take a whole timeout, so a broken build must not run every test. @param {'journeys' | ''} selection */
-const runBrowserTests = (selection) => runScript('e2e', [...shard, '--max-failures=5'], { E2E: selection })
+/**
+ * A failure can take a whole timeout, so a broken build must not run every test.
+ * @param {'journeys' | ''} selection @param {string[]} folders
+ */
+const runBrowserTests = (selection, ...folders) =>
+  runScript('e2e', [...folders, ...shard, '--max-failures=5'], { E2E: selection })
 
 const browserResults = {
   files: getBrowserTimings,
@@ -141,13 +147,29 @@ const jobs = {
   ],
 }
 
-const jobNames = positionals.length > 0 ? positionals : Object.keys(jobs).filter((name) => name !== 'quick')
-const unknownName = jobNames.find((name) => !Object.hasOwn(jobs, name))
+/** @param {string} part @returns {Stage[]} */
+function listPartStages(part) {
+  const unit = { name: `unit tests of ${part}`, start: () => runUnitTests(`src/${part}/`), ...unitResults }
+  if (!existsSync(join(root, 'e2e', part))) return [unit]
+
+  return [
+    unit,
+    { name: 'build and browser', start: inParallel({ build: () => build(), Chromium: installBrowser }) },
+    { name: `browser tests of ${part}`, start: () => runBrowserTests('', `e2e/${part}/`), ...browserResults },
+  ]
+}
+
+const unknownName = positionals.find((name) => !Object.hasOwn(jobs, name) && !partOrder.includes(name))
 if (unknownName !== undefined) {
-  console.error(`There is no job '${unknownName}'. Use one of ${Object.keys(jobs).join(', ')}.`)
+  console.error(
+    `There is no job or part '${unknownName}'. Use one of ${[...Object.keys(jobs), ...partOrder].join(', ')}.`,
+  )
   process.exit(2)
 }
-const stages = jobNames.flatMap((name) => jobs[name] ?? [])
+
+const namedParts = positionals.filter((name) => partOrder.includes(name))
+const jobNames = positionals.length > 0 ? positionals : Object.keys(jobs).filter((name) => name !== 'quick')
+const stages = namedParts.length > 0 ? namedParts.flatMap(listPartStages) : jobNames.flatMap((name) => jobs[name] ?? [])
 
 /**
  * Reads a test report, or returns `fallback` if the tests did not produce one.
