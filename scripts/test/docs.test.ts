@@ -37,6 +37,7 @@ const pages = [
   'README.md',
   ...docsPages,
   'public/embed.md',
+  ...[...paths].filter((path) => /^src\/[^/]+\/README\.md$/.test(path)),
   'src/course/chapters/README.md',
   'src/visualizer/share/link/format.md',
 ]
@@ -104,8 +105,8 @@ function existsOrMatches(pathOrGlob: string): boolean {
 }
 
 test('a glob in a command must match a file', { tags: 'slow' }, () => {
-  expect(existsOrMatches('src/protocols/<folder>/{sandboxes,scenarios}/*.ts')).toBe(true)
-  expect(existsOrMatches('src/protocols/catalog/*.test.mjs')).toBe(false)
+  expect(existsOrMatches('src/protocols/<folder>/teaching/{sandboxes,scenarios}/*.ts')).toBe(true)
+  expect(existsOrMatches('src/protocols/*.test.mjs')).toBe(false)
   expect(existsOrMatches('src/protocols/*/missing')).toBe(false)
 })
 
@@ -187,7 +188,9 @@ test('every scenario and variant in docs/source-claims.md exists', async () => {
 })
 
 test('docs/extending.md shows the example protocol as it is tested', () => {
-  const files = ['protocol', 'panels'].map((name) => read(`src/testing/fixtures/stop-and-wait/${name}.ts`).trim())
+  const files = ['protocol', 'teaching/panels'].map((name) =>
+    read(`src/testing/fixtures/stop-and-wait/${name}.ts`).trim(),
+  )
   expect(codeBlocks('docs/extending.md', 'ts').slice(0, 2)).toEqual(files)
 })
 

@@ -1,5 +1,5 @@
 // @module-tag slow
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { getProtocolFolder } from '#protocols/catalog/protocol-registry.ts'
@@ -8,13 +8,13 @@ import { getProtocolPath, selectedProtocolIds } from '#testing/selection.ts'
 import { findUnusedPhrases, listResultFiles } from './testing/phrases.ts'
 import { createPinnedRun, describeResults, formatRun, parseRuns } from './testing/pinned-runs.ts'
 
-/** Simulates the runs of a golden file. Only the first run with a question shows it. */
+/** Simulates the runs of a golden file. Only the first run with a question shows it. A new protocol has no file yet. */
 async function describeRuns(file: string): Promise<string> {
   const questions = new Set<string>()
   const isNew = (line: string) => !line.endsWith('?') || (!questions.has(line) && questions.add(line))
 
   const blocks: string[] = []
-  for (const pinned of parseRuns(readFileSync(file, 'utf8'))) {
+  for (const pinned of existsSync(file) ? parseRuns(readFileSync(file, 'utf8')) : []) {
     const results = await describeResults(await createPinnedRun(pinned))
     blocks.push([...formatRun(pinned), ...results.filter(isNew)].join('\n'))
   }
@@ -22,7 +22,7 @@ async function describeRuns(file: string): Promise<string> {
 }
 
 test.for(uniqueBy(selectedProtocolIds, getProtocolFolder))('a run shows each reason of %s', async (id) => {
-  const file = getProtocolPath(id, 'golden/reasons.txt')
+  const file = getProtocolPath(id, 'tests/golden/reasons.txt')
   const text = await describeRuns(file)
   await expect(text).toMatchFileSnapshot(file)
 
