@@ -5,7 +5,7 @@ import { createTestTempFolder } from '#testing/cli-helpers.ts'
 import { hashSources } from './source-digest.mjs'
 
 const project = createTestTempFolder()
-for (const folder of ['src/cli', 'public', 'scripts']) mkdirSync(join(project, folder), { recursive: true })
+for (const folder of ['src/app/cli', 'public', 'scripts']) mkdirSync(join(project, folder), { recursive: true })
 for (const file of 'index.html vite.config.ts tsconfig.json package.json package-lock.json docs'.split(' '))
   cpSync(new URL(`../../${file}`, import.meta.url), join(project, file), { recursive: true })
 

@@ -19,5 +19,5 @@ test('a protocol’s folder selects its own tests and the shared suites, and loa
 
   // A file with a query, such as `?id`, gives only metadata.
   const loaded = [...stderr.matchAll(/src\/protocols\/([\w-]+)\/[\w/-]+\.ts(?!\?)/g)]
-  expect(new Set(loaded.map(([, folder]) => folder))).toEqual(new Set(['raft', 'catalog', 'sandbox-kit', 'tests']))
+  expect(new Set(loaded.map(([, folder]) => folder))).toEqual(new Set(['raft', 'catalog', 'sandbox-kit']))
 })

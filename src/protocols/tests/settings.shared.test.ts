@@ -172,7 +172,7 @@ describe.each(protocols.map((protocol) => [protocol.id, protocol] as const))('%s
   })
 
   it('every safety rule has a test that names the check violated without it', () => {
-    const folder = `src/protocols/${getProtocolFolder(id)}`
+    const folder = `src/protocols/${getProtocolFolder(id)}/tests`
     const tests = readdirSync(folder).filter((file) => file.endsWith('.test.ts'))
     const texts = tests.map((file) => readFileSync(`${folder}/${file}`, 'utf8'))
     const checks = createCheckersAndMetrics(createCheckerReducers(protocol)).checkers.map((check) => check.id)
