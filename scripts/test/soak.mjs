@@ -118,7 +118,7 @@ async function runOnMosquitto() {
 
 /** The random tests of the protocols that declare a system model, and those of Raft's snapshots. */
 const systemModelTests = testFiles.filter((file) => {
-  const folder = /^(src\/protocols\/[^/]+)\/.*faults\.test\.ts$/.exec(file)?.[1]
+  const folder = /^(src\/protocols\/(?!tests\/)[^/]+)\/.*faults\.test\.ts$/.exec(file)?.[1]
   const declaresModel = () => /^ +assumes\b/m.test(readFileSync(join(root, `${folder}/protocol.ts`), 'utf8'))
   return folder !== undefined && (file.endsWith('raft/tests/snapshot-faults.test.ts') || declaresModel())
 })
