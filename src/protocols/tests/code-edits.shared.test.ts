@@ -101,11 +101,13 @@ describe.each(changeableProtocolIds.filter(isSelected))('%s', async (id) => {
   })
 })
 
-test.each([
+const brokenOutcomes = [
   ['paxos', 'always-42', 'validity'],
   ['two-phase-commit', 'first-yes-commits', 'validity'],
   ['two-phase-commit', 'payer-keeps-the-money', 'all-or-nothing'],
-])('%s: %s violates %s', async (id, name, check) => {
+] as const
+
+test.each(brokenOutcomes.filter(([id]) => isSelected(id)))('%s: %s violates %s', async (id, name, check) => {
   const { edits } = codeEdits.find((edit) => edit.name === name)!
   const text = await editCode(id, ...edits)
   const runs = [await loadScenario(id), (await loadKnownRuns(id))[0]!]

@@ -11,7 +11,7 @@ import { CachedSvgElement } from '../svg/cached-element.ts'
 import { formatSvgPoint } from '#visualizer/drawing/rounding.ts'
 import { CROWDED_PACKET_HIT_SIZE, getPacketTailLength } from './packet-layer.ts'
 import type { StageRenderer } from '../stage-renderer.ts'
-import './message-dots.css'
+import './batched-messages.css'
 
 /** Up to this many messages, each has its own element. */
 const MAX_PACKET_ELEMENTS = { playing: 16, resting: 64 }
