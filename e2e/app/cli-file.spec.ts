@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, test } from '@playwright/test'
@@ -36,6 +36,19 @@ test('the file prints its version, and the help of every command that it lists',
       status: 0,
       stdout: expect.stringContaining(`faultline ${name} `),
     })
+})
+
+test('the site and each single file have the licenses of what they bundle', () => {
+  const packages = ['react', 'comlink', 'quickjs-wasi', 'workbox-core', 'mqtt-packet', 'tailwindcss', 'temml', 'xstate']
+  const holders = ['Faultline authors', 'Mike Bostock', 'Fabrice Bellard', 'Atkinson Hyperlegible Next Project Authors']
+  for (const file of ['licenses.txt', 'faultline.html', 'faultline.mjs']) {
+    const text = readFileSync(join(root, 'dist', file), 'utf8')
+    const notices = [...packages.map((name) => `\n${name} `), ...holders]
+    expect(
+      notices.filter((notice) => !text.includes(notice)),
+      file,
+    ).toEqual([])
+  }
 })
 
 test('the file simulates a scenario from its link, and checks a history', () => {

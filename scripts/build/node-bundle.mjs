@@ -1,5 +1,5 @@
 /** Bundles the command-line tools and other code that runs in Node. */
-import { chmodSync, copyFileSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
+import { appendFileSync, chmodSync, copyFileSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { algorithmCardsPlugin } from './plugins/algorithm-cards.js'
@@ -110,8 +110,11 @@ const withoutRepositoryCommands = {
   config: () => ({ define: { 'import.meta.env.FAULTLINE_SINGLE_FILE': 'true' } }),
 }
 
-/** Builds the command-line tool as one file that runs with Node.js alone. @param {string} file */
-export async function buildSingleFileCli(file) {
+/**
+ * Builds the command-line tool as one file that runs with Node.js alone.
+ * @param {string} file @param {string} licenses become a comment at the end
+ */
+export async function buildSingleFileCli(file, licenses) {
   // Links point to the site that the file was built for.
   const banner = `#!/usr/bin/env node
 process.env.FAULTLINE_URL ||= ${JSON.stringify(process.env['FAULTLINE_URL']?.trim() ?? '')};`
@@ -124,6 +127,7 @@ process.env.FAULTLINE_URL ||= ${JSON.stringify(process.env['FAULTLINE_URL']?.tri
   })
 
   copyFileSync(join(folder, 'main.js'), file)
+  appendFileSync(file, `\n/*!\n${licenses.replaceAll('*/', '* /')}\n*/\n`)
   chmodSync(file, 0o755)
   rmSync(folder, { recursive: true })
 }

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { renderLicenses } from './licenses.mjs'
 import { buildForNode, buildSingleFileCli } from './node-bundle.mjs'
 import { root } from '../process.mjs'
 
@@ -32,4 +33,6 @@ function buildTypes() {
 
 await buildLibrary()
 buildTypes()
-await buildSingleFileCli(join(folder, 'cli.mjs'))
+const licenses = await renderLicenses()
+writeFileSync(join(folder, 'licenses.txt'), licenses)
+await buildSingleFileCli(join(folder, 'cli.mjs'), licenses)

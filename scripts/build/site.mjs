@@ -25,11 +25,12 @@ const recordFile = join(dist, '.vite/build.json')
 const laterSteps = {
   thumbnails: { writes: /^\/pictures\.json$/ },
   'search-text': { writes: /^\/search-text\.json$/ },
+  licenses: { writes: /^\/licenses\.txt$/ },
   book: { writes: /^\/(book|notes|course\/[^/]+\/(read|notes))(\/|$)/ },
   previews: { writes: /^\/previews\//, needs: ['pages'] },
-  'service-worker': { writes: /^\/sw\.js$/, needs: ['book', 'pages', 'search-text'] },
-  'single-file': { writes: /^\/faultline\.html$/, needs: ['book', 'pages', 'search-text'] },
-  cli: { writes: /^\/faultline\.mjs$/, needs: ['book'] },
+  'service-worker': { writes: /^\/sw\.js$/, needs: ['book', 'licenses', 'pages', 'search-text'] },
+  'single-file': { writes: /^\/faultline\.html$/, needs: ['book', 'licenses', 'pages', 'search-text'] },
+  cli: { writes: /^\/faultline\.mjs$/, needs: ['book', 'licenses'] },
   pages: { writes: /^\/sitemap\.xml$|^\/(?!(assets|icons|room)\b)[\w-]+(\/|$)/, needs: ['thumbnails'] },
 }
 

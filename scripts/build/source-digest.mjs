@@ -6,6 +6,7 @@ import { root } from '../process.mjs'
 const folders = ['src', 'public', 'scripts']
 const files = [
   'index.html',
+  'LICENSE',
   'vite.config.ts',
   'tsconfig.json',
   'package.json',

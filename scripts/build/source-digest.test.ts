@@ -6,7 +6,7 @@ import { hashSources } from './source-digest.mjs'
 
 const project = createTestTempFolder()
 for (const folder of ['src/app/cli', 'public', 'scripts']) mkdirSync(join(project, folder), { recursive: true })
-for (const file of 'index.html vite.config.ts tsconfig.json package.json package-lock.json docs'.split(' '))
+for (const file of 'index.html LICENSE vite.config.ts tsconfig.json package.json package-lock.json docs'.split(' '))
   cpSync(new URL(`../../${file}`, import.meta.url), join(project, file), { recursive: true })
 
 function hashAfterWriting(file: string, text: string): string {

@@ -15,6 +15,7 @@ const plugins = VitePWA({
       'assets/*',
       '**/index.html',
       'icon.svg',
+      'licenses.txt',
       'manifest.webmanifest',
       'pictures.json',
       'search-text.json',

@@ -1,4 +1,4 @@
-/** Writes `dist/faultline.html`: the whole site as one file that needs no server. Run it after the book, the thumbnails and the search's text. */
+/** Writes `dist/faultline.html`: the whole site as one file that needs no server. Run it after the book, the thumbnails, the licenses and the search's text. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -70,6 +70,12 @@ const escapeScript = (code) => code.replaceAll(/<(?=\/script|!--)/gi, String.raw
 const inlineAsset = (id, file) =>
   `<script type="text/plain" id="${id}">${gzipSync(readFileSync(join(root, 'dist', file))).toString('base64')}</script>`
 
+/** The licenses are not compressed, so that a reader of the file finds them. */
+function inlineLicenses() {
+  const text = readFileSync(join(root, 'dist/licenses.txt'), 'utf8').trim()
+  return `<script type="text/plain" id="licenses">${escapeScript(text)}</script>`
+}
+
 /** @param {string} html @param {string} code @param {string} css */
 function inlineIntoHtml(html, code, css) {
   const script = escapeScript(code)
@@ -99,7 +105,7 @@ function inlineIntoHtml(html, code, css) {
     [/<link rel="stylesheet"[^>]*>/, `<style>${css}</style>`],
     [
       /<script type="module"[^>]*><\/script>/,
-      `<script>${loadErrorScript}</script>${inlineAsset('pictures', 'pictures.json')}${inlineAsset('search-text', 'search-text.json')}${inlineAsset('book', 'book/chapters.json')}${inlineAsset('notes', 'book/notes.json')}<script type="module">${script}</script>`,
+      `<script>${loadErrorScript}</script>${inlineAsset('pictures', 'pictures.json')}${inlineAsset('search-text', 'search-text.json')}${inlineAsset('book', 'book/chapters.json')}${inlineAsset('notes', 'book/notes.json')}${inlineLicenses()}<script type="module">${script}</script>`,
     ],
   ]
   return changes.reduce((page, [pattern, replacement]) => {

@@ -3,6 +3,7 @@ import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
 import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
 import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { useUiStore, type Theme } from '#visualizer/player/ui/state/ui-store.ts'
+import { LicensesLink } from './LicensesLink.tsx'
 import { skipLinkTargets } from './skip-link-targets.ts'
 import { useOffers } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getReadOnlyReason } from '#visualizer/player/ui/state/selectors/capabilities.ts'
@@ -140,7 +141,10 @@ export function HelpPanel() {
       <Collapsible id="appearance" title="Theme and presentation">
         <Appearance />
       </Collapsible>
-      <p className="mt-2 text-14 text-muted">{`Faultline ${import.meta.env.FAULTLINE_VERSION}`}</p>
+      <p className="mt-2 text-14 text-muted">
+        {`Faultline ${import.meta.env.FAULTLINE_VERSION} · `}
+        <LicensesLink />
+      </p>
     </SideDrawer>
   )
 }

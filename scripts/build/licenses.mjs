@@ -1,0 +1,82 @@
+/** Collects the licenses of Faultline and of everything that its builds bundle. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { build } from 'vite'
+import { root } from '../process.mjs'
+import { version } from '../version.mjs'
+
+/** Vite's `build.license` sees neither workers nor other builds, so one build has every entry. */
+const entries = [
+  'src/app/ui/main.ts',
+  'src/app/worker/main.ts',
+  'src/app/service-worker/sw.ts',
+  'src/course/ui/essays/static/main.ts',
+  'src/course/ui/notes/main.ts',
+  'src/engine/code-change/in-guest/main.js',
+  'src/engine/code-change/in-guest/machines-main.js',
+  'src/app/cli/main.ts',
+  'src/engine/library/faultline.ts',
+  // Vite does not list a package that provides only styles or fonts.
+  'node_modules/tailwindcss/package.json',
+  'node_modules/@fontsource-variable/atkinson-hyperlegible-mono/package.json',
+  'node_modules/@fontsource-variable/atkinson-hyperlegible-next/package.json',
+  // The file that MQTT.js provides for browsers has its dependencies built in.
+  'node_modules/mqtt/build/index.js',
+]
+
+/** @typedef {{ name: string, version: string, identifier?: string, text?: string }} BundledPackage */
+
+/** @returns {Promise<BundledPackage[]>} */
+async function listBundledPackages() {
+  const fileName = 'licenses.json'
+  const result = await build({
+    root,
+    mode: 'licenses',
+    logLevel: 'error',
+    build: {
+      write: false,
+      minify: false,
+      manifest: false,
+      license: { fileName },
+      rolldownOptions: {
+        input: entries.map((file) => join(root, file)),
+        preserveEntrySignatures: 'allow-extension',
+        output: { codeSplitting: true },
+      },
+    },
+  })
+  const list = 'output' in result ? result.output.find((file) => file.fileName === fileName) : undefined
+  if (list?.type !== 'asset') throw new Error('Vite wrote no list of licenses')
+  return JSON.parse(String(list.source))
+}
+
+/** Names the packages that share a license text together. @param {BundledPackage[]} packages */
+function formatPackages(packages) {
+  /** @type {Map<string, string[]>} */
+  const namesByText = new Map()
+  for (const bundled of packages) {
+    const text = bundled.text ?? describeMissingText(bundled)
+    namesByText.set(text, [...(namesByText.get(text) ?? []), `${bundled.name} ${bundled.version}`])
+  }
+  return [...namesByText].map(([text, names]) => `${names.join('\n')}\n\n${text}`)
+}
+
+/** @param {BundledPackage} bundled */
+function describeMissingText({ name, identifier }) {
+  if (!identifier) throw new Error(`The package ${name} is bundled, but declares no license`)
+  return `License: ${identifier}. The package has no license file.`
+}
+
+/** @param {string} file */
+const read = (file) => readFileSync(join(root, file), 'utf8').trim()
+
+/** Returns the text of `licenses.txt`. */
+export async function renderLicenses() {
+  const sections = [
+    `Faultline ${version}\n\n${read('LICENSE')}`,
+    'Faultline bundles the software and fonts below. The site, the single file, the command and the library\neach contain some of them.',
+    ...formatPackages(await listBundledPackages()),
+    read('scripts/build/other-licenses.txt'),
+  ]
+  return `${sections.join(`\n\n${'='.repeat(80)}\n\n`).replaceAll('\r\n', '\n')}\n`
+}
