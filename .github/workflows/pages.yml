@@ -41,6 +41,8 @@ jobs:
         env:
           # For the sitemap, link previews, and links made in the offline copy.
           FAULTLINE_URL: ${{ steps.pages.outputs.base_url }}/
+          # Optional, for live voting. See docs/hosting.md.
+          FAULTLINE_BROKER: ${{ vars.FAULTLINE_BROKER }}
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist

@@ -64,14 +64,16 @@ export function PresentPage({ hasLiveVoting, onStart }: PresentPageProps) {
           </Link>
           <DrawerButton drawer="saved">Saved work</DrawerButton>
         </Tool>
-        {hasLiveVoting && (
-          <Tool
-            title="Ask the class"
-            hint="Students answer the questions on their phones. The room code appears when you present."
-          >
-            <DrawerButton drawer="room">Live voting</DrawerButton>
-          </Tool>
-        )}
+        <Tool
+          title="Ask the class"
+          hint={
+            hasLiveVoting
+              ? 'Students answer the questions on their phones. The room code appears when you present.'
+              : 'Voting on phones needs a message broker, and this copy of Faultline has none. You can still count raised hands.'
+          }
+        >
+          <DrawerButton drawer="room">Live voting</DrawerButton>
+        </Tool>
         {!isSingleFileBuild && (
           <Tool
             title="Embedding and offline use"

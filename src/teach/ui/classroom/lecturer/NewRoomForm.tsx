@@ -21,7 +21,8 @@ export function NewRoomForm({ onOpen }: { onOpen: () => void }) {
     return (
       <p>
         This copy of Faultline has no message broker, so phones cannot join. Start one on your laptop with “npm start --
-        --classroom”, or configure one when you build the site.
+        --classroom”, or set FAULTLINE_BROKER to a broker’s URL when you build the site. On GitHub Pages, that is a
+        repository variable.
       </p>
     )
   const { url, isEmbedded } = mqttBrokerConfig
