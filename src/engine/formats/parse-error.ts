@@ -1,4 +1,5 @@
 import { getSourceLocation, quoteSourceAtOffset, type SourceLocation, type NamedSourceText } from './source-text.ts'
+import { findBinaryContent } from '#engine/lib/binary-file.ts'
 import { truncate } from '#engine/lib/truncate.ts'
 
 const MAX_EXCERPT_LENGTH = 400
@@ -13,8 +14,18 @@ export class HistoryParseError extends Error {
   }
 }
 
-export const historyErrorAt = (source: NamedSourceText, offset: number, found: string, expected: string) =>
-  new HistoryParseError(source.name, getSourceLocation(source, offset), found, expected)
+/** The error for a file that is not text names its kind, and quotes none of its bytes. */
+export function historyErrorAt(source: NamedSourceText, offset: number, found: string, expected: string) {
+  const binary = findBinaryContent(source.text)
+  return binary
+    ? new HistoryParseError(
+        source.name,
+        getSourceLocation(source, 0),
+        `found ${binary.found}`,
+        `text. ${binary.remedy}`,
+      )
+    : new HistoryParseError(source.name, getSourceLocation(source, offset), found, expected)
+}
 
 export const unexpectedTextError = (source: NamedSourceText, offset: number, expected: string) =>
   historyErrorAt(source, offset, `found ${quoteSourceAtOffset(source.text, offset)}`, expected)

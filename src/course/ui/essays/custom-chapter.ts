@@ -1,5 +1,6 @@
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
+import { describeBinaryFile } from '#engine/lib/binary-file.ts'
 
 /** A user's own chapter, saved in session storage. `?essay=own` shows it, even after a reload. */
 export interface CustomChapter {
@@ -17,9 +18,11 @@ const stored = webStorageItem('sessionStorage', 'faultline.essay')
 
 export const isChapterFile = ({ name }: File): boolean => /\.(?:md|markdown)$/i.test(name)
 
-/** Stores a chapter file and navigates to the page that shows it. Returns an error message if storage fails. */
+/** Stores a chapter file and navigates to the page that shows it. Returns an error message if it is not text, or storage fails. */
 export async function openChapterFile(file: File): Promise<string | undefined> {
   const chapter: CustomChapter = { file: file.name, markdown: file.size > MAX_FILE_BYTES ? null : await file.text() }
+  const problem = describeBinaryFile(`“${file.name}”`, chapter.markdown ?? '')
+  if (problem) return problem
   if (stored.write(JSON.stringify(chapter)))
     return `Cannot open “${file.name}” because browser storage is full or blocked. Allow this site to store data, or try again in a new tab.`
   // Reloading preserves the author's scroll position.

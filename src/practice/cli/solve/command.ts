@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import type { WorksheetAnswerSection } from '#practice/cases/case-kind.ts'
@@ -8,6 +9,7 @@ import { figureToSvg, figureToTikz } from '#practice/figure/export.ts'
 import { parseArguments, parseEnumOption } from '#visualizer/cli/shared/arguments.ts'
 import { UsageError, type ExitStatus } from '#visualizer/cli/shared/command.ts'
 import { printError, printEscapedLines, printEscapedText } from '#visualizer/cli/shared/output.ts'
+import { decodeTextFile } from '#visualizer/cli/shared/text-file.ts'
 
 const usage = `Solves a case and prints every answer with its reason.
 
@@ -42,11 +44,9 @@ async function readCaseFile(file: string): Promise<string> {
       'Pass the path of a text file.',
     )
   }
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-  } catch {
-    throw new UsageError(`'${file}' is not UTF-8 text.`, 'Save the file as UTF-8.')
-  }
+  const text = decodeTextFile(file, bytes)
+  if (!isUtf8(bytes)) throw new UsageError(`'${file}' is not UTF-8 text.`, 'Save the file as UTF-8.')
+  return text
 }
 
 function formatSection({ title, answers, table = [] }: WorksheetAnswerSection): string[] {

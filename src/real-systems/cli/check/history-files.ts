@@ -2,11 +2,11 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } fr
 import { join } from 'node:path'
 import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import type { HistoryImportOptions } from '#real-systems/history/import/builder.ts'
-import { HistoryParseError } from '#engine/formats/parse-error.ts'
+import { historyErrorAt, type HistoryParseError } from '#engine/formats/parse-error.ts'
 import { isJsonLines, readJsonHistoryLine } from '#real-systems/history/json/reader.ts'
 import { readHistoryFiles, readHistories, type SkippedHistoryFile } from '#real-systems/history/reader.ts'
 import { importHistories, type ImportedHistory } from '#real-systems/history/raw-history.ts'
-import { splitSourceLines, getSourceLocation, type NamedSourceText } from '#engine/formats/source-text.ts'
+import { splitSourceLines, type NamedSourceText } from '#engine/formats/source-text.ts'
 import { UsageError } from '#visualizer/cli/shared/command.ts'
 
 const megabyte = 1_048_576
@@ -97,9 +97,9 @@ function createChunkReader(file: number, maxChars: number, chunkBytes: number): 
 }
 
 function tooLongError(source: NamedSourceText, maxChars: number): HistoryParseError {
-  return new HistoryParseError(
-    source.name,
-    getSourceLocation(source, maxChars),
+  return historyErrorAt(
+    source,
+    maxChars,
     'the input is too large to read at once',
     `at most ${Math.floor(maxChars / megabyte)} MB. For larger files, use JSON Lines with one history per line, each within that limit`,
   )

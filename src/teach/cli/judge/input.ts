@@ -18,6 +18,7 @@ import { createUngradedResult } from '#visualizer/lessons/submission.ts'
 import { formatDidYouMean } from '#visualizer/cli/shared/arguments.ts'
 import { UsageError } from '#visualizer/cli/shared/command.ts'
 import { findScenarioArgument, isFile } from '#visualizer/cli/shared/names.ts'
+import { decodeTextFile } from '#visualizer/cli/shared/text-file.ts'
 
 const isLink = (argument: string): boolean => /(?:#|%23)[A-Z][\w-]{8}/.test(argument) && !existsSync(argument)
 
@@ -58,9 +59,11 @@ async function listAssignments(name: string): Promise<readonly GradingAssignment
   }
   const bytes = isLink(name) ? Buffer.from(name) : readFile(name, untrustedInputLimits.workFileBytes)
   if (typeof bytes === 'string') throw new UsageError(bytes)
-  return parseGradingAssignments(bytes.toString(), isLink(name) ? 'the link' : name).catch((error: Error) => {
-    throw new UsageError(error.message)
-  })
+  return parseGradingAssignments(decodeTextFile(name, bytes), isLink(name) ? 'the link' : name).catch(
+    (error: Error) => {
+      throw new UsageError(error.message)
+    },
+  )
 }
 
 /** Returns a file's content, or a sentence that says why it cannot be read. */

@@ -9,6 +9,7 @@ import { describeOriginalRun } from '#visualizer/captions/original-run.ts'
 import { UsageError } from './command.ts'
 import type { LoadedScenario } from './input.ts'
 import { printError } from './output.ts'
+import { decodeTextFile } from './text-file.ts'
 
 /** Makes a scenario run the code in the file that `--source` names. */
 export async function withSourceFile(input: LoadedScenario, file: string | undefined): Promise<LoadedScenario> {
@@ -22,7 +23,7 @@ export async function withSourceFile(input: LoadedScenario, file: string | undef
     )
 
   const { withCode } = await import('#protocols/catalog/changeable-registry.ts')
-  const scenario = await withCode(input.scenario, readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))
+  const scenario = await withCode(input.scenario, decodeTextFile(file, readFileSync(file)))
   if (!scenario.codeChange && !scenario.module) printError(`${file} has no change, so the original algorithm runs.`)
   if (scenario === input.scenario) return input
 

@@ -13,6 +13,7 @@ import { openShareLink, type RunFingerprint } from '#visualizer/share/link/share
 import { formatDidYouMean } from './arguments.ts'
 import { printOutdatedParts, UsageError } from './command.ts'
 import { getScenarioLabel, loadBuiltInRun } from './names.ts'
+import { decodeTextFile } from './text-file.ts'
 
 export interface LoadedScenario {
   readonly origin: Scenario
@@ -141,5 +142,5 @@ function readTextFile(name: string, kind: string, description: string, maxBytes:
       `'${name}' is too large (${stats.size} bytes). The limit for ${description} is ${maxBytes} bytes.`,
     )
   }
-  return readFileSync(name, 'utf8').replace(/^\uFEFF/, '')
+  return decodeTextFile(name, readFileSync(name))
 }

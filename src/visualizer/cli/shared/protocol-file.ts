@@ -1,5 +1,5 @@
 /** Loads the module that `--protocol` names. Only that option imports code. Any other module runs in QuickJS. */
-import { realpathSync, statSync } from 'node:fs'
+import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { register } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import * as xstate from 'xstate'
@@ -11,6 +11,7 @@ import { findExportedMachine } from '#engine/protocol-kit/xstate/chart.ts'
 import * as library from '#engine/library/faultline.ts'
 import { UsageError } from './command.ts'
 import { readTypeScriptFiles } from './typescript-files.ts'
+import { decodeTextFile } from './text-file.ts'
 
 export interface ProtocolFile {
   readonly protocol: Protocol
@@ -22,6 +23,7 @@ export interface ProtocolFile {
 export async function loadProtocolFile(file: string): Promise<ProtocolFile> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile())
     throw new UsageError(`--protocol: '${file}' is not a file. Pass a module, such as ./mine.mjs.`)
+  decodeTextFile(file, readFileSync(file))
 
   const url = pathToFileURL(realpathSync(file)).href
   registerModuleHooks(url)

@@ -31,6 +31,7 @@ import { SaveProgramButton } from '../sharing/SaveProgramButton.tsx'
 import { showEditorPanel } from '../ui-state.ts'
 import { ChallengeLinkBox } from '../sharing/ChallengeLinkBox.tsx'
 import { SaveStatus } from '#visualizer/base/ui/notifications/SaveStatus.tsx'
+import { describeBinaryFile } from '#engine/lib/binary-file.ts'
 
 export interface ProgramsPanelProps extends EditingProps {
   readonly onGrade: (challenge: CodingChallenge) => void
@@ -96,6 +97,8 @@ function CurrentProgram(props: EditingProps) {
       return showToast({
         text: `${file.name} could not be read. A program must be a text file of at most ${untrustedInputLimits.programChars} characters.`,
       })
+    const problem = describeBinaryFile(file.name, content)
+    if (problem) return showToast({ text: problem })
     replaceProgramText(props, workspace, content.replaceAll(/\r\n?/g, '\n'))
   }
   const initialText = context.challenge && createChallengeContext(context.challenge).initialText

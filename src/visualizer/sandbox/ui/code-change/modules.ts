@@ -2,6 +2,7 @@ import { withModule } from '#protocols/catalog/changeable-registry.ts'
 import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { starters } from '#visualizer/sandbox/starters.ts'
 import { MODULE_ID } from '#engine/simulator/program/source.ts'
+import { describeBinaryFile } from '#engine/lib/binary-file.ts'
 import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { closeExplore, openInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
@@ -23,6 +24,9 @@ export function openModulePage(slug: string | null): Promise<Workspace> {
 /** A file may be someone else's, so it needs consent as a link does. */
 export async function openModuleFile(file: File): Promise<Workspace> {
   const text = (await file.text()).replaceAll(/\r\n?/g, '\n')
+  const problem = describeBinaryFile(`“${file.name}”`, text)
+  if (problem) throw new FileOpenError(problem)
+
   const limit = untrustedInputLimits.algorithmChars
   if (text.length > limit)
     throw new FileOpenError(`“${file.name}” cannot be opened. A module must have at most ${limit} characters.`)
