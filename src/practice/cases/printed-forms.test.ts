@@ -64,6 +64,28 @@ it.each([
     'exchange ts=8:15:02.110 rtt=31ms / exchange ts=8:15:04.300 rtt=18ms',
   ],
   ['clock-sync / | Server time | RTT | / |---|--:| / | 700 | 40 |', 'exchange ts=700 rtt=40'],
+  ...[
+    'Client sends request: 8:22:10.300 / Server receives request: 8:22:11.1 / Server sends response: 8:22:11.2 / Client receives response: 8:22:10.9',
+    'Request sent at 8:22:10.300 / Reply received from the server at 8:22:10.9 / Request arrives at 8:22:11.1 / The server replies at 8:22:11.2',
+    'T1 = 8:22:10.300, T2 = 8:22:11.1, T3 = 8:22:11.2 and T4 = 8:22:10.9.',
+    'exchange t0=8:22:10.300 t1=8:22:11.1 t2=8:22:11.2 t3=8:22:10.9',
+    '1. Originate timestamp (T1) 8:22:10.300 / 2. Receive timestamp 8:22:11.1 / | Transmit timestamp | 8:22:11.2 | / - Destination: 8:22:10.9',
+  ].map((lines) => [`clock-sync / ${lines}`, 'exchange 8:22:10.300 8:22:11.1 8:22:11.2 8:22:10.9']),
+  [
+    'clock-sync / Server time: 700 ms / RTT: 40 ms / Client sends: 1 s / Server time: 5 s / Client receives: 2 s',
+    'exchange ts=700ms rtt=40ms / exchange 1s 5s 2s',
+  ],
+  ...[
+    '[(A, 2), (B, 1)]',
+    "[('A', 2), ('B', 1)]",
+    "{'A': 2, 'B': 1}",
+    '[<A,2>, <B,1>]',
+    '[{A,2},{B,1}]',
+    '[(2,A),(1,B)]',
+    '{A → 2, B ↦ 1}',
+    'A:2, B:1',
+    '(A,2), (B,1)',
+  ].map((vector) => [`vectors / x = ${vector} / 2. Replica 2: {B:3}`, 'x = {A:2, B:1} / Replica_2 = {A:0, B:3}']),
   ['quorum / (N, R, W) = (3, 2, 1)', 'N=3 R=2 W=1'],
   ['quorum / N = 12, N_R = 3 and N_W = 10.', 'N=12 R=3 W=10'],
   ['raft / (a) 1 1 2 / S2 = [1, 1]', 'a: 1 1 2 / S2: 1 1'],
@@ -101,6 +123,8 @@ it.each([
   ['clock-sync / 40 700', 'unclear what these numbers are'],
   ['clock-sync / RTT Time / 1 40 700', 'has two values'],
   ['clock-sync / RTT (s) Time (min:sec) / 4 12:30', 'unclear what these numbers are'],
+  ['clock-sync / Client sends request: 1 / Server receives request: 2', 'not one complete exchange'],
+  ['clock-sync / Server sends request: 1', 'cannot be read'],
   ['raft / A: (1,1) (2,1)', 'unclear which part'],
   ['raft / A: (t1,5) (t2,7)', 'unclear which part'],
   ['raft / A: 3@2', 'unclear which part'],
@@ -109,6 +133,14 @@ it.each([
   ['vectors / (1,2) (1,2,3)', 'has 3 entries'],
 ])('does not guess the meaning of %s', (lines, message) => {
   expect(() => parse(lines)).toThrow(message)
+})
+
+it('replaces all lines of a labeled exchange when a time is edited', () => {
+  const { text, parsed, editor } = parse('clock-sync / t1 = 10 / t2 = 20 / t3 = 30 / t4 = 40')
+  const edit = editor.applyAction(text, parsed, { type: 'nudge', target: 'time 0 3', dx: 1, dy: 0 }, {
+    view: {},
+  } as never)
+  expect(edit).toMatchObject({ text: 'clock-sync\nexchange 10 20 30 41' })
 })
 
 it('lists every conflicting pair, and not only one for each edge', () => {

@@ -1,8 +1,9 @@
 import type { WorksheetEdit, WorksheetEditor } from '../case-kind.ts'
-import { editNotationLines, splitNotationLines } from '../notation.ts'
+import { editNotationLines, joinLines, splitNotationLines } from '../notation.ts'
 import { validateWorksheetEdit } from '../verdicts.ts'
 import { getTypedTimes, type ClockSyncCase, type ClockSyncSolution } from './solve.ts'
 import { createTimeFormat, incrementLastDigit } from './exact-time.ts'
+import type { JoinedLine } from './labeled-times.ts'
 import {
   findSelectedClockTime,
   groupClockSyncLines,
@@ -22,11 +23,10 @@ function setLine(
   content: string,
   selected: string,
 ): WorksheetEdit {
-  const number = groupClockSyncLines(splitNotationLines(text).lines)[keyword][index]?.line.number
-  const edited =
-    number === undefined
-      ? editNotationLines(text, new Map(), [content])
-      : editNotationLines(text, new Map([[number, content]]))
+  const line: JoinedLine | undefined = groupClockSyncLines(splitNotationLines(text).lines)[keyword][index]?.line
+  const edited = line
+    ? editNotationLines(text, joinLines(line.numbers ?? [line.number], content))
+    : editNotationLines(text, new Map(), [content])
   return validateWorksheetEdit(parseClockSyncCase, edited, { selected })
 }
 

@@ -10,6 +10,7 @@ import {
   validateClockTimeText,
   toExactTime,
 } from './exact-time.ts'
+import { joinLabeledTimes } from './labeled-times.ts'
 import { expandRoundTripTable } from './table.ts'
 
 const READING = new RegExp(`^(${NOTATION_NAME_PATTERN})=(.*)$`, 'su')
@@ -24,7 +25,11 @@ const joinUnits = ({ number, text }: NotationLine): NotationLine => ({
 })
 
 export const groupClockSyncLines = (lines: readonly NotationLine[]) =>
-  groupLinesByKeyword(expandRoundTripTable(lines.map(joinUnits)), KEYWORDS, 'exchange 1000 1540 1550 1090')
+  groupLinesByKeyword(
+    expandRoundTripTable(joinLabeledTimes(lines.map(joinUnits))),
+    KEYWORDS,
+    'exchange 1000 1540 1550 1090',
+  )
 
 function readDuration(settings: readonly NotationSetting[], keyword: string): string | null {
   const setting = readSingleValueSetting(settings, keyword)

@@ -29,8 +29,36 @@ const LIST = String.raw`[[({<]((?:[^[\](){}<>]|[[(][^[\]()]*[\])])*)[\])}>]|(\d[
 const VECTOR = new RegExp(String.raw`${LABEL}(?:${LIST})(?:[ ,;]|and\b|vs\b\.?)*`, 'uy')
 const ENTRY = new RegExp(String.raw`(?:(${NAME})[ :=,]+)?([^ ,;]+)`, 'gu')
 
+const NAMED_ENTRY = String.raw`${NAME} ?[:=] ?\d+`
+const PAIR = String.raw`\( ?${NAME} ?, ?\d+ ?\)`
+
+/** Other ways to print a vector, each with its usual form. They apply in this order. */
+const SPELLINGS: readonly (readonly [RegExp, string])[] = [
+  [/\s+/g, ' '],
+  // The quotation marks of JSON and Python.
+  [/"|(?<![\p{L}\p{N}'])'(\p{L}[\p{L}\p{N}_-]*)'/gu, '$1'],
+  // The marker of a list item.
+  [/^(?:\d+[.)]|[-*]) (?=\D)/g, ''],
+  // `Replica 1:` and `node-1` are names.
+  [/^(\p{L}+) ([\p{L}\p{N}]+)(?= ?[:=] ?[[({<])/gu, '$1_$2'],
+  [/(?<=\p{L})-(?=[\p{L}\p{N}]+ ?[,:=] ?\d)/gu, '_'],
+  [/ ?(?:->|=>|↦) ?/g, ':'],
+  // Pairs in other brackets, or with the number first.
+  [new RegExp(String.raw`(?<=[[({<,;] ?)[<{] ?(${NAME}) ?, ?(\d+) ?[>}](?=[^=]*[\])}>])`, 'gu'), '($1,$2)'],
+  [new RegExp(String.raw`\( ?(\d+) ?, ?(${NAME}) ?\)`, 'gu'), '($2,$1)'],
+  // A line of named entries without brackets around them.
+  [new RegExp(String.raw`^(${NAME} ?[:=] ?)?(${NAMED_ENTRY}(?:[ ,;]+${NAMED_ENTRY})+)$`, 'gu'), '$1{$2}'],
+  [new RegExp(String.raw`^(${NAME} ?[:=] ?)(${PAIR}(?:[ ,;]*${PAIR})+)$`, 'gu'), '$1[$2]'],
+]
+
+/** Some spellings take quadratic time. */
+const MAX_LINE_CHARS = 5000
+
 function readVectors(line: NotationLine): WrittenVector[] {
-  const text = line.text.replaceAll(/\s+/g, ' ').replaceAll('"', '')
+  if (line.text.length > MAX_LINE_CHARS)
+    throw new NotationError(line.number, 'range', 'This line is too long.', 'Write one vector on each line.')
+
+  const text = SPELLINGS.reduce((before, [pattern, usual]) => before.replaceAll(pattern, usual), line.text)
   const vectors: WrittenVector[] = []
   for (let at = 0; at < text.length; at = VECTOR.lastIndex) {
     VECTOR.lastIndex = at
