@@ -10,7 +10,7 @@ import { groupIntoRanges, type AckedWriteRiskByOp } from '../nodes/stored-items.
 /** A card beside a client that lists its acknowledged writes that are at risk. */
 export interface AtRiskWritesCard {
   readonly client: NodeId
-  /** Alternative texts for the writes, preferred first: `x = 52 to 61`, then `10 entries`. */
+  /** Alternative texts for the writes, preferred first: `x = 52, …, 61`, then `10 entries`. */
   readonly requestTexts: readonly string[]
   /** Alternative texts for the acknowledgement, preferred first: "OK from S1", then "OK". */
   readonly ackTexts: readonly string[]

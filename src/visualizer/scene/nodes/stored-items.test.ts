@@ -12,7 +12,7 @@ const summarize = (all: readonly CollectionItem[], ...atRisk: readonly string[])
 test('shows a single write in full, and consecutive writes as a range', () => {
   expect(summarize(items('confirmed', 'x = 1'))).toEqual(['x = 1 confirmed'])
   expect(summarize(items('confirmed', 'x = 1', 'x = 2', 'x = 3'))).toEqual(['1–3 confirmed'])
-  expect(summarize(items('confirmed', 'x = 1', 'x = 2', 'y = 7'))).toEqual(['x = 1 to 2 confirmed', 'y = 7 confirmed'])
+  expect(summarize(items('confirmed', 'x = 1', 'x = 2', 'y = 7'))).toEqual(['x = 1, 2 confirmed', 'y = 7 confirmed'])
 })
 
 test('starts a new group when the state changes', () => {

@@ -75,7 +75,7 @@ interface ValueRange {
   readonly ops: string[]
 }
 
-/** Merges consecutive stored values into ranges: `1–51`, or `x = 1 to 51` if `isForReceipt` is set. */
+/** Merges consecutive stored values into ranges: `1–51`, or `x = 1, …, 51` if `isForReceipt` is set. */
 export function groupIntoRanges(
   items: readonly CollectionItem[],
   risks: AckedWriteRiskByOp,
@@ -152,7 +152,10 @@ function formatKeyedRange(range: ValueRange, isOnlyKey: boolean): string {
   const { key, first, last } = range
   if (key === '') return formatRange(range)
   if (first === last) return `${key} = ${first}`
-  return isOnlyKey ? formatRange(range) : `${key} = ${first} to ${last}`
+  if (isOnlyKey) return formatRange(range)
+
+  // `x = 0 to 1` would read as one change of the value.
+  return `${key} = ${first}, ${isConsecutive(first, last) ? '' : '…, '}${last}`
 }
 
 const itemStateLabels: Readonly<Record<Exclude<StoredItemCell['state'], 'plain'>, string>> = {

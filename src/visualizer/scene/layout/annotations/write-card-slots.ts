@@ -16,7 +16,7 @@ interface ReceiptSize {
   readonly occlusion: Point & { readonly cost: number }
 }
 
-/** Returns the size of a two-line card for a client's writes, such as `x = 52 to 61` above `OK from S1`. */
+/** Returns the size of a two-line card for a client's writes, such as `x = 52, …, 61` above `OK from S1`. */
 const receiptSize = (width: number): ReceiptSize => ({
   width,
   height: 3.6,
