@@ -1,4 +1,5 @@
 import { isFault, type Intervention, type InterventionKind } from '#engine/simulator/faults/interventions.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
 import { hasSameJsonText, subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { canEndFault, getInterventionTarget, interventionStartsFault } from './learner-edits.ts'
@@ -12,6 +13,8 @@ export interface UndoneFault {
   readonly is: 'faultUndone'
   readonly kind: InterventionKind
   readonly how: 'zeroed' | 'afterEnd' | 'endedAtOnce' | 'replaced'
+  /** How long a fault that was `endedAtOnce` must last. */
+  readonly minMs?: number
 }
 
 export type ProtectedTarget =
@@ -39,7 +42,19 @@ export function findUndoneFault(
 
   // A node loses its memory even if it restarts at once.
   const needsTime = kept.do !== 'crash' && kept.do !== 'wipe'
-  return needsTime && end.atMs === kept.atMs ? undone('endedAtOnce') : undefined
+  if (!needsTime) return undefined
+
+  const minMs = getMinDurationMs(fault, authored)
+  const lastsLongEnough = end.atMs > kept.atMs && msToMicros(end.atMs) - msToMicros(kept.atMs) >= msToMicros(minMs)
+  return lastsLongEnough ? undefined : { ...undone('endedAtOnce'), minMs }
+}
+
+const LONG_ENOUGH_MS = 100
+
+/** A fault that ends after a millisecond is as good as removed. A short fault may shrink to a tenth. */
+function getMinDurationMs(fault: Intervention, { script, endMs }: Pick<Scenario, 'script' | 'endMs'>): number {
+  const end = script.find((entry) => entry.atMs >= fault.atMs && canEndFault(entry, fault))
+  return Math.min(LONG_ENOUGH_MS, Math.floor(((end?.atMs ?? endMs) - fault.atMs) / 10))
 }
 
 function findEditedFault(fault: Intervention, edited: Script): Intervention | undefined {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { loadProtocolById } from '#protocols/catalog/protocol-registry.ts'
 import { getScenarioName, loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { canEndFault } from '#engine/checkers/learner-edits.ts'
 import { findDisallowedEdits } from '#engine/checkers/learner-goal.ts'
 import { isFault, type Intervention } from '#engine/simulator/faults/interventions.ts'
 import { createRunPlan, sortInterventionsByTime, type RunPlan } from '#engine/simulator/plan.ts'
@@ -22,6 +23,15 @@ function replaceFault(fault: Intervention): Script {
   if (fault.do === 'skew') return [{ ...fault, atMs, offsetMs: 1 }]
   return fault.do === 'slow' || fault.do === 'slowLink' ? [{ ...fault, atMs, delayMs: 1 }] : []
 }
+
+/** Returns scripts in which a heal comes just after its fault. */
+const healEarly = (script: Script): readonly Script[] =>
+  script.filter(isFault).flatMap((fault) => {
+    const heal = script.findIndex((entry) => entry.do === 'heal' && canEndFault(entry, fault))
+    return heal < 0
+      ? []
+      : [1, 10].map((ms) => script.map((entry, i) => (i === heal ? { ...entry, atMs: fault.atMs + ms } : entry)))
+  })
 
 /** Returns the faults that silence the first client, from the start or just after the scenario's first fault. */
 function silenceClient({ nodes, script }: RunPlan): Script {
@@ -45,8 +55,8 @@ test.each(goalNames)('the goal of %s is not reached by undoing a fault or silenc
   const { scenario: authored } = plan
 
   const settings = solution.filter((entry) => entry.do === 'set' && goal.settings?.[entry.knob ?? entry.rule ?? ''])
-  const reachesGoal = (shortcut: Intervention) => {
-    const script = sortInterventionsByTime([...settings, ...authored.script, shortcut])
+  const reachesGoal = (edited: Script) => {
+    const script = sortInterventionsByTime([...settings, ...edited])
     if (findDisallowedEdits({ ...authored, script }, authored, goal).length > 0) return false
 
     const attempt = { ...toExerciseSolution(authored), script }
@@ -54,5 +64,6 @@ test.each(goalNames)('the goal of %s is not reached by undoing a fault or silenc
   }
 
   const shortcuts = [...authored.script.filter(isFault).flatMap(replaceFault), ...silenceClient(plan)]
-  expect(shortcuts.filter(reachesGoal)).toEqual([])
+  const scripts = [...shortcuts.map((shortcut) => [...authored.script, shortcut]), ...healEarly(authored.script)]
+  expect(scripts.filter(reachesGoal)).toEqual([])
 })

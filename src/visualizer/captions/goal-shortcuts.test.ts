@@ -45,7 +45,7 @@ test.each<[string, string, Edit]>([
   ['leases-and-clock-jumps', 'A value of 0 removes it.', change('skew', { offsetMs: 0 })],
   ['leases-and-clock-jumps', 'You may not put a fault on Storage', change('skew', { node: 'n2' })],
   ['raft-commit-rule', 'You moved it past the end of the run.', change('crash', { atMs: 5000 })],
-  ['cross-region-failover', 'It now ends at the moment when it starts.', change('heal', { atMs: 5105 })],
+  ['cross-region-failover', 'It must last at least 100 ms.', change('heal', { atMs: 5106 })],
   ['in-sync-replicas', 'You may not put a fault on Ana', add({ atMs: 151, do: 'pause', node: 'c1' })],
   ['in-sync-replicas', 'Ana and S1 must stay connected', add(partition(151, ['c1', 'n3'], ['@leader']))],
   ['cap-what-availability-means', 'must stay connected', change('partition', { sides: [['n1'], ['n2', 'n3']] })],

@@ -24,7 +24,7 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
     case 'faultsRemoved':
       return 'You may not remove the faults of the original run.'
     case 'faultUndone':
-      return describeUndoneFault(getActionName(excess.kind), excess.how)
+      return describeUndoneFault(getActionName(excess.kind), excess)
     case 'unhealthy':
       return `You may not put a fault on ${title}, or on a link or message to or from ${title}.`
     case 'disconnected':
@@ -42,11 +42,11 @@ function describeExcess(excess: GoalAttemptResult['excess'][number]): string {
   }
 }
 
-function describeUndoneFault(fault: string, how: UndoneFault['how']): string {
+function describeUndoneFault(fault: string, { how, minMs }: UndoneFault): string {
   const cause = {
     zeroed: 'A value of 0 removes it.',
     afterEnd: 'You moved it past the end of the run.',
-    endedAtOnce: 'It now ends at the moment when it starts.',
+    endedAtOnce: minMs ? `It must last at least ${minMs} ms.` : 'It now ends at the moment when it starts.',
     replaced: `Your later ${fault} would replace it.`,
   }[how]
   return `The original ${fault} must stay in effect. ${cause}`

@@ -99,7 +99,7 @@ export const scenario: Scenario<NoteName> = {
     textbook: 'Happened-before and Lamport clocks',
     principle:
       'If event a happened before event b, then a has the lower Lamport timestamp. The converse does not hold: events with different timestamps may be concurrent.',
-    goal: 'Without changing any settings, heal the partition early enough that Ben’s write is not lost.',
+    goal: 'Without changing any settings, heal the partition early enough that Ben’s write is not lost. It must last at least 0.1 s.',
     reached: {
       expect: [
         {

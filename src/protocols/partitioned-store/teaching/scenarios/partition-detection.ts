@@ -134,7 +134,7 @@ export const scenario: Scenario<NoteName> = {
     textbook: 'Split brain (network partition detection)',
     principle:
       'With only two servers, neither can distinguish a crash of the other server from a failure of the link between them.',
-    goal: 'Leave partition detection off. Shorten the partition so that no seat is sold twice, no sale is lost and no order is refused.',
+    goal: 'Leave partition detection off. Shorten the partition so that no seat is sold twice, no sale is lost and no order is refused. It must last at least 0.1 s.',
     reached: {
       expect: [
         { measure: 'oversold', max: 0, missed: 'Seats sold twice: {came}.' },

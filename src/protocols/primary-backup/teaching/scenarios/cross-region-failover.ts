@@ -113,7 +113,7 @@ export const scenario: Scenario<NoteName> = {
     textbook: 'Cross-region failover (diverged replicas)',
     principle:
       'If the old and the new primary each have writes that the other lacks, reconciling them can take far longer than the partition itself.',
-    goal: 'Keep the partition between the regions, but heal it early enough that no acknowledged write is lost.',
+    goal: 'Keep the partition between the regions for at least 0.1 s, but heal it early enough that no acknowledged write is lost.',
     reached: {
       expect: [
         {
