@@ -12,6 +12,7 @@ import { getRunVerdictSummary, type ReadableVerdict } from '#visualizer/captions
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import { getNodeRoleDisplay } from '#visualizer/scene/protocol-view-cache.ts'
 import { formatRoleLabel } from '#visualizer/scene/nodes/node-model.ts'
+import { announcementStore } from './announcements.ts'
 
 const DIGEST_INTERVAL_MS = 1000
 const MAX_SENTENCES = 3
@@ -70,7 +71,16 @@ export function RunAnnouncer() {
       if (status === 'asking' && stop) announce(describeStop(stop.stop))
       if (status === 'ended') announce(`The run has ended. ${describePosition(player)} ${describeChanges()}`.trim())
     }
-    const unsubscribes = [player.onFrame(onFrame), player.subscribe(onChange)]
+    const onAnnouncement = ({ text }: { text: string }, before: { text: string }) => {
+      // A withdrawn text is removed, so that it is announced again the next time.
+      if (region.current?.textContent === before.text) region.current.textContent = ''
+      announce(text)
+    }
+    const unsubscribes = [
+      player.onFrame(onFrame),
+      player.subscribe(onChange),
+      announcementStore.subscribe(onAnnouncement),
+    ]
     return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
   }, [player])
   return <output ref={region} className="sr-only" />

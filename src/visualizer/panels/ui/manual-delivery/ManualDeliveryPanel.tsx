@@ -21,6 +21,7 @@ import { formatNodeStatus } from '#visualizer/scene/nodes/node-look.ts'
 import { DELIVER_OLDEST_KEY, deliverOldestMessage, findOldestDeliverable } from './keyboard-shortcuts.ts'
 import { useDeliveryChoices } from './useDeliveryChoices.ts'
 import { withShownText } from '#visualizer/base/ui/browser/accessible-name.ts'
+import { useAnnouncement } from '#visualizer/captions/ui/announcements.ts'
 import './manual-delivery.css'
 
 const MAX_MESSAGES = 100
@@ -47,6 +48,7 @@ export function ManualDeliveryPanel({ isAboveTabs = false }: { isAboveTabs?: boo
   const { plan } = player.run()
   const { box, onFocus, onKeyDown } = useQueueFocus()
   useEffect(() => () => pointAt(), [])
+  useAnnouncement('Manual delivery is on. Choose the next event.')
   const listed = messages.slice(0, MAX_MESSAGES)
   const byNode = groupBy([...timers, ...listed], ({ node }) => node)
   const nodes = new Set([...player.world().nodes.map(({ state }) => state.id), ...byNode.keys()])

@@ -10,6 +10,7 @@ import { usePlayer, usePlayerState } from '#visualizer/player/ui/state/usePlayer
 import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { deactivateFaultTool } from '#visualizer/gestures/ui/tools/active-tool.ts'
 import type { FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
+import { useAnnouncement } from '#visualizer/captions/ui/announcements.ts'
 
 interface Instructions {
   readonly task: string
@@ -24,7 +25,8 @@ const instructions: Readonly<Record<FaultTool, { task: string; byMouse: string; 
   },
   cut: {
     task: 'Draw a line to partition the network.',
-    byMouse: 'Or click a node to isolate it, or a link to cut it. To cut one direction, right-click the link.',
+    byMouse:
+      'Or click a node or press its number to isolate it. Click a link to cut it, or right-click for one direction.',
     byTouch: 'Or tap a node to isolate it, or a link to cut it. Hold a link to cut one direction.',
   },
   kill: {
@@ -79,6 +81,7 @@ export function FaultToolPrompt({ tool }: { tool: FaultTool }) {
   const { task, detail } = isOnDiagram
     ? getDiagramInstructions(tool, isTouch)
     : getGraphInstructions(tool, { plan: player.run().plan, isAsking, hasNoTargets, hasOnlyNodes, isTouch })
+  useAnnouncement(`${task} ${detail}`)
 
   return (
     <CaptionBox
