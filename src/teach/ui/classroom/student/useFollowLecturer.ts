@@ -20,6 +20,7 @@ import { openLinkedWorkspace, type Workspace } from '#visualizer/player/ui/state
 import { leaveLecture } from '#visualizer/player/ui/state/lecture-position.ts'
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore } from './phone-store.ts'
+import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
 
@@ -79,6 +80,15 @@ function findVerdict(
   return { index: shown.index, stop: toVerdictStop(stop), moment, question: { ...shown, stop } }
 }
 
+/** Asks before the link is opened, so that the dialog can close when the lecturer moves on. */
+async function askAboutCode(link: string, signal: AbortSignal): Promise<void> {
+  const { base } = decodeRunLink(link)
+  if ('preset' in base || (base.scenario.codeChange ?? base.scenario.module) === undefined) return
+
+  const { askForConsentUntil } = await import('#visualizer/sandbox/ui/code-change/consent.tsx')
+  await askForConsentUntil(base.scenario, signal)
+}
+
 export function useFollowLecturer(): void {
   const workspace = useWorkspace()
   const opener = useWorkspaceOpener()
@@ -91,18 +101,17 @@ export function useFollowLecturer(): void {
 
   useEffect(() => {
     if (!isSyncing || part === undefined || followedLinks.get(workspace.player) === part) return undefined
-    let isCancelled = false
+    const controller = new AbortController()
     const open = async () => {
+      await askAboutCode(part, controller.signal)
       const next = await openLinkedWorkspace(part)
-      if (isCancelled) return
+      if (controller.signal.aborted) return
       followedLinks.set(next.player, part)
       leaveLecture(next)
       await opener.workspace(() => Promise.resolve(next))
     }
     open().catch(showOpenError)
-    return () => {
-      isCancelled = true
-    }
+    return () => controller.abort()
   }, [isSyncing, part, workspace, opener])
 
   useEffect(() => {

@@ -16,39 +16,53 @@ const pending = new Map<string, Promise<void>>()
 /** Shows code that the user has not written or approved. Rejects with an `AbortError` unless the user agrees to run it. */
 export function askForConsent(code: ScenarioCode): Promise<void> {
   const codeId = getCodeId(code)
-  const question = pending.get(codeId) ?? ask(code, codeId).finally(() => pending.delete(codeId))
+  const question = pending.get(codeId) ?? ask(code).finally(() => pending.delete(codeId))
   pending.set(codeId, question)
   return question
 }
 
-async function ask({ protocol, codeChange = [], module }: ScenarioCode, codeId: string): Promise<void> {
+/** Like `askForConsent`, but `signal` closes the dialog, which counts as a refusal. */
+export const askForConsentUntil = (code: ScenarioCode, signal: AbortSignal): Promise<void> => ask(code, signal)
+
+async function ask(code: ScenarioCode, signal?: AbortSignal): Promise<void> {
+  const { protocol, codeChange = [], module } = code
+  const codeId = getCodeId(code)
   const isApproved = isCodeApproved(codeId)
   const answer =
-    module === undefined ? askAboutChange(protocol, codeChange, isApproved) : askAboutModule(module, isApproved)
+    module === undefined
+      ? askAboutChange(protocol, codeChange, isApproved, signal)
+      : askAboutModule(module, isApproved, signal)
   if (!(await answer)) throw new DOMException('The user has not agreed to run the code.', 'AbortError')
 
   approveCode(codeId)
 }
 
-const askAboutModule = async (text: string, isApproved: boolean): Promise<boolean> =>
-  isApproved || showDialog((onAnswer) => <ModuleDialog text={text} onAnswer={onAnswer} />)
+const askAboutModule = async (text: string, isApproved: boolean, signal?: AbortSignal): Promise<boolean> =>
+  isApproved || showDialog((onAnswer) => <ModuleDialog text={text} onAnswer={onAnswer} />, signal)
 
 /** The ids of the changes that the user has agreed to in this tab. An older approval may be for another original. */
 const confirmedInTab = new Set<string>()
 
-async function askAboutChange(protocol: string, codeChange: CodeChange, isApproved: boolean): Promise<boolean> {
+async function askAboutChange(
+  protocol: string,
+  codeChange: CodeChange,
+  isApproved: boolean,
+  signal?: AbortSignal,
+): Promise<boolean> {
   const codeId = getCodeId({ protocol, codeChange })
   const outdated = (await loadOutdatedParts(protocol, codeChange)).map(({ name }) => name)
   if (outdated.length > 0 ? confirmedInTab.has(codeId) : isApproved) return true
 
   const { title } = await loadProtocolById(protocol)
   const gone = await findRemovedParts(protocol, codeChange)
-  if (gone) return showDialog((onAnswer) => <RemovedPartsDialog algorithm={title} parts={gone} onAnswer={onAnswer} />)
+  if (gone)
+    return showDialog((onAnswer) => <RemovedPartsDialog algorithm={title} parts={gone} onAnswer={onAnswer} />, signal)
 
   const parts = await loadDifference(protocol, codeChange)
-  const agrees = await showDialog((onAnswer) => (
-    <ConsentDialog algorithm={title} parts={parts} outdated={outdated} onAnswer={onAnswer} />
-  ))
+  const agrees = await showDialog(
+    (onAnswer) => <ConsentDialog algorithm={title} parts={parts} outdated={outdated} onAnswer={onAnswer} />,
+    signal,
+  )
   if (agrees) confirmedInTab.add(codeId)
   return agrees
 }
@@ -56,10 +70,15 @@ async function askAboutChange(protocol: string, codeChange: CodeChange, isApprov
 type OnAnswer = (agrees: boolean) => void
 
 /** The first page opens its link before the app is rendered, so the dialog has its own root. */
-async function showDialog(render: (onAnswer: OnAnswer) => ReactNode): Promise<boolean> {
+async function showDialog(render: (onAnswer: OnAnswer) => ReactNode, signal?: AbortSignal): Promise<boolean> {
+  if (signal?.aborted) return false
+
   const host = document.body.appendChild(document.createElement('div'))
   const root = createRoot(host)
-  const agrees = await new Promise<boolean>((resolve) => root.render(render(resolve)))
+  const agrees = await new Promise<boolean>((resolve) => {
+    signal?.addEventListener('abort', () => resolve(false))
+    root.render(render(resolve))
+  })
 
   root.unmount()
   host.remove()
