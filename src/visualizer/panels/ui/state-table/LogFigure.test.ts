@@ -31,8 +31,8 @@ it.each([150, 400])('explains the number in a narrow cell only while there is on
     const html = renderToStaticMarkup(createElement(LogFigure, { table, size: { width: 365, height, smallPx: 13 } }))
     return html.slice(html.indexOf('log-legend'))
   }
-  expect(getLegend(12)).toContain('>4</span>ballot 4')
-  expect(getLegend(3)).not.toContain('>4<')
+  expect(getLegend(12)).toContain('>b4</span>ballot 4')
+  expect(getLegend(3)).not.toContain('>b4<')
 })
 
 it('leaves room for a third line of the legend if an entry had no effect', () => {

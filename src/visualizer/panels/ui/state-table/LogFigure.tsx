@@ -158,6 +158,10 @@ function LossRow({ loss, server, layout, fontPx }: LossRowProps) {
   )
 }
 
+/** Shortens `term 2` to `t2`. The number alone would read as the entry's value. */
+const abbreviateEpoch = (epoch: number, name = ''): string =>
+  `${(epoch < 10 && /^\p{L}/u.exec(name)?.[0]) || ''}${epoch}`
+
 function Entry(props: {
   cell: StateTableCellModel
   meaning: string | undefined
@@ -168,7 +172,9 @@ function Entry(props: {
   const title = [text, detail, props.meaning, risk && durabilityLabels[risk]].filter(Boolean).join(', ')
   return (
     <span className="log-entry" data-status={status} data-risk={risk} style={getEpochStyle(epoch)} title={title}>
-      <span aria-hidden>{props.isNarrow ? (epoch ?? text.slice(0, 2)) : text}</span>
+      <span aria-hidden>
+        {props.isNarrow ? (epoch === undefined ? text.slice(0, 2) : abbreviateEpoch(epoch, detail)) : text}
+      </span>
       {props.hasDetail && !props.isNarrow && <small aria-hidden>{detail}</small>}
       <span className="sr-only">{title}</span>
     </span>
@@ -198,7 +204,7 @@ function Legend({ table: { rows, legend }, layout }: { table: StateTableModel; l
     <ul className="log-legend">
       {namedEpochs.map(([epoch, name]) => (
         <li key={epoch} className="log-epoch" style={getEpochStyle(epoch)}>
-          {epoch === narrowEpoch && <span className="log-entry">{epoch}</span>}
+          {epoch === narrowEpoch && <span className="log-entry">{abbreviateEpoch(epoch, name)}</span>}
           {name}
         </li>
       ))}

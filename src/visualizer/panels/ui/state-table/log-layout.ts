@@ -26,8 +26,10 @@ export interface LogColumn {
 /** Longer logs keep only their newest columns, and those near a mark or the end of a log. */
 const MAX_COMPLETE_COLUMNS = 20
 const NEWEST_COLUMNS = 6
-/** In a presentation, at least this many of the newest columns show their text. */
-const MIN_WIDE_COLUMNS = 2
+/** Columns are left out until this many of the newest show their text. */
+const MIN_WIDE_COLUMNS = { usual: 4, large: 2 }
+/** Outside a presentation, this many columns always stay. */
+const MIN_SHOWN_COLUMNS = 8
 /** Longer texts are cut off. */
 const MAX_CHARS = 12
 export const CHAR_EM = 0.63
@@ -106,7 +108,7 @@ export function countNarrowColumns({ columns, rows }: StateTableModel, widthEm: 
 
 /**
  * Fits the logs into `width` × `height` pixels: first the font shrinks, and then the oldest cells lose their text.
- * With `minPx`, columns are also left out, until the rest fits in a font of that size.
+ * Columns are left out before the newest lose theirs. `minPx` is the smallest font of a presentation.
  */
 export function layOutLogs(
   table: StateTableModel,
@@ -121,10 +123,14 @@ export function layOutLogs(
   const getColumnEm = (position: number) => getContentEm(rows, position, minPx ? LARGE_DETAIL_CHAR_EM : DETAIL_CHAR_EM)
   const getNarrowEm = (position: number) => Math.max(1.5, (table.columns[position]?.label.length ?? 0) * 0.5 + 0.3)
 
+  const readablePx = minPx ?? smallPx * FONT_SCALES.readable
+  const wideCount = minPx ? MIN_WIDE_COLUMNS.large : MIN_WIDE_COLUMNS.usual
   const positions = listShownPositions(table, (shown) => {
-    const narrowEm = sum(shown.slice(0, -MIN_WIDE_COLUMNS).map(getNarrowEm))
-    const wideEm = sum(shown.slice(-MIN_WIDE_COLUMNS).map(getColumnEm))
-    return minPx === undefined || (headerEm + narrowEm + wideEm) * minPx <= width
+    if (!minPx && shown.length <= MIN_SHOWN_COLUMNS) return true
+
+    const narrowEm = sum(shown.slice(0, -wideCount).map(getNarrowEm))
+    const wideEm = sum(shown.slice(-wideCount).map(getColumnEm))
+    return (headerEm + narrowEm + wideEm) * readablePx <= width
   })
 
   const labels = positions.map((position) => table.columns[position]?.label ?? '')
@@ -133,7 +139,6 @@ export function layOutLogs(
   const fitsEvenly = width / (headerEm + widestEm * positions.length) >= smallPx
   const widthsEm = fitsEvenly ? contentsEm.map(() => widestEm) : contentsEm
   const getFittingPx = () => width / (headerEm + sum(widthsEm))
-  const readablePx = minPx ?? smallPx * FONT_SCALES.readable
   let narrowCount = 0
   for (; narrowCount < positions.length && getFittingPx() < readablePx; narrowCount++)
     widthsEm[narrowCount] = getNarrowEm(positions[narrowCount] ?? 0)
