@@ -64,6 +64,7 @@ function encodePublishPacket(topic: string, text: string): Buffer {
   return Buffer.concat([Buffer.of(0x30, 0x80 | (rest.length % 128), rest.length >> 7), rest])
 }
 
+const voteSummary = (page: Page) => page.getByRole('region', { name: 'Voting results' }).getByRole('status')
 const expectVoteCounts = (page: Page, counts: readonly number[]) =>
   expect(voteBars(page).locator('.bar-count > [aria-hidden]')).toHaveText(counts.map(String))
 
@@ -84,12 +85,13 @@ test('a phone joins by QR code and votes, and sees the counts before the answer'
   await expect(roomStatus(page)).toContainText('1 of 1 have voted')
   await expect(voteBars(page)).toHaveCount(0)
   await press(page, 'Enter')
-  await expect(roomStatus(page)).toHaveText('1 vote')
+  await expect(voteSummary(page)).toHaveText('1 vote')
   await expectVoteCounts(page, [0, 1, 0, 0])
   await expect(roomDialog(ana)).toContainText('Voting is closed.')
   for (const screen of [page, ana]) await expect(screen.locator('[data-correct]')).toHaveCount(0)
   await goToNextSlide(page)
-  await expect(roomStatus(page)).toHaveText('1 of 1 answered correctly.')
+  await expect(voteSummary(page)).toHaveText('1 of 1 answered correctly.')
+  await expect(roomStatus(page)).toHaveCount(0)
   await expect(roomDialog(ana)).toContainText('Correct!')
   await expect(roomDialog(ana)).not.toContainText('did not reach')
   // The answer has been revealed, so going back must not reopen the vote.
@@ -165,9 +167,9 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await server.start()
     await expect(roomStatus(page)).toContainText('3 of 3 have voted')
     await nextStop(page)
-    await expect(roomStatus(page)).toHaveText('3 votes')
+    await expect(voteSummary(page)).toHaveText('3 votes')
     await goToNextSlide(page)
-    await expect(roomStatus(page)).toHaveText('1 of 3 answered correctly.')
+    await expect(voteSummary(page)).toHaveText('1 of 3 answered correctly.')
     await expectVoteCounts(page, [1, 1, 1, 0])
     await expectVoteCounts(ben, [1, 1, 1, 0])
     await expect(roomDialog(ben)).toContainText('S2 and S3 are a majority')
@@ -273,9 +275,9 @@ test('without a broker, counts hands and opens no WebSocket', async ({ page }) =
   await page.getByLabel('Raised hands for answer 1').fill('30')
   await page.getByLabel('Raised hands for answer 2').fill('12')
   await press(page, 'Enter')
-  await expect(roomStatus(page)).toHaveText('42 votes')
+  await expect(voteSummary(page)).toHaveText('42 votes')
   await goToNextSlide(page)
-  await expect(roomStatus(page)).toHaveText('12 of 42 answered correctly.')
+  await expect(voteSummary(page)).toHaveText('12 of 42 answered correctly.')
   await expectVoteCounts(page, [30, 12, 0, 0])
   expect(sockets).toEqual([])
 })

@@ -70,19 +70,15 @@ export function VotingStatus() {
     const options = getAudienceOptions(question)
     const previous = getPreviousClassVotes(question.asked)
     return (
-      <>
-        <aside aria-label="Live voting" className="voting-status">
-          <output className="voting-score">{formatCorrectVotes(options, counts)}</output>
-          {previous && (
-            <p className="text-20 text-muted">
-              {`The markers on the bar chart show the results from ${formatEpochDay(previous.day)}: ${formatCorrectVotes(options, previous.counts)}`}
-            </p>
-          )}
-        </aside>
-        <section aria-label="Voting results" className="voting-results">
-          <PollChart options={options} counts={counts} previous={previous} />
-        </section>
-      </>
+      <section aria-label="Voting results" className="voting-results">
+        <output className="sr-only">{formatCorrectVotes(options, counts)}</output>
+        <PollChart options={options} counts={counts} previous={previous} />
+        {previous && (
+          <p className="text-end text-[0.8em] text-muted">
+            {`The markers show the results from ${formatEpochDay(previous.day)}: ${formatCorrectVotes(options, previous.counts)}`}
+          </p>
+        )}
+      </section>
     )
   }
 
