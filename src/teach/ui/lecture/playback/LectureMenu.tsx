@@ -76,7 +76,11 @@ export function LectureMenu({
   return (
     <div ref={wrapperRef} className="flex min-w-0 items-center gap-2">
       {isAside && (
-        <Button variant="outline" className="shrink-0 text-14" onClick={() => void returnToLecture(showWorkspace)}>
+        <Button
+          variant="outline"
+          className="lecture-return shrink-0 text-14"
+          onClick={() => void returnToLecture(showWorkspace)}
+        >
           Back to the lecture
         </Button>
       )}
