@@ -83,9 +83,15 @@ export function findNewest(copies: readonly (VersionedValue | null)[]): Versione
   return newest
 }
 
+/** A longer list is shown as a count. */
+const MAX_LIST_CHARS = 8
+
 export function formatValue(value: Value | undefined): string {
   if (value === undefined || value === null) return 'nothing'
   if (!Array.isArray(value)) return String(value)
+
+  const items = value.length <= MAX_LIST_CHARS ? value.join(',') : undefined
+  if (items !== undefined && items.length <= MAX_LIST_CHARS) return `[${items}]`
   return value.length === 1 ? '1 entry' : `${value.length} entries`
 }
 

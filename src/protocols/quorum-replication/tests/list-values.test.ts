@@ -18,7 +18,7 @@ describe('list values', () => {
     runQuorumScenario({ clients: 2, knobs: { coordination: 'client', lists }, workload }).items('n1', 'store')
 
   test('concurrent adds overwrite each other unless lists are joined', () => {
-    expect(guests('replace')).toEqual([expect.stringContaining('3 entries')])
+    expect(guests('replace')).toEqual([expect.stringMatching(/\[\d+,\d+,\d+\]/)])
     expect(guests('join')).toEqual([expect.stringContaining('6 entries')])
   })
 
