@@ -7,7 +7,8 @@ import { usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { chooseStep, closeWhy, getShownStep, type Why } from '#visualizer/player/ui/state/why.ts'
 import { formatSteps } from '#visualizer/results/counterexample/format.ts'
 import { getResultTime, isSpoiler, UNSAFE_KINDS, type Remark, type Result } from '#visualizer/results/result.ts'
-import { formatTime } from '#visualizer/scene/text/format.ts'
+import { findListedViolation } from '#visualizer/results/why/listed-violation.ts'
+import { formatTime, formatViolationTime } from '#visualizer/scene/text/format.ts'
 import { getResultName, getShownRemarks } from '../result/headline.ts'
 import { QuestionPrompt } from '../result/Prompts.tsx'
 import { useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
@@ -57,8 +58,14 @@ export function WhyPanel({ why }: { why: Why }) {
   )
 }
 
-const describeSubject = (result: Result, player: Player): string =>
-  `${getResultName(result, player) ?? 'Result'} at ${formatTime(getResultTime(result), player.run().plan)}`
+/** A violation has the time of its verdict, as in the caption. Its marks may appear a moment later. */
+function describeSubject(result: Result, player: Player): string {
+  const run = player.run()
+  const verdict = findListedViolation(result, run)
+  const time =
+    verdict && !verdict.again ? formatViolationTime(verdict, run.plan) : formatTime(getResultTime(result), run.plan)
+  return `${getResultName(result, player) ?? 'Result'} at ${time}`
+}
 
 /** Returns the paragraphs below the steps. */
 const listNotes = (why: Why): readonly string[] => [...(why.omitted ? [why.omitted] : []), ...listRemarks(why)]
