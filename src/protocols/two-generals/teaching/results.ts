@@ -11,6 +11,7 @@ import {
   getRunningServers,
   isClockFault,
   isSameJsonValue,
+  msToMicros,
   type Micros,
   type NodeState,
   type OwnFinding,
@@ -113,7 +114,9 @@ function describeMissing(stayer: General, at: Micros, context: Context): string 
 
   const occursIn = (side: Context['run']) =>
     side.serversAt(side.to).some((general) => general.id === id && general.leaf.path === 'notAttacking')
-  const cause = describeObstacle(wait, context) ?? describeTiming({ nodes: [id, other], at, occursIn }, context)
+  // A crashed general sends nothing, whatever has stopped the message to it.
+  const stop = lost?.to === id ? undefined : describeStopped([other], at, context)
+  const cause = stop ?? describeObstacle(wait, context) ?? describeTiming({ nodes: [id, other], at, occursIn }, context)
   const missed = `${names(id)} did not get ${name} before dawn`
   return cause ? `${missed} (${cause})` : missed
 }
@@ -132,7 +135,7 @@ function findDawn(context: Context): OwnFinding | undefined {
   const [attacker, ally] = getAttackers(at, context)
   if (ally) return { ...about, kind: isRepair ? 'recovered' : 'tolerated', describe: () => explainAttack(context) }
 
-  const stayer = findStayer(at, context)
+  const stayer = hasMissedNightfall(at, context) ? undefined : findStayer(at, context)
   if (!attacker)
     return (
       stayer && {
@@ -150,6 +153,14 @@ function findDawn(context: Context): OwnFinding | undefined {
   }
   const labels = [{ text: 'attacked alone' }]
   return { ...about, kind: 'different-result', describe, labels }
+}
+
+/** A sandbox starts no night at a crashed general. A comparison without that crash must not blame the other faults. */
+function hasMissedNightfall(at: Micros, context: Context): boolean {
+  const generals = getRunningServers(at, context).map((general) => general.context)
+  const lastNightAt = Math.max(...generals.map(({ nightStartedAt }) => nightStartedAt))
+  const nightLength = msToMicros(context.config.nightMs)
+  return generals.some(({ nightStartedAt, hasCrashed }) => !hasCrashed && nightStartedAt + nightLength < lastNightAt)
 }
 
 const explainAttack = (context: Context): string =>

@@ -164,3 +164,11 @@ describe('a failure that only the end of a scenario decides', () => {
     expect(getResult(user)?.marks).toMatchObject([{ is: 'loss', status: 'lost' }])
   })
 })
+
+test('a crashed general is named and blamed, whatever a partition does', async () => {
+  const user = kill((await open('two-generals')).cutOff(['n1']).wait(12), 'n2')
+  expect(getResult(user)?.text).toContain('Ben has crashed')
+
+  user.act({ do: 'heal' }).wait(12)
+  expect(findRemark(user.answer, 'blame')).toMatch(/^It is triggered by “Kill Ben”/)
+})
