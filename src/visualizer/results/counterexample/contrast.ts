@@ -1,4 +1,5 @@
 /** Says what the original does differently in a turn. */
+import { loadPseudocode } from '#protocols/catalog/protocol-displays.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { formatField } from '#engine/simulator/protocol/field-text.ts'
 import { getFields } from '#engine/simulator/protocol/fields.ts'
@@ -6,6 +7,7 @@ import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { joinWithAnd } from '#engine/lib/format-text.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { getPseudocodeLines } from '#visualizer/scene/pseudocode/parser.ts'
 import { formatStateName, narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { listDifferentFields, type Difference } from './decisive-turn.ts'
 import { describeFacts, formatSends, ignoresMessage, toNamedSentence } from './sentences.ts'
@@ -15,13 +17,27 @@ const MAX_VALUES = 4
 const MAX_VALUE_CHARS = 36
 const MAX_DEPTH = 3
 
-export function describeContrast(difference: Difference, plan: RunPlan): string {
+/** Returns true for a field that the reader can look up. */
+type FieldTest = (name: string) => boolean
+
+const anyField: FieldTest = () => true
+
+/** The reader of a built-in algorithm knows the names in its pseudocode. The author of code knows them all. */
+export async function loadKnownFields({ protocol, scenario }: RunPlan): Promise<FieldTest> {
+  const pseudocode = scenario.codeChange ? undefined : await loadPseudocode(protocol.id)
+  if (!pseudocode) return anyField
+
+  const names = new Set(getPseudocodeLines(pseudocode).flatMap(({ text }) => text.match(/\w+/g) ?? []))
+  return (name) => names.has(name)
+}
+
+export function describeContrast(difference: Difference, plan: RunPlan, isKnown: FieldTest): string {
   const isOfCode = plan.scenario.codeChange !== undefined
   const notes = isOfCode || difference.turn.boot ? [] : listOwnNotes(difference, plan)
   if (notes.length > 0) return `With the rule: ${notes.join(' ')}`
 
   const subject = isOfCode ? 'The original' : `With the rule, ${difference.turn.trigger.node}`
-  return toNamedSentence(`${subject} ${describeReaction(difference, plan)}`, plan)
+  return toNamedSentence(`${subject} ${describeReaction(difference, plan, isKnown)}`, plan)
 }
 
 /** Returns the explanations that only the original gives. */
@@ -40,16 +56,24 @@ const listOnlyIn = <Item>(items: readonly Item[], others: readonly Item[]): Item
 
 const getOriginalTurn = ({ turn, originalBefore = turn.before }: Difference) => ({ ...turn, before: originalBefore })
 
-function describeReaction(difference: Difference, plan: RunPlan): string {
+function describeReaction(difference: Difference, plan: RunPlan, isKnown: FieldTest): string {
   if (ignoresMessage(getOriginalTurn(difference), difference.original)) return 'ignores the message'
 
-  const restored = difference.turn.boot && contrastFields(difference)
+  const restored = difference.turn.boot && contrastFields(difference, isKnown)
   const state =
-    restored ?? contrastStates(difference, plan) ?? contrastFacts(difference, plan) ?? contrastFields(difference)
+    restored ??
+    contrastStates(difference, plan) ??
+    contrastFacts(difference, plan) ??
+    contrastFields(difference, isKnown)
   const visible = [state, contrastSends(difference, plan)].filter((text) => text !== undefined)
   if (visible.length > 0) return visible.join(', and ')
 
-  const hidden = contrastContents(difference, plan) ?? nameFields(difference) ?? contrastDisks(difference)
+  // A field that the reader does not know is named only if nothing else shows the difference.
+  const hidden =
+    contrastContents(difference, plan) ??
+    contrastFields(difference, anyField) ??
+    nameFields(difference) ??
+    contrastDisks(difference)
   return hidden ?? contrastTimers(difference, plan) ?? 'acts differently'
 }
 
@@ -70,7 +94,7 @@ function contrastFacts(difference: Difference, plan: RunPlan): string | undefine
   return facts && !describeFacts(turn, turn, plan)?.includes(facts) ? facts : undefined
 }
 
-function contrastFields({ turn, original }: Difference): string | undefined {
+function contrastFields({ turn, original }: Difference, isKnown: FieldTest): string | undefined {
   const own = getFields(original.after)
   const actual = getFields(turn.after)
   const earlier = getFields(getEarlierState(turn))
@@ -78,7 +102,7 @@ function contrastFields({ turn, original }: Difference): string | undefined {
   // A field that is also in memory needs no second mention.
   const isCopy = (name: string) => name.startsWith('disk.') && own.has(name.replace('disk.', ''))
   const values = [...own].flatMap(([name, value]) =>
-    isCopy(name) ? [] : compareValues(value, actual.get(name), [name]),
+    isCopy(name) || !isKnown(withoutDisk(name)) ? [] : compareValues(value, actual.get(name), [name]),
   )
   if (values.length === 0) return undefined
 
@@ -86,6 +110,8 @@ function contrastFields({ turn, original }: Difference): string | undefined {
     turn.previous && values.every(({ path: [name = ''] }) => isSameJsonValue(earlier.get(name), own.get(name)))
   return `${isKept ? 'keeps' : 'has'} ${formatValues(values)}`
 }
+
+const withoutDisk = (name: string): string => name.replace(/^disk\./, '')
 
 /** For values that are too long to show. */
 function nameFields(difference: Difference): string | undefined {
@@ -173,5 +199,12 @@ function formatValues(values: readonly DifferentValue[]): string {
   const getDepth = ({ path }: DifferentValue) => path.filter((key) => key !== 'length').length
   const depth = Math.min(...values.map(getDepth))
   const shown = values.filter((value) => getDepth(value) === depth).slice(0, MAX_VALUES)
-  return joinWithAnd(shown.map(({ path, own, actual }) => `${path.join('.')} = ${own} instead of ${actual}`))
+  return joinWithAnd(shown.map(({ path, own, actual }) => `${formatPath(path)} = ${own} instead of ${actual}`))
 }
+
+/** Writes `log.length` as `log length`, and `disk.term` as `stored term`. */
+const formatPath = (path: readonly string[]): string =>
+  path
+    .join('.')
+    .replace(/^disk\./, 'stored ')
+    .replace(/\.length$/, ' length')

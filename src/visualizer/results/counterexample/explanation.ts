@@ -12,7 +12,8 @@ import { omitDisclaimer } from '#visualizer/captions/verdict-summary.ts'
 import type { Step } from '#visualizer/results/why/steps.ts'
 import type { LabelMark } from '#visualizer/scene/highlight.ts'
 import { humanizeIdsAndTimes, narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
-import { describeContrast } from './contrast.ts'
+import { formatTime } from '#visualizer/scene/text/format.ts'
+import { describeContrast, loadKnownFields } from './contrast.ts'
 import { differsVisibly, findDecisiveTurn, findDifference, type Decisive } from './decisive-turn.ts'
 import { loadExcerpts } from './excerpt.ts'
 import { formatSteps } from './format.ts'
@@ -69,9 +70,10 @@ export async function explainViolation(verdict: Verdict, plan: RunPlan, options:
   const cycle = history.turns.filter(({ at }) => cycleAt !== undefined && at >= cycleAt)
   const selection = selectEvents(verdict, history, [...marked, ...cycle])
 
-  const contrasts = decisive ? findContrasts(selection.turns, decisive, original, plan) : new Map<Turn, string>()
+  const contrasts = decisive ? await findContrasts(selection.turns, decisive, original, plan) : new Map<Turn, string>()
   const listed = listSteps(verdict, selection, contrasts, cycle[0], history)
-  const steps = decisive ? await withMark(listed, decisive, plan) : listed
+  const timed = verdict.check === 'enough-answered' ? listed.map((step) => withTime(step, plan)) : listed
+  const steps = decisive ? await withMark(timed, decisive, plan) : timed
 
   return {
     steps,
@@ -79,6 +81,12 @@ export async function explainViolation(verdict: Verdict, plan: RunPlan, options:
     remark: [describeCycle(steps, cycleAt), describeOmissions(steps, selection.stoppedAt)].filter(Boolean).join(' '),
   }
 }
+
+/** The steps of a stall show that time passes without progress. */
+const withTime = (step: ExplainedStep, plan: RunPlan): ExplainedStep => ({
+  ...step,
+  text: `${formatTime(step.at, plan)}: ${step.text}`,
+})
 
 /** Returns undefined if the code is unchanged, and every rule is on throughout. */
 async function loadOriginal({ plan, turns }: Replay): Promise<Original | undefined> {
@@ -93,13 +101,15 @@ const loadUnchangedPlan = async ({ scenario }: RunPlan): Promise<RunPlan> =>
   createRunPlan(omit(scenario, 'codeChange'), await loadProtocolById(scenario.protocol))
 
 /** The marked turn is the last chance to prevent the violation. The harm may have begun at an earlier difference. */
-function findContrasts(turns: readonly Turn[], { cause, effect }: Decisive, original: Original, plan: RunPlan) {
+async function findContrasts(turns: readonly Turn[], { cause, effect }: Decisive, original: Original, plan: RunPlan) {
   const earlier = turns
     .filter(({ trigger }) => trigger.id < cause.turn.trigger.id)
     .flatMap((turn) => findDifference(turn, original) ?? [])
     .filter(differsVisibly)
 
-  const toContrast = (difference: Decisive['cause']) => [difference.turn, describeContrast(difference, plan)] as const
+  const isKnown = await loadKnownFields(plan)
+  const toContrast = (difference: Decisive['cause']) =>
+    [difference.turn, describeContrast(difference, plan, isKnown)] as const
   const distinct = uniqueBy(earlier.map(toContrast), ([, text]) => text)
   return new Map([...distinct.slice(-MAX_EARLIER_CONTRASTS), toContrast(cause), toContrast(effect)])
 }
