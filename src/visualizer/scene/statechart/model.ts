@@ -1,4 +1,5 @@
 import type { NodeMachine, NodeState } from '#engine/simulator/protocol.ts'
+import { attempt } from '#engine/lib/attempt.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getInitialDescendants, getDescendantStates } from '#engine/simulator/statechart/traversal.ts'
 import type { XStateTransitionDef, XStateNodeDef } from '#engine/simulator/statechart/traversal.ts'
@@ -144,7 +145,28 @@ const getTransitionsByEvent = (
 ): readonly (readonly [string | null, readonly XStateTransitionDef[]])[] => [
   ...(state.always ? [[null, state.always] as const] : []),
   ...state.transitions,
+  ...listDefaultTransitions(state),
 ]
+
+/** A history state goes to its `target` if its parent has not been active yet. XState has no transition for that. */
+function listDefaultTransitions(state: XStateNodeDef): readonly (readonly [string, readonly XStateTransitionDef[]])[] {
+  const paths: unknown[] = state.type === 'history' ? [state.config.target].flat() : []
+  const target = paths.flatMap((path) => (typeof path === 'string' && findTarget(state, path)) || [])
+  const edge: Partial<XStateTransitionDef> = {
+    source: state,
+    target,
+    reenter: false,
+    eventType: 'default',
+    actions: [],
+  }
+  return target.length > 0 ? [['default', [edge as XStateTransitionDef]]] : []
+}
+
+/** A target is a path from the state's parent, or from the state with an `#id`. */
+function findTarget({ parent, machine }: XStateNodeDef, path: string): XStateNodeDef | undefined {
+  if (path.startsWith('#')) return attempt(() => machine.getStateNodeById(path))
+  return path.split('.').reduce<XStateNodeDef | undefined>((outer, key) => outer?.states[key], parent)
+}
 
 export const getStateAndAncestors = (chart: Pick<StatechartModel, 'states'>, leaf: string): readonly string[] => {
   const state = chart.states.find(({ id }) => id === leaf)

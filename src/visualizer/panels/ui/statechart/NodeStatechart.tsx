@@ -190,7 +190,7 @@ function TransitionList({ status: { activeStates, taken }, chart }: ChartProps) 
               {id !== null && activeStates.includes(id) && <span className="statechart-now"> current</span>}
               {place !== '' && <span className="font-normal text-muted"> {place}</span>}
             </dt>
-            {outgoing.length === 0 && (
+            {(isHistory || outgoing.length === 0) && (
               <dd className="text-muted">
                 {isHistory ? 'Returns to the state that was last active here.' : 'No outgoing transitions.'}
               </dd>

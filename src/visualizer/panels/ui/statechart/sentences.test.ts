@@ -47,3 +47,10 @@ test('the list names the kinds of states, the delays and all targets', () => {
     ]),
   )
 })
+
+test.each(['b', '#second'])('a history state has a transition to its default target %s', (target) => {
+  const states = { a: {}, b: { id: 'second' }, last: { type: 'history', target } } as const
+  const model = buildStatechartModel(createMachine({ initial: 'on', states: { on: { initial: 'a', states } } }))
+
+  expect(model.transitions.map((one) => describeTransition(model, one))).toEqual(['default: go to b'])
+})
