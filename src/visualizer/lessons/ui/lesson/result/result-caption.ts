@@ -32,7 +32,7 @@ export function buildResultCaption(
   if (isPending && isPausedAt(player, edit)) return toPaused(heading, isPresenting)
 
   const step = findStepToResult(player)
-  if (step) return toStepCaption(step, heading)
+  if (step) return toStepCaption(step, heading, isPresenting ? '' : describeAddedRequests(player, edit))
   // The player gets the action's own step only after this caption is first shown.
   if (!answer && isAtEdit(player, edit)) return toPending('', heading)
 
@@ -96,8 +96,15 @@ function findStepToResult(player: Player): PlaybackStep | undefined {
 }
 
 /** The action is the sentence until the first step, and the heading from then on. */
-const toStepCaption = ({ kind, text }: PlaybackStep, action: string): ResultCaptionModel =>
-  kind === 'action' || text === '' ? toPending('', action) : toPending(action, text)
+const toStepCaption = ({ kind, text }: PlaybackStep, action: string, detail: string): ResultCaptionModel =>
+  kind === 'action' || text === '' ? toPending('', action, detail) : toPending(action, text, detail)
+
+/** Explains the requests that follow an action, although the user has not made them. */
+function describeAddedRequests(player: Player, { intervention }: UserScriptEdit): string {
+  const log = getTrafficLog(player)
+  const { length } = player.run().plan.script.filter((entry) => entry.do === 'op' && log.follows(entry, intervention))
+  return length === 0 ? '' : `The sandbox adds ${length === 1 ? 'a request' : 'requests'} to show the effect.`
+}
 
 const toPaused = (edit: string, isPresenting: boolean): ResultCaptionModel =>
   isPresenting ? toPending('', edit) : toPending(edit, 'The run is paused. Add more faults, or press Play.')
