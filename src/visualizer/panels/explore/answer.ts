@@ -140,6 +140,9 @@ export function describeViolation({ isGuaranteed, counterexample }: Violation): 
 const listCheckNames = (checks: readonly CheckName[]): string =>
   joinWithAnd(checks.map((check) => `“${checks.length === 1 ? check.title : getPropertyName(check)}”`))
 
+const ENDLESS_WAIT_REMEDY =
+  'Explore cannot decide whether that wait ends. To test it, inject faults into a run, and read the run’s verdict.'
+
 /** Returns sentences on the properties that have neither a tick nor a violation. `hasTests` is true in a challenge. */
 export function describeOtherProperties({ unchecked, unviolated }: Findings, hasTests: boolean): readonly string[] {
   const describe = (checks: readonly Unviolated[], why: Unviolated['whyUnchecked'], lead: string) => {
@@ -152,6 +155,7 @@ export function describeOtherProperties({ unchecked, unviolated }: Findings, has
     describe(unviolated, 'no-risk', 'Not guaranteed, and holds within these bounds only because it is not at risk'),
     describe(unchecked, 'no-risk', 'Not checked, because nothing here puts it at risk'),
     describe(unchecked, 'endless', 'Not checked, because a wait can outlast the bounds'),
+    unchecked.some(({ whyUnchecked }) => whyUnchecked === 'endless') ? ENDLESS_WAIT_REMEDY : [],
     describe(unchecked, 'unsupported', 'Not checked by this search'),
     hasTests && unchecked.length > 0 ? `The challenge’s tests check ${plural(unchecked.length, 'it', 'them')}.` : [],
   ].flat()
