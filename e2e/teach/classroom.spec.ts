@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { get } from 'node:http'
 import { expect, type Page, type WebSocketRoute } from '@playwright/test'
@@ -5,6 +6,7 @@ import { connectAsync } from 'mqtt'
 import { getLecturerMqttTopic } from '#teach/classroom/room-code.ts'
 import { signBroadcast } from '#teach/classroom/messages.ts'
 import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
+import { root } from '../../scripts/process.mjs'
 import { scanQrCode } from '../pages/qr-reader.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
@@ -260,6 +262,27 @@ test('a three-phone lecture survives reloads, a broker crash and a forged messag
     await expect(roomDialog(cem)).toContainText(`No room found with the code ${code}.`)
   })
   for (const student of [ana, ben, cem]) await student.context().close()
+})
+
+test('a phone’s question about a module closes when the lecturer moves on', async ({ page, browser, server }) => {
+  const args = ['dist/faultline.mjs', 'link', 'encode', 'docs/examples/token-ring.mjs']
+  const run = execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' })
+    .trim()
+    .replace(/^[^#]*/, '')
+  const link = encodeLectureLink({ lecture: 1, title: 'Rings', parts: [{ run }, { scenario: 'E3' }] })
+  await page.goto(`${server.localUrl}?theme=projector${link}`)
+  await page.getByRole('button', { name: 'Run the algorithm' }).click()
+  await waitUntilReady(page)
+  const ana = await newIsolatedPage(browser, phone)
+  await ana.goto(`${server.lanUrl}?room=${await openRoom(page)}`)
+  await roomButton(ana, /^Follow/).tap()
+  const consent = ana.getByRole('dialog', { name: 'Run this user-created algorithm?' })
+  await expect(consent).toBeVisible()
+
+  await page.getByRole('button', { name: '1 of 2' }).click()
+  await page.getByRole('menuitem').nth(1).click()
+  await expect(consent).toHaveCount(0)
+  await ana.context().close()
 })
 
 test('without a broker, counts hands and opens no WebSocket', async ({ page }) => {

@@ -85,6 +85,7 @@ for (const id of presetIds) {
 test('drawing over a partition heals it but leaves a separately cut link cut', async ({ page }) => {
   await openApp(page, 'scenarios/write-concern/')
   await page.keyboard.press('p')
+  await expect(page.getByRole('status').filter({ hasText: 'Draw a line to partition' })).toHaveCount(1)
   await clickLink(page, 'S2', 'S3')
   await drawAcross(page)
   await expect(crack(page).first()).toBeVisible()
