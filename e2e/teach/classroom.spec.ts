@@ -32,7 +32,7 @@ import {
 import { readDownload, download } from '../pages/share.ts'
 import { killByKey } from '../pages/stage.ts'
 import { answers, goal, narration } from '../pages/narration.ts'
-import { nextStop, seekToEnd } from '../pages/playback.ts'
+import { nextStop, pause, seekToEnd } from '../pages/playback.ts'
 import { goToNextSlide } from '../pages/presentation.ts'
 
 /** Live voting through the embedded MQTT broker, and counting hands when there is no broker. */
@@ -273,6 +273,8 @@ test('a phone’s question about a module closes when the lecturer moves on', as
   await page.goto(`${server.localUrl}?theme=projector${link}`)
   await page.getByRole('button', { name: 'Run the algorithm' }).click()
   await waitUntilReady(page)
+  // Playback would hide the room code.
+  await pause(page)
   const ana = await newIsolatedPage(browser, phone)
   await ana.goto(`${server.lanUrl}?room=${await openRoom(page)}`)
   await roomButton(ana, /^Follow/).tap()

@@ -172,7 +172,7 @@ function Entry(props: {
   const title = [text, detail, props.meaning, risk && durabilityLabels[risk]].filter(Boolean).join(', ')
   return (
     <span className="log-entry" data-status={status} data-risk={risk} style={getEpochStyle(epoch)} title={title}>
-      <span aria-hidden>
+      <span aria-hidden className={props.isNarrow ? 'log-narrow' : undefined}>
         {props.isNarrow ? (epoch === undefined ? text.slice(0, 2) : abbreviateEpoch(epoch, detail)) : text}
       </span>
       {props.hasDetail && !props.isNarrow && <small aria-hidden>{detail}</small>}
