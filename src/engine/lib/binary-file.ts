@@ -16,7 +16,7 @@ export interface BinaryContent {
   readonly remedy: string
 }
 
-/** Says what a file contains, if it was decoded as UTF-8 but is not such a text. */
+/** Says what a file contains, if it was decoded as UTF-8 but is not UTF-8 text. */
 export function findBinaryContent(text: string): BinaryContent | undefined {
   const head = text.slice(0, HEAD_CHARS)
   const [format] = Object.entries(ARCHIVE_STARTS).find(([, start]) => head.startsWith(start)) ?? []
