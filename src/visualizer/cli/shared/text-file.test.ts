@@ -11,6 +11,6 @@ test.each([
   ['UTF-16 text', 'Save the file as UTF-8', Buffer.from(`\uFEFF${history}`, 'utf16le')],
   ['binary data', 'Choose a UTF-8 text file', Buffer.from([0x7b, 0, 0x80])],
 ])('the error for %s has a remedy, and quotes no bytes', (found, remedy, bytes) => {
-  expect(() => decodeTextFile('a', bytes)).toThrow(`'a' contains ${found}. ${remedy}.`)
+  expect(() => decodeTextFile('a', bytes)).toThrow(`'a' contains ${found}.\n\n${remedy}.`)
   expect(() => readHistories(bytes.toString(), 'a')).toThrow(`found ${found}; expected text. ${remedy}`)
 })

@@ -87,7 +87,7 @@ test('a small graph, and a label without text, have only the ring', () => {
 test('losses have one plate at the client, and one at the server', () => {
   expect(layOut([loss('x = 1'), loss('x = 2')]).plates).toMatchObject([
     { node: 'c1', text: '2 writes lost', detail: 'got OK' },
-    { node: 'n1', text: '2 writes lost', detail: 'x = 1 to 2' },
+    { node: 'n1', text: '2 writes lost', detail: 'x = 1, 2' },
   ])
 })
 
