@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test'
 import storage from '#app/ui/compatibility/1.0/browser-storage.json' with { type: 'json' }
-import { laptop, newIsolatedPage, openApp } from '../pages/app-shell.ts'
+import { readFileSync } from 'node:fs'
+import { drawer, heading, laptop, newIsolatedPage, openApp } from '../pages/app-shell.ts'
 import { clickNoticeButton } from '../pages/share.ts'
 import { expectDown } from '../pages/stage.ts'
 
@@ -25,4 +26,29 @@ test('finds the work that version 1.0 stored in a browser', async ({ browser, ba
   await page.getByRole('button', { name: 'Edit: Consensus', exact: true }).click()
   await expect(page.getByRole('row')).toHaveText([/Raft: leader election/])
   await page.context().close()
+})
+
+test('lists the algorithm and the room that version 1.3 stored in a browser', async ({ page }) => {
+  const module = readFileSync('docs/examples/token-ring.mjs', 'utf8')
+  const code = [{ title: 'Token ring', protocol: 'module', module, savedAt: 1 }]
+  const stop = { when: 0, say: 'S1 has crashed.', ask: 'Which server is the leader?', options: [{ say: 'S2' }] }
+  const asked = [{ id: 1, part: 0, stop, hands: [30], isClosed: true }]
+  const room = { isCountingHands: true, asked, exercises: [], votes: [[1, [['phone', 0]]]], handIns: [] }
+  await page.goto('/icon.svg')
+  await page.evaluate(
+    (stored) => {
+      localStorage.setItem('faultline.applied-code.module', JSON.stringify(stored.code))
+      sessionStorage.setItem('faultline.room', JSON.stringify(stored.room))
+    },
+    { code, room },
+  )
+
+  await openApp(page, 'teach/present/')
+  await page.getByRole('button', { name: 'Open: Live voting' }).click()
+  await expect(drawer(page, 'Live voting').getByRole('list', { name: 'Voting results' })).toContainText('31')
+
+  await page.reload()
+  await expect(page.getByRole('list', { name: 'Your work' }).getByRole('listitem')).toHaveCount(2)
+  await page.getByRole('button', { name: 'Open: Token ring' }).click()
+  await expect(heading(page)).toHaveText('Token ring')
 })

@@ -46,7 +46,7 @@ test('no view, export, batch run, history check or embed violates the CSP', asyn
     await press(page, key)
     await waitUntilReady(page)
   }
-  for (const name of ['Share', 'Many runs', 'Saved work', 'Help and settings'] as const) {
+  for (const name of ['Share', 'Many runs', 'Your work', 'Help and settings'] as const) {
     await openDrawer(page, name)
     await waitUntilReady(page)
     await press(page, 'Escape')

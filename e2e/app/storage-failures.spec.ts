@@ -83,12 +83,16 @@ for (const state of ['full', 'blocked'] as const)
       await expect(notice(page).filter({ hasText: 'your program is not saved' })).toBeVisible()
     })
 
-    test('the lecture editor warns', async ({ page }) => {
+    test('the lecture editor warns, and the browser asks before the tab closes', async ({ page }) => {
       await openApp(page, 'teach/present/')
       await button(page, 'New lecture').click()
       await button(page, 'Add Raft: leader election').click()
       await expect(notice(drawer(page, 'Lecture'))).toContainText('lectures are not saved')
       await expect(drawer(page, 'Lecture')).not.toContainText('saved automatically')
+
+      const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })])
+      expect(dialog.type()).toBe('beforeunload')
+      await dialog.accept()
     })
 
     test('the JSON editor warns', async ({ page }) => {

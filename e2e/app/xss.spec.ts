@@ -199,7 +199,7 @@ test('escapes payloads in saved work', async ({ page, context }) => {
   await waitUntilReady(page)
   await expectDown(page, 'S1')
   await openSavedWorkPanel(page)
-  const savedFile = await download(page, 'Save as file')
+  const savedFile = await download(page, 'Save this run as file')
   expect(savedFile.suggestedFilename()).toMatch(/^faultline-[\p{L}\p{N}-]+\.json$/u)
   const other = await context.newPage()
   await openApp(other)

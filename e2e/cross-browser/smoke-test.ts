@@ -33,7 +33,7 @@ export async function runSmokeTest(driver: BrowserDriver, url: string): Promise<
   await driver.type('k3')
   await waitInPage(driver, () => document.querySelector('.node[aria-label^="S3,"][data-up=down]') !== null)
   await expectChecksumMatchesCli(driver)
-  for (const name of ['Many runs', 'Saved work', 'Help and settings']) await openDrawer(driver, name)
+  for (const name of ['Many runs', 'Your work', 'Help and settings']) await openDrawer(driver, name)
 
   for (const link of links) {
     await loadApp(driver, `${url}${link}`)

@@ -75,7 +75,7 @@ export async function tabTo(page: Page, name: RegExp): Promise<void> {
   throw new Error(`Tab never reaches ${name}`)
 }
 
-export const drawerNames = ['Share', 'Many runs', 'Saved work', 'Help and settings'] as const
+export const drawerNames = ['Share', 'Many runs', 'Your work', 'Help and settings'] as const
 type DrawerName = (typeof drawerNames)[number]
 export const drawer = (page: Page, name: string): Locator => page.getByRole('dialog', { name })
 

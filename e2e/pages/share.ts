@@ -38,8 +38,8 @@ export const waitForAutosave = (page: Page): Promise<void> =>
 
 export async function openSavedWorkPanel(page: Page): Promise<Locator> {
   await openShareSection(page, 'Download')
-  await page.getByRole('button', { name: 'Saved work…' }).click()
-  const saved = drawer(page, 'Saved work')
+  await page.getByRole('button', { name: 'Your work…' }).click()
+  const saved = drawer(page, 'Your work')
   await expect(saved).toBeVisible()
   return saved
 }

@@ -11,6 +11,7 @@ import { scanQrCode } from '../pages/qr-reader.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   drawer,
+  dropFile,
   heading,
   newIsolatedPage,
   phone,
@@ -285,6 +286,52 @@ test('a phone’s question about a module closes when the lecturer moves on', as
   await page.getByRole('menuitem').nth(1).click()
   await expect(consent).toHaveCount(0)
   await ana.context().close()
+})
+
+test('a room and its submissions outlast the tab, until they are deleted', async ({
+  page,
+  context,
+  browser,
+  server,
+}) => {
+  await page.goto(`${server.localUrl}scenarios/write-concern/?theme=projector`)
+  await waitUntilReady(page)
+  const code = await openRoom(page)
+  await (await openRoomPanel(page)).getByRole('button', { name: 'Send', exact: true }).click()
+  const ana = await newIsolatedPage(browser, phone)
+  await ana.goto(`${server.localUrl}?room=${code}`)
+  await roomDialog(ana).getByLabel('Your name').fill('Ana')
+  for (const name of ['Start', 'Hand in', 'Hand in anyway']) await roomButton(ana, name).tap()
+  await expect(roomDialog(ana)).toContainText('Your lecturer has received your submission.')
+  await page.close()
+
+  const next = await context.newPage()
+  const click = (name: string) => next.getByRole('button', { name, exact: true }).click()
+  const expectGrade = async () => {
+    await click('Show grades')
+    await expect(drawer(next, 'Grades').getByRole('listitem')).toHaveText([/Ana/])
+    await click('Close grades')
+  }
+  await next.goto(`${server.localUrl}teach/present/`)
+  const file = (await readDownload(await download(next, `Save as file: Room ${code}`))).toString('utf8')
+  expect(file).not.toContain('secret')
+  await click(`Open: Room ${code}`)
+  await expectGrade()
+
+  await click('Live voting')
+  await click('Reopen this room')
+  await expect(drawer(next, 'Live voting')).toContainText('1 phone connected')
+  await click('Close Live voting')
+  await click(`Delete: Room ${code}`)
+  await click('Live voting')
+  await expect(drawer(next, 'Live voting').getByRole('button', { name: 'Open a room' })).toBeVisible()
+  await expect(drawer(next, 'Live voting')).not.toContainText('Show grades')
+  await ana.context().close()
+  await next.reload()
+  await waitUntilReady(next)
+  await dropFile(next, 'room.json', file)
+  await expectGrade()
+  await expect(next.getByRole('list', { name: 'Your work' }).getByRole('listitem')).toHaveText([/1 submission/])
 })
 
 test('without a broker, counts hands and opens no WebSocket', async ({ page }) => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test'
-import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from '../pages/app-shell.ts'
+import { drawer, laptop, newIsolatedPage, notice, openApp, waitUntilReady, handInButton } from '../pages/app-shell.ts'
 import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
-import { readDownload, download } from '../pages/share.ts'
+import { clickNoticeButton, readDownload, download, waitForAutosave } from '../pages/share.ts'
 import { goal, narration } from '../pages/narration.ts'
 import { killByKey, nodeCircle, tap } from '../pages/stage.ts'
 import { play, previousStop, scrubber, seekToEnd } from '../pages/playback.ts'
@@ -45,6 +45,18 @@ test('an exercise is created, solved, submitted and graded', async ({ page, brow
   await form.getByLabel('Explain the result in two sentences').fill('S2 stays alone. It never takes over.')
   expect(await findAxeViolations(student, 'dialog')).toEqual([])
   const submission = await form.getByRole('textbox', { name: 'Link' }).inputValue()
+
+  await test.step('the hand-in link keeps its name, and leads to the grading page', async () => {
+    const reader = await student.context().newPage()
+    await reader.goto(submission)
+    await waitUntilReady(reader)
+    await seekToEnd(reader)
+    await waitForAutosave(reader)
+    await reader.reload()
+    await expect(notice(reader)).toContainText('Handed in by “Ana”')
+    await clickNoticeButton(reader, 'Grade')
+    await expect(reader.getByRole('main')).toContainText('Pasted text')
+  })
   await student.context().close()
 
   await button('Submissions').click()

@@ -1,7 +1,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
-import { getShareLink } from '../pages/share.ts'
+import { download, getShareLink, openFile } from '../pages/share.ts'
 import { expectDown, expectUp, killByKey } from '../pages/stage.ts'
 
 /** Changing an algorithm's code in its sandbox. */
@@ -99,6 +99,16 @@ test('a student changes Paxos, plays the counterexample and shares it', async ({
     await page.getByRole('link', { name: 'Algorithms' }).click()
     await page.getByRole('link', { name: 'Paxos', exact: true }).first().click()
     await button(page, 'Run your last change').click()
+    await expect(heading(page)).toHaveText('Paxos, changed')
+  })
+
+  await test.step('the change is in the list of work, and opens from there and from its file', async () => {
+    await openApp(page, 'teach/present/')
+    const file = await (await download(page, 'Save as file: Paxos, changed')).path()
+    await button(page, 'Open: Paxos, changed').click()
+    await expect(heading(page)).toHaveText('Paxos, changed')
+    await openApp(page)
+    await openFile(page, file)
     await expect(heading(page)).toHaveText('Paxos, changed')
   })
 })

@@ -2,7 +2,17 @@ import { readFileSync } from 'node:fs'
 import { expect, test, type Page } from '@playwright/test'
 import { openScenario } from '../pages/library.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
-import { dropFile, newIsolatedPage, notice, openApp, waitUntilReady } from '../pages/app-shell.ts'
+import {
+  drawer,
+  dropFile,
+  heading,
+  newIsolatedPage,
+  notice,
+  openApp,
+  openDrawer,
+  toast,
+  waitUntilReady,
+} from '../pages/app-shell.ts'
 import {
   dismissNotice,
   getRunLabels,
@@ -27,7 +37,7 @@ import {
   seekToStart,
 } from '../pages/playback.ts'
 import { stopActionButton, stopForm } from '../pages/demo.ts'
-import { expandSection } from '../pages/inspector.ts'
+import { expandSection, inspector } from '../pages/inspector.ts'
 
 /** Crashes a node before the furthest moment shown, which forks a second run. */
 async function forkWithCrash(page: Page, name: string): Promise<void> {
@@ -149,13 +159,93 @@ test('a reload that opens the URL from before an edit restores that edit', async
   await expectDown(page, 'S2')
 })
 
+test('a reload that opens the URL from before an undo keeps the undo', async ({ page }) => {
+  await openApp(page)
+  await killNode(page, 'S2')
+  await expect(page).toHaveURL(/#/)
+  const url = page.url()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(page).not.toHaveURL(url)
+  await waitForAutosave(page)
+  await page.addInitScript((earlier) => history.replaceState(null, '', earlier), url)
+  await page.reload()
+  await waitUntilReady(page)
+  await expectUp(page, 'S2')
+})
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const workTitles = (page: Page) => page.getByRole('list', { name: 'Your work' }).getByRole('heading')
+
+test('a demo stays listed after another run is opened, and a second tab does not overwrite it', async ({
+  page,
+  context,
+}) => {
+  const setTitle = async (tab: Page, title: string) => {
+    await expandSection(tab, 'Setup', 'Pause points')
+    await inspector(tab).getByLabel('Title').fill(title)
+    await tab.keyboard.press('Enter')
+    await expect(heading(tab)).toHaveText(title)
+    await waitForAutosave(tab)
+  }
+  await openApp(page)
+  await killNode(page, 'S2')
+  await setTitle(page, 'Demo')
+
+  const other = await context.newPage()
+  await openApp(other, 'teach/present/')
+  await button(other, 'Open: Demo').click()
+  await expectDown(other, 'S2')
+  await setTitle(other, 'Monday')
+  await setTitle(page, 'Tuesday')
+  await expect(notice(page)).toContainText('Another tab has also changed')
+  await other.close()
+
+  await openScenario(page, 'Raft: leader election')
+  await killNode(page, 'S1')
+  await openDrawer(page, 'Your work')
+  await expect(workTitles(page)).toHaveText(['Tuesday (copy)', 'Monday'])
+  await button(page, 'Delete: Monday').click()
+  await expect(workTitles(page)).toHaveCount(1)
+  await toast(page).getByRole('button', { name: 'Undo' }).click()
+  const file = await (await download(page, 'Save as file: Monday')).path()
+  await page.getByLabel('Saved work or scenario file').setInputFiles(file)
+  await expect(heading(page)).toHaveText('Monday')
+
+  await openApp(page, 'teach/present/')
+  await button(page, 'New lecture').click()
+  await button(page, /^Add Monday, /).click()
+  await expect(drawer(page, 'Lecture').getByRole('row')).toHaveText([/Monday/])
+})
+
+test('two tabs that edit one lecture keep both versions', async ({ page, context }) => {
+  const add = async (tab: Page, title: string) => {
+    await button(tab, `Add ${title}`).click()
+    await expect(tab.getByText('Changes are saved automatically')).toBeVisible()
+  }
+  await openApp(page, 'teach/present/')
+  await button(page, 'New lecture').click()
+  await add(page, 'Write concern')
+  const other = await context.newPage()
+  await openApp(other, 'teach/present/')
+  await button(other, 'Edit: Untitled lecture').click()
+
+  await add(page, 'Lamport clocks')
+  await add(other, 'Vector clocks')
+  await expect(notice(drawer(other, 'Lecture'))).toContainText('changed in two tabs')
+
+  await page.reload()
+  await expect(workTitles(page)).toHaveText(['Untitled lecture (copy)', 'Untitled lecture'])
+  await button(page, 'Edit: Untitled lecture').click()
+  await expect(page.getByRole('row')).toHaveText([/Write concern/, /Lamport clocks/])
+})
+
 test('a saved file restores the runs in another browser, chosen or dropped', async ({ page, browser }) => {
   await openApp(page)
   await forkWithCrash(page, 'S2')
   const { checksum } = await getShareLink(page)
   await openSavedWorkPanel(page)
   expect(await findAxeViolations(page, 'dialog')).toEqual([])
-  const file = await (await download(page, 'Save as file')).path()
+  const file = await (await download(page, 'Save this run as file')).path()
 
   const other = await newIsolatedPage(browser)
   await openApp(other)

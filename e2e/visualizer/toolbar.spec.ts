@@ -52,7 +52,7 @@ test.describe('on a laptop', () => {
     await expect(scrubber(page)).toBeVisible()
     // Closing a menu focuses its button, where the shortcuts must still work.
     await page.getByRole('button', { name: 'Tools', exact: true }).click()
-    await expect(page.getByRole('menuitem', { name: 'Saved work' })).toBeVisible()
+    await expect(page.getByRole('menuitem', { name: 'Your work' })).toBeVisible()
     await press(page, 'Escape', 's')
     await expect(narration(page)).toContainText('Select a node to skew its clock.')
   })

@@ -230,10 +230,12 @@ async function deliverInput({ target, texts }) {
   } else if (target === 'kept') {
     const request = indexedDB.open('faultline')
     await new Promise((resolve) => request.addEventListener('success', resolve))
-    const tables = ['autosaves', 'lectures']
-    const transaction = request.result.transaction(tables, 'readwrite')
-    for (const table of tables)
-      transaction.objectStore(table).put({ ...JSON.parse(texts[0] ?? ''), id: 'a', isUnsaved: true })
+    const transaction = request.result.transaction('work', 'readwrite')
+    const content = { ...JSON.parse(texts[0] ?? '') }
+    const entry = { revision: 'a', title: content.title, savedAt: content.savedAt }
+    transaction.objectStore('work').put({ ...entry, id: 'a', kind: 'run', content })
+    transaction.objectStore('work').put({ ...entry, id: 'b', kind: 'lecture', content: content.lecture })
+    localStorage.setItem('faultline.closed-run', 'a')
     await new Promise((resolve) => transaction.addEventListener('complete', resolve))
     request.result.close()
     location.reload()

@@ -6,7 +6,9 @@ import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
 import { useNavigation } from '#visualizer/player/ui/state/navigation.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { WorkspaceContext, WorkspaceOpenerContext } from '#visualizer/player/ui/state/workspace-context.ts'
+import { WorkHandlersContext } from '#visualizer/share/ui/saved-work/work-handlers.ts'
 import { FileDropHost } from './navigation/FileDropHost.tsx'
+import { workHandlers } from './navigation/work-handlers.ts'
 import { opener } from './navigation/workspace-opener.ts'
 import { useWorkspaceStore } from './location/workspace-store.ts'
 import { Site } from './site/Site.tsx'
@@ -26,13 +28,15 @@ export function App() {
   return (
     <WorkspaceContext value={workspace}>
       <WorkspaceOpenerContext value={opener}>
-        {!showsRun && <Site path={path} />}
-        {workspace && <Simulator isShown={showsRun} />}
-        <ErrorBoundary view="NoticeBar">
-          <NoticeBar />
-          {!hasOwnToasts && <ToastBar />}
-        </ErrorBoundary>
-        <FileDropHost />
+        <WorkHandlersContext value={workHandlers}>
+          {!showsRun && <Site path={path} />}
+          {workspace && <Simulator isShown={showsRun} />}
+          <ErrorBoundary view="NoticeBar">
+            <NoticeBar />
+            {!hasOwnToasts && <ToastBar />}
+          </ErrorBoundary>
+          <FileDropHost />
+        </WorkHandlersContext>
       </WorkspaceOpenerContext>
     </WorkspaceContext>
   )

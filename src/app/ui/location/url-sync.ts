@@ -8,6 +8,7 @@ import { saveLastVisitedScenario } from '#visualizer/player/ui/state/navigation.
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { createLinkWithoutChecksum, createViewLink } from '#visualizer/share/ui/link/workspace-link.ts'
+import { hasUserChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { isUnknownScenarioPath } from './run-paths.ts'
 import { RECORDING_FILE_PAGE } from '#real-systems/ui/recordings/handover.ts'
 import { claimEntryForWorkspace, isAtWorkspaceEntry, pushEntry, replaceWorkspaceEntry } from './history.ts'
@@ -55,6 +56,9 @@ async function getWorkspacePage(
 ): Promise<string | undefined> {
   const { origin, variant } = getShownRunSource(workspace)
   const path = await getWorkspacePath(workspace)
+  // A new link would lose the student's name. An edited run is no longer what the student handed in.
+  if (workspace.handedIn && !hasUserChanges(workspace)) return `${path}${workspace.handedIn.link}`
+
   try {
     const lecture = await getLectureUrlHash(workspace, options)
     const isPristine = !lecture && isAsOpened(workspace) && workspace.player.session().movedNodes.length === 0
@@ -87,8 +91,8 @@ async function updateWorkspaceEntry(workspace: Workspace, isOwn: boolean, isStal
   if (page === undefined || isStale() || !isAtWorkspaceEntry()) return
   replaceWorkspaceEntry(page, isOwn, linkWithNotes)
 
-  const { isWelcome, shareLinkHasCustomText } = workspace
-  if (!page.startsWith('/scenarios/') || isWelcome || shareLinkHasCustomText || isPresenting) return
+  const { isWelcome, shareLinkHasCustomText, handedIn } = workspace
+  if (!page.startsWith('/scenarios/') || isWelcome || handedIn || shareLinkHasCustomText || isPresenting) return
   saveLastVisitedScenario(getShownRunSource(workspace).origin.id, pageWithNotes ?? page)
 }
 

@@ -11,12 +11,13 @@ import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.t
 import {
   isChallengeFile,
   isLectureFile,
+  isRoomFile,
   isWorkspaceOrScenario,
 } from '#visualizer/share/ui/saved-work/workspace-file.ts'
 import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/useAutosave.ts'
 import { isRecordingFile, pendingRecording } from '#real-systems/ui/recordings/handover.ts'
 
-/** Opens files by type: submissions, saved work, scenario, lecture, challenge, chapter, module or else history. */
+/** Opens files by type: submissions, saved work, scenario, lecture, challenge, room, chapter, module or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {
   const { openDrawer, setNotice } = useUiStore.getState()
   // Close any drawer, which would cover any notice.
@@ -75,12 +76,13 @@ async function mayBeHistory(file: File): Promise<boolean> {
   return /[:"](?:invoke|ok)\b|"(?:ops|call|Call|Kind)"/.test(head)
 }
 
-/** Returns the content of a saved work, scenario, lecture or challenge file, or `undefined` for any other file. */
+/** Returns the content of a saved work, scenario, lecture, challenge or room file, or `undefined` for any other file. */
 async function readWorkFile(file: File): Promise<string | undefined> {
   if (file.size > untrustedInputLimits.workFileBytes) return undefined
   // The history checker reports unreadable files.
   const content = await file.text().catch(() => '')
-  return isWorkspaceOrScenario(content) || isLectureFile(content) || isChallengeFile(content) ? content : undefined
+  const detectors = [isWorkspaceOrScenario, isLectureFile, isChallengeFile, isRoomFile]
+  return detectors.some((detects) => detects(content)) ? content : undefined
 }
 
 const isOversizedWorkFile = async (file: File): Promise<boolean> =>
@@ -101,6 +103,7 @@ async function openChapter(file: File): Promise<void> {
 
 async function openWorkFile(content: string, name: string, opener: WorkspaceOpener): Promise<void> {
   closeOverlays()
+  if (isRoomFile(content)) return openRoomFile(content, name)
   if (isLectureFile(content)) return openLectureFile(content, name)
   if (isChallengeFile(content))
     return opener.workspace(async () =>
@@ -124,6 +127,11 @@ async function openWorkFile(content: string, name: string, opener: WorkspaceOpen
 async function offerJsonEditor(content: string): Promise<void> {
   const { openJsonEditor } = await import('#visualizer/panels/ui/setup/drafts.ts')
   setNoticeActions([{ label: 'Edit as JSON', onClick: () => openJsonEditor(content) }])
+}
+
+async function openRoomFile(content: string, name: string): Promise<void> {
+  const { importRoomFile } = await import('#teach/ui/classroom/lecturer/room-entries.ts')
+  await importRoomFile(content, name).catch(showOpenError)
 }
 
 async function openLectureFile(content: string, name: string): Promise<void> {

@@ -1,8 +1,9 @@
-import { useEffect } from 'react'
 import type { SearchResultItem } from '#course/ui/search/ResultRow.tsx'
 import { SearchPage } from '#course/ui/search/SearchPage.tsx'
 import { openLectureInEditor } from '#teach/ui/lecture/editor/store.ts'
-import { refreshLectures, useLectureStore } from '#teach/ui/lecture/lecture-store.ts'
+import { getEntryKey, getEntryTitle, useWorkEntries } from '#visualizer/share/ui/saved-work/work-store.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { useSavedLectures } from '#teach/ui/lecture/lecture-store.ts'
 import { sortProgramsByRecency, useStoredPrograms } from '#challenges/ui/editor/programs/storage.ts'
 
 /** Searches the site and the user's work. */
@@ -10,18 +11,25 @@ export const SiteSearch = ({ isNotFound = false }: { isNotFound?: boolean }) => 
   <SearchPage isNotFound={isNotFound} userWork={useSavedWorkSearchResults()} />
 )
 
-/** Returns the lectures and programs in this browser, except attempts at challenges. */
+/** Returns the user's work, and the programs in this browser except attempts at challenges. */
 function useSavedWorkSearchResults(): readonly SearchResultItem[] {
-  const lectures = useLectureStore((state) => state.lectures)
+  const lectures = useSavedLectures()
+  const others = useWorkEntries().filter(({ kind }) => kind !== 'lecture')
   const programs = useStoredPrograms((state) => state.programs)
-  useEffect(() => void refreshLectures(), [])
   return [
-    ...lectures.map(({ id, lecture }): SearchResultItem => ({
-      id: `lecture ${id}`,
-      title: lecture.title,
+    ...lectures.map(({ entry, lecture }): SearchResultItem => ({
+      id: getEntryKey(entry),
+      title: getEntryTitle(entry),
       description: 'Lecture',
       icon: 'screen',
-      target: () => openLectureInEditor(lecture, id),
+      target: () => openLectureInEditor(lecture, entry),
+    })),
+    ...others.map((entry): SearchResultItem => ({
+      id: getEntryKey(entry),
+      title: getEntryTitle(entry),
+      description: entry.summary,
+      icon: 'history',
+      target: () => useUiStore.getState().openDrawer('saved'),
     })),
     ...sortProgramsByRecency(programs)
       .filter(({ scenario }) => scenario !== undefined)

@@ -94,7 +94,7 @@ const ProgressNote = ({ done }: Pick<CourseProgress, 'done'>) => (
     {`${requiredSteps.filter((step) => done.has(step)).length} of the course’s ${requiredSteps.length} steps done. `}
     <SaveStatus kind="progress">Your progress is stored only in this browser.</SaveStatus>{' '}
     <Button variant="link" onClick={() => useUiStore.getState().openDrawer('saved')}>
-      Saved work
+      Your work
     </Button>{' '}
     <Button variant="link" onClick={resetCourseProgress}>
       Reset progress

@@ -1,4 +1,4 @@
-/** IndexedDB storage for the grading page. It is separate from saved work, so that no backup contains student data. */
+/** IndexedDB storage for the grading page. Its files and results are not in the list of the user's work. */
 import { openDB, type IDBPDatabase } from 'idb'
 import type { ChallengeWeights } from '#challenges/levels/challenge.ts'
 import type { GradingAssignment } from '#teach/grading/assignment.ts'

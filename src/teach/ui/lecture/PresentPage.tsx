@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 import { Link } from 'wouter'
 import type { Lecture } from '#visualizer/share/lecture/schema.ts'
 import { isSingleFileBuild } from '#visualizer/base/ui/browser/page-url.ts'
@@ -6,15 +6,16 @@ import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { PageHeading } from '#visualizer/base/ui/components/PageHeading.tsx'
 import { useUiStore, type DrawerId } from '#visualizer/player/ui/state/ui-store.ts'
+import { useAnySaveWarning } from '#visualizer/player/ui/state/work-storage.ts'
 import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 import { getPresetLectures } from '#course/ui/catalog/preset-lectures.ts'
 import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
 import { universityCourses, type UniversityCourse } from '#course/ui/catalog/syllabi.ts'
-import { UnreadableSavesNotice } from './UnreadableSavesNotice.tsx'
 import { OfflineButtons } from '#visualizer/share/ui/saved-work/offline/OfflineSection.tsx'
+import { WorkList } from '#visualizer/share/ui/saved-work/WorkList.tsx'
+import { useWorkEntries } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { createLecture } from './editor/store.ts'
-import { refreshLectures, useLectureStore } from './lecture-store.ts'
-import { CourseLectureList, LatestLectureBanner, LectureCard, LectureRow } from './LectureLists.tsx'
+import { CourseLectureList, LectureCard } from './LectureLists.tsx'
 import { startLecture } from './lecture-start.ts'
 
 interface PresentPageProps {
@@ -22,12 +23,10 @@ interface PresentPageProps {
   readonly onStart: () => void
 }
 
-/** Lists the lecturer's own lectures, ready-made ones, course plans and the tools for a lecture. */
+/** Lists the lecturer's own work, ready-made lectures, course plans and the tools for a lecture. */
 export function PresentPage({ hasLiveVoting, onStart }: PresentPageProps) {
   const opener = useWorkspaceOpener()
-  const [latest, ...others] = useLectureStore((state) => state.lectures)
   const [course, setCourse] = useState<UniversityCourse>()
-  useEffect(() => void refreshLectures(), [])
   const present = (lecture: Lecture) => void startLecture(lecture, opener, onStart)
   return (
     <div className="site-content">
@@ -37,18 +36,7 @@ export function PresentPage({ hasLiveVoting, onStart }: PresentPageProps) {
           <Icon name="plus" size={18} /> New lecture
         </Button>
       </div>
-      {latest && <LatestLectureBanner id={latest.id} lecture={latest.lecture} onPresent={present} />}
-      {others.length > 0 && (
-        <section className="pb-6">
-          <h2 className="pb-2 text-20 font-bold">Your other lectures</h2>
-          <ul>
-            {others.map(({ id, lecture }) => (
-              <LectureRow key={id} id={id} lecture={lecture} onPresent={present} />
-            ))}
-          </ul>
-        </section>
-      )}
-      <UnreadableSavesNotice />
+      <OwnWork />
       <section className="pb-7">
         <h2 className="pb-2 text-20 font-bold">Ready-made lectures</h2>
         <ul className="grid gap-x-6 gap-y-4 tablet:grid-cols-2 laptop:grid-cols-5">
@@ -62,7 +50,7 @@ export function PresentPage({ hasLiveVoting, onStart }: PresentPageProps) {
           <Link href="/editor/" className="site-chip">
             Build your own cluster
           </Link>
-          <DrawerButton drawer="saved">Saved work</DrawerButton>
+          <DrawerButton drawer="saved">Your work</DrawerButton>
         </Tool>
         <Tool
           title="Ask the class"
@@ -107,6 +95,25 @@ export function PresentPage({ hasLiveVoting, onStart }: PresentPageProps) {
         </section>
       )}
     </div>
+  )
+}
+
+const SHOWN_ENTRIES = 4
+
+function OwnWork() {
+  const entries = useWorkEntries()
+  const warning = useAnySaveWarning()
+  if (entries.length === 0) return null
+
+  // The latest lecture stays on the first screen, however many runs are newer.
+  const latestLecture = entries.find(({ kind }) => kind === 'lecture')
+  const ordered = latestLecture ? [...new Set([latestLecture, ...entries])] : entries
+  return (
+    <section className="pb-6">
+      <h2 className="pb-2 text-20 font-bold">Your work</h2>
+      {warning !== undefined && <p className="pb-2 font-semibold">{warning}</p>}
+      <WorkList entries={ordered} limit={SHOWN_ENTRIES} />
+    </section>
   )
 }
 

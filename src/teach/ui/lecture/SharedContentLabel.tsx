@@ -1,7 +1,7 @@
-import { useEffect, useState } from 'react'
+import { useWorkStore } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
-import { refreshLectures, useLectureStore } from './lecture-store.ts'
+import { useSavedLectures } from './lecture-store.ts'
 import { getLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { isExternalLecture } from './external-lecture.ts'
 import './external-content.css'
@@ -30,9 +30,10 @@ function useExternalContent(): ExternalContent | undefined {
   const workspace = useWorkspace()
   const current = useLecturePosition(({ lecture }) => lecture)
   const saved = useSavedLectures()
+  const isLoaded = useWorkStore((state) => state.isLoaded)
   const position = getLecturePosition(workspace)
   const lecture = position?.lecture ?? current
-  const isLectureExternal = lecture !== null && saved !== undefined && isExternalLecture(lecture, saved)
+  const isLectureExternal = lecture !== null && isLoaded && isExternalLecture(lecture, saved)
   // A part counts as the user's own if its lecture does.
   const isOwn = Boolean(position?.lecture) && !isLectureExternal
   // The exercise's text is not shown in presentation mode.
@@ -42,11 +43,4 @@ function useExternalContent(): ExternalContent | undefined {
     workspace.shareLinkHasCustomText === true || workspace.origin.challenge !== undefined || hasGoal
   if (shareLinkHasCustomText && !isOwn) return 'run'
   return isLectureExternal ? 'lecture' : undefined
-}
-
-function useSavedLectures() {
-  const saved = useLectureStore((state) => state.lectures)
-  const [isLoaded, setLoaded] = useState(false)
-  useEffect(() => void refreshLectures().then(() => setLoaded(true)), [])
-  return isLoaded ? saved : undefined
 }

@@ -1,53 +1,49 @@
-import { create } from 'zustand'
-import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { parseLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
-import { parseLectureRecords, type SavedLectureRecord } from '#visualizer/share/ui/saved-work/records.ts'
-import { workspaceDb } from '#visualizer/share/ui/saved-work/database.ts'
-import { getSaveWarning, trackSave } from '#visualizer/player/ui/state/work-storage.ts'
+import { createDamagedEntryError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import {
+  getEntryTitle,
+  loadWork,
+  saveWork,
+  useWorkEntries,
+  type WorkSlot,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 
-interface SavedLecture extends SavedLectureRecord {
+/** The lectures in the list of the user's work. */
+
+interface SavedLecture {
+  readonly entry: WorkEntry
   readonly lecture: Lecture
 }
 
-interface LectureStore {
-  /** The lectures saved in this browser, newest first. */
-  readonly lectures: readonly SavedLecture[]
-  readonly unreadable: readonly { readonly id: string }[]
-  readonly pendingWrites: number
+const tryReadLecture = memoizeWeak(({ kind, content }: WorkEntry) =>
+  kind === 'lecture' ? ignoreScenarioError(() => parseLecture(content)) : undefined,
+)
+
+/** Throws `FileOpenError` if the entry is corrupt or from a newer version. */
+export function readLectureEntry(entry: WorkEntry): Lecture {
+  const lecture = tryReadLecture(entry)
+  if (!lecture) throw createDamagedEntryError(getEntryTitle(entry))
+  return lecture
 }
 
-export const useLectureStore = create<LectureStore>()(() => ({ lectures: [], unreadable: [], pendingWrites: 0 }))
+const toLectures = (entries: readonly WorkEntry[]): readonly SavedLecture[] =>
+  entries.flatMap((entry) => {
+    const lecture = tryReadLecture(entry)
+    return lecture ? [{ entry, lecture }] : []
+  })
 
-/** Reloads the lectures, which other tabs may have changed. Skipped after a failed write, to keep unsaved ones. */
-export async function refreshLectures(): Promise<void> {
-  const records = await workspaceDb.getAll('lectures').catch(() => undefined)
-  if (!records || getSaveWarning('lectures') !== undefined) return
-  const lectures = parseLectureRecords(records).flatMap(parseRecord)
-  const unreadable = records.filter((record) => lectures.every(({ id }) => id !== record.id))
-  useLectureStore.setState({ lectures, unreadable })
-}
+export const loadSavedLectures = async (): Promise<readonly SavedLecture[]> => toLectures(await loadWork())
 
-/** Parses a stored lecture. Returns an empty array if the record is corrupt or from a newer version. */
-function parseRecord(record: SavedLectureRecord): readonly SavedLecture[] {
-  try {
-    return [{ ...record, lecture: parseLecture(record.lecture) }]
-  } catch (error) {
-    if (!(error instanceof ScenarioError)) throw error
-    return []
-  }
-}
+export const useSavedLectures = (): readonly SavedLecture[] => toLectures(useWorkEntries())
 
-export async function saveLecture(id: string, lecture: Lecture): Promise<void> {
-  const record = { id, savedAt: Date.now(), lecture }
-  useLectureStore.setState(({ lectures, pendingWrites }) => ({
-    lectures: [record, ...lectures.filter((saved) => saved.id !== id)],
-    pendingWrites: pendingWrites + 1,
-  }))
-  await trackSave('lectures', id, workspaceDb.put('lectures', record))
-  useLectureStore.setState(({ pendingWrites }) => ({ pendingWrites: pendingWrites - 1 }))
-}
-
-export async function deleteLecture(id: string): Promise<void> {
-  useLectureStore.setState(({ lectures }) => ({ lectures: lectures.filter((saved) => saved.id !== id) }))
-  await trackSave('lectures', id, workspaceDb.delete('lectures', id))
-}
+export const saveLecture = (slot: WorkSlot, lecture: Lecture): Promise<boolean> =>
+  saveWork(slot, {
+    kind: 'lecture',
+    title: lecture.title,
+    summary: countWithNoun(lecture.parts.length, 'part'),
+    content: lecture,
+  })

@@ -3,7 +3,7 @@ import type { Lecture } from '#visualizer/share/lecture/schema.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { withPartNumber, getLectureUrlHash } from './lecture-url.ts'
-import { useLectureStore } from './lecture-store.ts'
+import { loadSavedLectures } from './lecture-store.ts'
 import { openShareLinkBundle } from './link-bundle.ts'
 import { getEditedLecture, importLecture } from './editor/store.ts'
 import { activateLecturePosition, useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
@@ -28,9 +28,9 @@ test('opens an editor link without saving; importing it twice saves one copy', a
     await openShareLinkBundle(withPartNumber(link, -1))
     expect(useUiStore.getState().drawer).toBe('lecture')
     expect(getEditedLecture()).toEqual(lecture)
-    expect(useLectureStore.getState().lectures.map((saved) => saved.lecture)).toEqual(expected)
+    expect((await loadSavedLectures()).map((saved) => saved.lecture)).toEqual(expected)
     await importLecture(lecture)
-    expect(useLectureStore.getState().lectures.map((saved) => saved.lecture)).toEqual([lecture])
+    expect((await loadSavedLectures()).map((saved) => saved.lecture)).toEqual([lecture])
   }
 })
 

@@ -8,8 +8,15 @@ const isBundleLink = (text: string): boolean => /(?:#|%23)C[^#]*$/.test(text)
 export async function openLink(text: string): Promise<Workspace> {
   const isOwn = isOwnLink(text)
   const open = isBundleLink(text) ? (await import('./link-bundle.ts')).openShareLinkBundle : openLinkedWorkspace
-  const workspace = await open(restoreFullLink(text))
+  const workspace = await withHandInNotice(await open(restoreFullLink(text)))
 
   if (isOwn) return { ...workspace, isReceived: false, shareLinkHasCustomText: false }
   return ownFullLinks.has(text) ? { ...workspace, isReceived: false } : workspace
+}
+
+async function withHandInNotice(workspace: Workspace): Promise<Workspace> {
+  if (!workspace.handedIn) return workspace
+
+  const { createHandInNotice } = await import('#teach/ui/gradebook/hand-in-notice.ts')
+  return { ...workspace, notice: createHandInNotice(workspace.handedIn) }
 }

@@ -59,7 +59,7 @@ const appEntries: readonly MenuEntry[] = [
   { title: 'Share', needsRun: true, action: 'share' },
   { title: 'Explore', needsRun: true, action: explore },
   { title: 'Many runs', needsRun: true, action: 'batch' },
-  { title: 'Saved work', needsRun: true, action: 'saved' },
+  { title: 'Your work', needsRun: true, action: 'saved' },
   { title: 'All runs', needsRun: true, key: 'R', action: 'runs' },
   {
     title: 'Side panel',

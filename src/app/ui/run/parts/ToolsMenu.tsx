@@ -57,7 +57,7 @@ export function ToolsMenu(props: MenuProps) {
       <CourseGroup onOpen={setSubmenu} />
       <Group title="General">
         <Item title="Search" onAction={openSiteSearchPage} />
-        <Item title="Saved work" onAction={() => openDrawer('saved')} />
+        <Item title="Your work" onAction={() => openDrawer('saved')} />
         <Item title="Help and settings" onAction={() => openDrawer('help')} />
       </Group>
     </PopoverMenu>

@@ -161,9 +161,9 @@ const simulatorTools = [
     'export, embed, QR code',
   ],
   [
-    'Saved work',
-    'Saves your work as a file, or opens one. In a scenario or sandbox, choose Tools → Saved work.',
-    'autosave',
+    'Your work',
+    'Lists your demos, lectures, algorithms and rooms. In a scenario or sandbox, choose Tools → Your work.',
+    'autosave, saved work, save as file',
   ],
   [
     'Help and settings',

@@ -8,14 +8,15 @@ import { closeVotingRoom, openVotingRoom, useLecturerRoomStore } from './room-st
 
 export function NewRoomForm({ onOpen }: { onOpen: () => void }) {
   const isOpening = useLecturerRoomStore(({ lecturer }) => lecturer !== null)
-  const hasVotes = useLecturerRoomStore(({ inbox: { votes } }) => votes.size > 0)
+  const canResume = useLecturerRoomStore(({ earlier }) => earlier?.room !== undefined)
   const [login, setLogin] = useState(
     (mqttBrokerConfig && loadBrokerLogin(mqttBrokerConfig.url)) ?? { username: '', password: '' },
   )
   const [isRemembered, setRemembered] = useState(true)
   useEffect(() => {
     if (mqttBrokerConfig) loadMqtt().catch(() => undefined)
-    return useLecturerRoomStore.subscribe(({ lecturer }) => lecturer?.isOwn && onOpen())
+    // The panel stays open for a reopened room, to show that its phones return.
+    return useLecturerRoomStore.subscribe(({ lecturer }, { earlier }) => lecturer?.isOwn && !earlier && onOpen())
   }, [onOpen])
   if (!mqttBrokerConfig)
     return (
@@ -39,11 +40,6 @@ export function NewRoomForm({ onOpen }: { onOpen: () => void }) {
         Students join on their phones with the code on the screen. They can answer your questions and hand in exercises
         without signing in.
       </p>
-      {hasVotes && (
-        <p className="text-14 font-semibold">
-          Opening a new room clears the votes below, so save them first. Grades are kept.
-        </p>
-      )}
       {!isEmbedded && (
         <>
           <p className="text-14 text-muted">
@@ -77,7 +73,7 @@ export function NewRoomForm({ onOpen }: { onOpen: () => void }) {
         </>
       )}
       <div className="flex flex-wrap gap-2">
-        <Button type="submit" variant="filled">
+        <Button type="submit" variant={canResume ? 'outline' : 'filled'}>
           Open a room
         </Button>
         {isOpening && <Button onClick={closeVotingRoom}>Cancel</Button>}

@@ -8,22 +8,42 @@ import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePla
 import { countWithNoun, plural } from '#engine/lib/format-text.ts'
 import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { sum } from '#engine/lib/lists.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import { WorkList } from '#visualizer/share/ui/saved-work/WorkList.tsx'
+import { deleteWork, isEntryOfSlot, useWorkEntries } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { PollChart } from '../PollChart.tsx'
+import { mqttBrokerConfig } from '../room-config.ts'
 import { NewRoomForm } from './NewRoomForm.tsx'
 import { isQuestionFromLecture, saveVotesToLecture, getPreviousClassVotes } from './saved-votes.ts'
 import { getAudienceOptions, getCurrentQuestion } from './broadcast.ts'
-import { closeVotingRoom, getVoteCounts, clearRoomResults, useLecturerRoomStore } from './room-store.ts'
+import {
+  closeVotingRoom,
+  getVoteCounts,
+  resumeVotingRoom,
+  setCountingHands,
+  useLecturerRoomStore,
+} from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
 import { SendExerciseForm } from './SendExerciseForm.tsx'
 
 const closePanel = () => useUiStore.getState().openDrawer(null)
 
 export function VotingPanel() {
-  const { lecturer, isCountingHands, asked, exercises } = useLecturerRoomStore()
+  const { lecturer, isCountingHands, slot } = useLecturerRoomStore()
   const problem = useLecturerRoomStore(describeRoomProblem)
-  const hasResults = asked.length + exercises.length > 0
+  const rooms = useWorkEntries().filter(({ kind }) => kind === 'room')
+  const entry = rooms.find((room) => isEntryOfSlot(room, slot))
+  const ended = lecturer || isCountingHands ? undefined : entry
+  const others = rooms.filter((room) => room !== entry)
   return (
     <SideDrawer title="Live voting" onClose={closePanel}>
+      {ended && (
+        <>
+          <EndedRoom entry={ended} />
+          <ExerciseResults />
+          <VoteResults />
+        </>
+      )}
       <div className="mb-6 flex flex-col items-start gap-3">
         {lecturer?.isOwn ? <OpenRoomStatus lecturer={lecturer} /> : <NewRoomForm onOpen={closePanel} />}
         <output className="text-14 font-semibold empty:hidden">{problem}</output>
@@ -33,32 +53,57 @@ export function VotingPanel() {
           type="checkbox"
           className="size-5"
           checked={isCountingHands}
-          onChange={({ target }) => useLecturerRoomStore.setState({ isCountingHands: target.checked })}
+          onChange={({ target }) => setCountingHands(target.checked)}
         />
         Count raised hands
       </label>
       <p className="mb-8 text-14 text-muted">
         For each question, enter the number of raised hands. These counts are added to the votes cast by phone.
       </p>
-      {exercises.length > 0 && (
-        <TitledSection title="Exercises">
-          <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('grades')}>
-            Show grades
-          </Button>
-          <p className="mt-2 text-14 text-muted">
-            The grades include student names, so keep them off the projector. Download the report before you close this
-            tab.
-          </p>
+      {!ended && <ExerciseResults />}
+      {lecturer?.isOwn && <SendExerciseForm onSent={closePanel} />}
+      {!ended && <VoteResults />}
+      {!lecturer && others.length > 0 && (
+        <TitledSection title="Earlier rooms">
+          <WorkList entries={others} limit={3} />
         </TitledSection>
       )}
-      {lecturer?.isOwn && <SendExerciseForm onSent={closePanel} />}
-      <VoteResults />
-      {hasResults && !lecturer && (
-        <Button variant="link" className="text-14" onClick={clearRoomResults}>
-          Clear votes and grades
-        </Button>
-      )}
     </SideDrawer>
+  )
+}
+
+/** Names the room whose results the panel shows while no room is open. */
+function EndedRoom({ entry }: { entry: WorkEntry }) {
+  const room = useLecturerRoomStore(({ earlier }) => earlier?.room)
+  return (
+    <TitledSection title={entry.title}>
+      <p className="text-14 text-muted">{entry.summary}</p>
+      <div className="mt-2 flex flex-wrap gap-x-3">
+        {room && mqttBrokerConfig && (
+          <Button variant="filled" onClick={() => resumeVotingRoom(room)}>
+            Reopen this room
+          </Button>
+        )}
+        <Button variant="link" className="text-14" onClick={() => deleteWork(entry)}>
+          Delete votes and names
+        </Button>
+      </div>
+    </TitledSection>
+  )
+}
+
+function ExerciseResults() {
+  const hasExercises = useLecturerRoomStore(({ exercises }) => exercises.length > 0)
+  if (!hasExercises) return null
+  return (
+    <TitledSection title="Exercises">
+      <Button variant="outline" onClick={() => useUiStore.getState().openDrawer('grades')}>
+        Show grades
+      </Button>
+      <p className="mt-2 text-14 text-muted">
+        The grades include student names, so keep them off the projector. They are stored only in this browser.
+      </p>
+    </TitledSection>
   )
 }
 
@@ -127,7 +172,7 @@ function VoteResults() {
           )}
         </div>
       ))}
-      {lecture && answered.some((question) => isQuestionFromLecture(lecture, question)) ? (
+      {lecture && answered.some((question) => isQuestionFromLecture(lecture, question)) && (
         <>
           <Button variant="outline" onClick={() => void saveVotesToLecture(lecture)}>
             Save votes with the lecture
@@ -137,10 +182,6 @@ function VoteResults() {
             comparison.
           </p>
         </>
-      ) : (
-        <p className="text-14 text-muted">
-          Votes can only be saved while you are presenting the lecture they belong to.
-        </p>
       )}
     </TitledSection>
   )

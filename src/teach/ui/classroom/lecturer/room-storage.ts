@@ -51,8 +51,21 @@ export type StoredVotingRoom = DeepReadonly<v.InferOutput<typeof storedSchema>>
 export type RoomExercise = StoredVotingRoom['exercises'][number]
 export type AskedPollQuestion = StoredVotingRoom['asked'][number]
 
-export const parseStoredRoom = (text: string | null): StoredVotingRoom | undefined =>
-  parseClassroomMessage(storedSchema, text ?? '', untrustedInputLimits.workFileBytes)
+export const parseStoredRoom = (content: unknown): StoredVotingRoom | undefined =>
+  v.is(storedSchema, content) ? content : undefined
+
+/** A file has no key, so that its reader cannot host the room. */
+const fileSchema = v.strictObject({
+  votingRoom: v.literal(1),
+  title: v.pipe(v.string(), v.maxLength(untrustedInputLimits.lineChars)),
+  ...v.pick(storedSchema, ['asked', 'exercises', 'votes', 'handIns']).entries,
+})
+
+export const toRoomFile = (title: string, { asked, exercises, votes, handIns }: StoredVotingRoom) =>
+  ({ votingRoom: 1, title, asked, exercises, votes, handIns }) as const
+
+export const parseRoomFile = (text: string) =>
+  parseClassroomMessage(fileSchema, text.replace(/^\uFEFF/, ''), untrustedInputLimits.workFileBytes)
 
 export const nestedMapsToEntries = <Value>(byId: ReadonlyMap<number, ReadonlyMap<string, Value>>) =>
   [...byId].map(([id, phones]): [number, [string, Value][]] => [id, [...phones]])

@@ -1,8 +1,25 @@
 import { create } from 'zustand'
 import { clearInboxResponses, countVotesByOption, type LecturerInbox } from '#teach/classroom/lecturer-inbox.ts'
 import { hasSessionEnded, createLecturerState, type LecturerSessionState } from '#teach/classroom/lecturer.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { sum } from '#engine/lib/lists.ts'
+import { shortRoomCode } from '#teach/classroom/room-code.ts'
+import { createDamagedEntryError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import { tabRoomId } from '#visualizer/share/ui/saved-work/reload-state.ts'
+import {
+  createWorkSlot,
+  findSlotEntry,
+  getEntryTitle,
+  getWorkSlot,
+  loadWork,
+  removeWork,
+  saveWork,
+  useWorkStore,
+  type WorkSlot,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 import { generateSecret, type MqttBrokerLogin } from '../broker-connection.ts'
-import { mqttBrokerConfig, lecturerRoomStorage, useClassroomRoleStore } from '../room-config.ts'
+import { mqttBrokerConfig, useClassroomRoleStore } from '../room-config.ts'
 import { hostVotingRoom, type VotingRoomHost, type RoomHostError } from './room-host.ts'
 import {
   restoreResponses,
@@ -22,33 +39,57 @@ export interface LecturerRoomState extends Pick<StoredVotingRoom, 'isCountingHan
   readonly inbox: LecturerInbox
   /** True if the room code is projected even while no question is open. */
   readonly isCodeVisible: boolean
+  /** Where the room is in the list of the user's work. */
+  readonly slot: WorkSlot
+  readonly title: string
+  /** Set if the results are those of an earlier class. `room` is its key, unless the lecturer has closed it. */
+  readonly earlier: Pick<StoredVotingRoom, 'room'> | undefined
 }
 
-const restored = parseStoredRoom(lecturerRoomStorage.read())
-
-export const useLecturerRoomStore = create<LecturerRoomState>()(() => ({
+const createEmptyRoom = (): LecturerRoomState => ({
   lecturer: null,
   host: null,
   error: undefined,
-  inbox: restoreResponses(restored ?? {}),
+  inbox: restoreResponses({}),
   isCodeVisible: false,
-  isCountingHands: restored?.isCountingHands ?? false,
-  asked: restored?.asked ?? [],
-  exercises: restored?.exercises ?? [],
-  sent: restored?.sent,
-}))
+  isCountingHands: false,
+  asked: [],
+  exercises: [],
+  sent: undefined,
+  slot: createWorkSlot(),
+  title: 'Raised hands',
+  earlier: undefined,
+})
+
+export const useLecturerRoomStore = create<LecturerRoomState>()(createEmptyRoom)
 
 /** Returns the votes per option, adding up phones and raised hands. */
 export const getVoteCounts = ({ id, stop, hands }: AskedPollQuestion, inbox: LecturerInbox): readonly number[] =>
   countVotesByOption(inbox, id, stop.options?.length ?? 0).map((votes, index) => votes + (hands[index] ?? 0))
 
-/** Opens a voting room. `login` is for an external broker. `storedRoom` resumes a room after a reload. */
+const hasPhoneResponses = ({ votes, submissions }: LecturerInbox): boolean =>
+  [...votes.values(), ...submissions.values()].some(({ size }) => size > 0)
+
+/** Starts with empty results. The shown ones stay in the user's work. */
+function startClass(): void {
+  save()
+  const { isCountingHands } = useLecturerRoomStore.getState()
+  setStoredState({ ...createEmptyRoom(), isCountingHands })
+}
+
+export function setCountingHands(isCountingHands: boolean): void {
+  const { earlier, error } = useLecturerRoomStore.getState()
+  if (earlier || error === 'moved') startClass()
+  useLecturerRoomStore.setState({ isCountingHands })
+}
+
+/** Opens a voting room. `login` is for an external broker. `storedRoom` resumes a room. */
 export function openVotingRoom(login?: MqttBrokerLogin, storedRoom?: StoredVotingRoom['room']): void {
   if (!mqttBrokerConfig || useLecturerRoomStore.getState().host) return
   // A phone has a different id in a new room, so its old votes would count twice.
-  const { inbox: oldInbox } = useLecturerRoomStore.getState()
-  if (!storedRoom && oldInbox.votes.size > 0)
-    useLecturerRoomStore.setState({ asked: [], inbox: { ...oldInbox, votes: new Map() } })
+  const { inbox: oldInbox, earlier, error: oldError } = useLecturerRoomStore.getState()
+  if (!storedRoom && (earlier || oldError === 'moved' || hasPhoneResponses(oldInbox))) startClass()
+
   const { secret = generateSecret(), turn = 0, isOwn = false } = storedRoom ?? {}
   const initialState = createLecturerState(secret, { turn, isOwn, inbox: useLecturerRoomStore.getState().inbox })
   const roomHost = hostVotingRoom(
@@ -73,13 +114,17 @@ export function openVotingRoom(login?: MqttBrokerLogin, storedRoom?: StoredVotin
     host: roomHost,
     error: undefined,
     isCodeVisible: !storedRoom,
+    title: `Room ${shortRoomCode(initialState.code)}`,
+    earlier: undefined,
   })
 }
 
 export const closeVotingRoom = (): void => useLecturerRoomStore.getState().host?.close()
 
-export const clearRoomResults = (): void =>
-  useLecturerRoomStore.setState({ asked: [], exercises: [], inbox: restoreResponses({}) })
+/** Hosts a room again that was not closed. Its phones reconnect. */
+export function resumeVotingRoom(room: StoredVotingRoom['room']): void {
+  if (room && mqttBrokerConfig) openVotingRoom(loadBrokerLogin(mqttBrokerConfig.url), room)
+}
 
 export function updateAskedQuestion(id: number, patch: Partial<Pick<AskedPollQuestion, 'hands' | 'isClosed'>>): void {
   useLecturerRoomStore.setState(({ asked }) => ({
@@ -94,36 +139,129 @@ export function resetStudentResponses(id: number): void {
   else useLecturerRoomStore.setState({ inbox: clearInboxResponses(inbox, id) })
 }
 
-const SAVE_DELAY_MS = 1000
-/**
- * The maximum total length of the students' submitted links in storage. Exceeding the storage quota would lose the
- * whole room, including its key. Phones resend unacknowledged links.
- */
-const MAX_STORED_LINK_CHARS = 1_500_000
-let saveTimer: ReturnType<typeof setTimeout> | undefined
-
-function fitSubmissions(submissions: LecturerInbox['submissions']): StoredVotingRoom['handIns'] {
-  const entries = nestedMapsToEntries(submissions)
-  const lengths = entries.flatMap(([, links]) => links.map(([, { link }]) => link.length)).toSorted((a, b) => a - b)
-  let sum = 0
-  const cutoff = lengths.find((length) => (sum += length) > MAX_STORED_LINK_CHARS) ?? Infinity
-  return entries.map(([id, links]) => [id, links.filter(([, { link }]) => link.length < cutoff)])
+/** Returns the values whose change needs a write. The others change with each broadcast or phone that connects. */
+function getStoredValues(state: LecturerRoomState): readonly unknown[] {
+  const { lecturer, earlier, inbox, isCountingHands, asked, exercises, sent } = state
+  const { secret, isOwn } = lecturer ?? earlier?.room ?? {}
+  return [secret, isOwn, inbox.votes, inbox.submissions, isCountingHands, asked, exercises, sent]
 }
 
-function save(): void {
-  saveTimer = undefined
-  const { lecturer, inbox, isCountingHands, asked, exercises, sent } = useLecturerRoomStore.getState()
-  const room = lecturer && { secret: lecturer.secret, turn: lecturer.turn, isOwn: lecturer.isOwn }
+let storedValues = getStoredValues(useLecturerRoomStore.getState())
+
+/** Shows a state that needs no write. */
+function setStoredState(state: LecturerRoomState): void {
+  storedValues = getStoredValues(state)
+  useLecturerRoomStore.setState(state)
+}
+
+export function summarizeRoom({
+  asked,
+  votes,
+  handIns,
+}: Pick<StoredVotingRoom, 'asked' | 'votes' | 'handIns'>): string {
+  const voteCount = sum([...votes.map(([, phones]) => phones.length), ...asked.flatMap(({ hands }) => hands)])
+  const submissionCount = sum(handIns.map(([, phones]) => phones.length))
+  return `${countWithNoun(voteCount, 'vote')}, ${countWithNoun(submissionCount, 'submission')}`
+}
+
+function toStoredRoom(state: LecturerRoomState): StoredVotingRoom {
+  const { lecturer, earlier, inbox, isCountingHands, asked, exercises, sent } = state
+  const room = lecturer ? { secret: lecturer.secret, turn: lecturer.turn, isOwn: lecturer.isOwn } : earlier?.room
   const votes = nestedMapsToEntries(inbox.votes)
-  const handIns = fitSubmissions(inbox.submissions)
-  const stored: StoredVotingRoom = { isCountingHands, asked, exercises, sent, votes, handIns, ...(room && { room }) }
-  const isEmpty = !room && !isCountingHands && asked.length + exercises.length === 0
-  lecturerRoomStorage.write(isEmpty ? undefined : JSON.stringify(stored))
+  const handIns = nestedMapsToEntries(inbox.submissions)
+  return { isCountingHands, asked, exercises, sent, votes, handIns, ...(room && { room }) }
+}
+
+let pendingWrites = 0
+
+function save(): void {
+  const state = useLecturerRoomStore.getState()
+  const values = getStoredValues(state)
+  // After a move, the other tab writes the entry.
+  if (state.error === 'moved' || values.every((value, index) => value === storedValues[index])) return
+  storedValues = values
+
+  const { slot, title, inbox, asked } = state
+  const content = toStoredRoom(state)
+  const hasResponses = hasPhoneResponses(inbox) || asked.some(({ hands }) => sum(hands) > 0)
+  if (!hasResponses && !content.room && !content.isCountingHands) {
+    const entry = findSlotEntry(slot)
+    tabRoomId.write(undefined)
+    if (entry) void removeWork(entry)
+    return
+  }
+
+  void write(slot, title, content)
+}
+
+async function write(slot: WorkSlot, title: string, content: StoredVotingRoom): Promise<void> {
+  const { id } = slot
+  tabRoomId.write(id)
+
+  pendingWrites++
+  await saveWork(slot, { kind: 'room', title, summary: summarizeRoom(content), content })
+  pendingWrites--
+
+  // A conflict gives the slot a new id.
+  if (tabRoomId.read() === id) tabRoomId.write(slot.id)
+  save()
+}
+
+/** Throws `FileOpenError` if the entry is damaged. */
+export function readRoomEntry(entry: WorkEntry): StoredVotingRoom {
+  const stored = parseStoredRoom(entry.content)
+  if (!stored) throw createDamagedEntryError(getEntryTitle(entry))
+  return stored
+}
+
+function toRoomState(entry: WorkEntry, stored: StoredVotingRoom): LecturerRoomState {
+  const { asked, exercises, sent, room } = stored
+  const results = { asked, exercises, sent, inbox: restoreResponses(stored) }
+  return { ...createEmptyRoom(), ...results, slot: getWorkSlot(entry), title: entry.title, earlier: { room } }
+}
+
+/** Shows the results in an entry of the user's work. Returns false if another room is open. Throws `FileOpenError`. */
+export function showRoomEntry(entry: WorkEntry): boolean {
+  const { host, slot } = useLecturerRoomStore.getState()
+  if (host) return getWorkSlot(entry) === slot
+
+  const stored = readRoomEntry(entry)
+  save()
+  tabRoomId.write(undefined)
+  setStoredState(toRoomState(entry, stored))
+  return true
+}
+
+/** Continues the class that this tab had before a reload, or that the tab which opened this window has. */
+async function restoreTabRoom(): Promise<void> {
+  const { slot } = useLecturerRoomStore.getState()
+  const entry = (await loadWork()).find(({ id }) => id === tabRoomId.read())
+  const stored = entry && parseStoredRoom(entry.content)
+  const isUntouched = useLecturerRoomStore.getState().slot === slot && !findSlotEntry(slot)
+  if (!entry || !stored || !isUntouched) return
+
+  const { room, isCountingHands } = stored
+  setStoredState({ ...toRoomState(entry, stored), isCountingHands, earlier: room && { room } })
+  resumeVotingRoom(room)
+}
+
+/** Closes a room whose entry was deleted, and forgets its names. */
+function forgetRoom(): void {
+  const { host } = useLecturerRoomStore.getState()
+  tabRoomId.write(undefined)
+  setStoredState(createEmptyRoom())
+  host?.close()
 }
 
 useLecturerRoomStore.subscribe(({ lecturer, isCountingHands }) => {
-  saveTimer ??= setTimeout(save, SAVE_DELAY_MS)
+  // The responses that arrive during a write go into the next one.
+  if (pendingWrites === 0) save()
   if (lecturer || isCountingHands) useClassroomRoleStore.setState({ role: 'lecturer' })
 })
+useWorkStore.subscribe(({ entries }, before) => {
+  const { id } = useLecturerRoomStore.getState().slot
+  const isOfRoom = (entry: WorkEntry) => entry.id === id
+  if (before.entries.some(isOfRoom) && !entries.some(isOfRoom)) forgetRoom()
+})
 addEventListener('pagehide', save)
-if (restored?.room && mqttBrokerConfig) openVotingRoom(loadBrokerLogin(mqttBrokerConfig.url), restored.room)
+void restoreTabRoom()

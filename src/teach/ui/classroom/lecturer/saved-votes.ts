@@ -3,9 +3,9 @@ import { isSameLecture, type Lecture, type SavedPollResult } from '#visualizer/s
 import { getSavedPollResults, withoutSavedPollResults, withSavedPollResult } from '#teach/lecture/poll-results.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { sum } from '#engine/lib/lists.ts'
-import { saveLecture, refreshLectures, useLectureStore } from '#teach/ui/lecture/lecture-store.ts'
+import { loadSavedLectures, saveLecture } from '#teach/ui/lecture/lecture-store.ts'
 import { useLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
-import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
+import { createWorkSlot, getWorkSlot } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { getEpochDay } from '#visualizer/base/ui/browser/epoch-day.ts'
 import type { AskedPollQuestion } from './room-storage.ts'
 import { hashLecture } from './broadcast.ts'
@@ -25,13 +25,10 @@ export function getPreviousClassVotes(asked: AskedPollQuestion): SavedPollResult
 
 /** Records the room's votes in the saved copy of the lecture, creating that copy if necessary. */
 export async function saveVotesToLecture(presented: Lecture): Promise<void> {
-  await refreshLectures()
-  const { id = generateId(), lecture = presented } =
-    useLectureStore
-      .getState()
-      .lectures.find((saved) =>
-        isSameLecture(withoutSavedPollResults(saved.lecture), withoutSavedPollResults(presented)),
-      ) ?? {}
+  const { entry, lecture = presented } =
+    (await loadSavedLectures()).find((saved) =>
+      isSameLecture(withoutSavedPollResults(saved.lecture), withoutSavedPollResults(presented)),
+    ) ?? {}
   const { asked, inbox } = useLecturerRoomStore.getState()
   const getPartVotes = (index: number) =>
     asked
@@ -42,11 +39,11 @@ export async function saveVotesToLecture(presented: Lecture): Promise<void> {
         counts: getVoteCounts(question, inbox),
       }))
       .filter(({ counts }) => sum(counts) > 0)
-  await saveLecture(id, {
+  await saveLecture(entry ? getWorkSlot(entry) : createWorkSlot(), {
     ...lecture,
     parts: lecture.parts.map((part, index) => withSavedPollResult(part, getPartVotes(index))),
   })
   useUiStore.getState().showToast({
-    text: getSaveWarning('lectures') ?? 'Votes saved with the lecture, which you can find under Teach.',
+    text: getSaveWarning('lectures') ?? 'Votes saved with the lecture, which you can find under Your work.',
   })
 }

@@ -9,10 +9,10 @@ import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useWorkspaceOpener, WorkspaceContext } from '#visualizer/player/ui/state/workspace-context.ts'
 import { PartPicker } from './PartPicker.tsx'
 import { PartList } from './PartList.tsx'
-import { getEditedLecture, useLectureEditor, saveEditedLecture, renameLecture, useIsLectureSaved } from './store.ts'
+import { getEditedLecture, useLectureEditor, saveEditedLecture, renameLecture, useEditedEntry } from './store.ts'
 import { commitPausePointEdits, useExpandedPart } from './expanded-part.ts'
 import { formatLectureLength } from '../lecture-length.ts'
-import { useLectureStore } from '../lecture-store.ts'
+import { isUnrenamedCopy, useWorkStore } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { isExternalLecture } from '../external-lecture.ts'
 import { ShareLinkError } from '#visualizer/share/link/error.ts'
 import { toAudienceLecture, encodeFittingLectureLink } from '#visualizer/share/link/lecture-link.ts'
@@ -106,9 +106,12 @@ const MAX_TITLE_CHARS = untrustedInputLimits.lineChars
 function LectureHeader() {
   const title = useLectureEditor((state) => state.title)
   const items = useLectureEditor((state) => state.items)
-  const isSaved = useIsLectureSaved()
+  const entry = useEditedEntry()
+  const hasOriginal = useWorkStore(({ entries }) =>
+    entries.some((other) => other !== entry && other.title === entry?.copyOf),
+  )
   const warning = useSaveWarning('lectures')
-  const isFlushed = useLectureStore(({ pendingWrites }) => pendingWrites === 0)
+  const isFlushed = useWorkStore(({ pendingWrites }) => pendingWrites === 0)
   return (
     <div className="mb-4">
       <input
@@ -123,7 +126,7 @@ function LectureHeader() {
       {items.length > 0 && (
         <p className="mt-2 text-14 text-muted">
           {formatLectureLength(items.map(({ part }) => part))}
-          {isSaved && warning === undefined && (
+          {entry && warning === undefined && (
             // The delay keeps the "saved" text from flickering on every keystroke.
             <span className={isFlushed ? 'transition-[visibility] delay-300 duration-0' : 'invisible'}>
               {` · Changes are saved automatically in this browser.`}
@@ -131,12 +134,17 @@ function LectureHeader() {
           )}
         </p>
       )}
-      {!isSaved && isExternalLecture(getEditedLecture(), []) && (
+      {!entry && isExternalLecture(getEditedLecture(), []) && (
         <p className="mt-1 flex flex-wrap items-center gap-x-3 text-14">
           User-created content from a shared link, not part of Faultline
           <Button variant="outline" onClick={saveEditedLecture}>
             Save this lecture
           </Button>
+        </p>
+      )}
+      {entry && isUnrenamedCopy(entry) && hasOriginal && (
+        <p role="alert" className="mt-2 rounded-card bg-lost-soft px-3 py-2 text-14 font-semibold">
+          This lecture was changed in two tabs, and you are editing a copy. Both versions are under Your work.
         </p>
       )}
       <SaveWarning kind="lectures" className="mt-2" />

@@ -8,7 +8,7 @@ import {
   addLecturePart,
   moveParts,
   deleteEditedLecture,
-  useIsLectureSaved,
+  useEditedEntry,
   useLectureEditor,
 } from './store.ts'
 import { expandPart } from './expanded-part.ts'
@@ -23,7 +23,7 @@ export interface DraggedPart {
 
 export function PartList() {
   const parts = useLectureEditor((state) => state.items)
-  const isSaved = useIsLectureSaved()
+  const entry = useEditedEntry()
   const isDragging = useRef(false)
   // During a keyboard drag, Escape must cancel the drag without closing the editor.
   useEffect(() => {
@@ -80,8 +80,8 @@ export function PartList() {
           />
         ))}
       </GridList>
-      {isSaved && (
-        <Button variant="link" className="mt-4 text-14" onClick={deleteEditedLecture}>
+      {entry && (
+        <Button variant="link" className="mt-4 text-14" onClick={() => deleteEditedLecture(entry)}>
           Delete this lecture
         </Button>
       )}

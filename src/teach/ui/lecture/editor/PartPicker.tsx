@@ -8,6 +8,15 @@ import { TextSlideThumbnail } from '../PartThumbnail.tsx'
 import { textSlideLimits } from '#visualizer/share/lecture/text-slide.ts'
 import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import { createRewoundCopy, getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
+import { listedRuns } from '#visualizer/share/ui/saved-work/own-work.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import { formatTimeAgo } from '#visualizer/share/ui/saved-work/relative-time.ts'
+import {
+  getEntryKey,
+  getEntryTitle,
+  isEntryOfSlot,
+  useWorkEntries,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 import { hasUserChanges } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
@@ -62,7 +71,7 @@ export function PartPicker({ field }: { field: RefObject<HTMLInputElement | null
         <ScenarioSearchField inputRef={field} query={query} onChange={setQuery} />
       </div>
       {!found && <SlidePicker onShowSandboxes={showSandboxes} />}
-      {!found && <OpenWorkspacePicker />}
+      {!found && <OwnRunPicker />}
       {isEmpty && <p className="pt-6 text-muted">No scenarios match your search.</p>}
       {sections
         .filter(({ cards }) => cards.length > 0)
@@ -170,32 +179,65 @@ function Card({ card: { id, title, question, minutes = 0, picture = id } }: { ca
   )
 }
 
-function OpenWorkspacePicker() {
+/** Offers the open run, and the runs and algorithms in the list of the user's work. */
+function OwnRunPicker() {
   const workspace = useWorkspace()
+  const openSlot = listedRuns.get(workspace.player)?.slot
+  const others = useWorkEntries()
+    .filter(({ kind }) => kind === 'run' || kind === 'algorithm')
+    .filter((entry) => !openSlot || !isEntryOfSlot(entry, openSlot))
+  const [now] = useState(Date.now)
+
   // The course's list has no recordings.
-  if (!hasUserChanges(workspace) && runOffers(workspace.player, 'editing')) return null
-  const title = getWorkspaceTitle(workspace)
-  const add = async () => addLecturePart(await createPart(workspace), title)
+  const offersOpenRun = hasUserChanges(workspace) || !runOffers(workspace.player, 'editing')
+  if (!offersOpenRun && others.length === 0) return null
+
   return (
     <section className="pt-6">
       <h3 className="text-18 font-bold">Your work</h3>
-      <button
-        type="button"
-        aria-label={`Add ${title}, currently open`}
-        className="my-3 flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
-        onClick={() => void add().catch(showOpenError)}
-      >
-        <span className="min-w-0">
-          <span className="block truncate text-15 font-bold">{title}</span>{' '}
-          <span className="block text-14 text-muted">Currently open</span>
-        </span>
-        <Icon name="plus" size={18} />
-      </button>
+      <ul className="my-3 flex max-h-48 flex-wrap gap-3 overflow-y-auto p-0.5">
+        {offersOpenRun && (
+          <OwnRunButton title={getWorkspaceTitle(workspace)} detail="currently open" load={async () => workspace} />
+        )}
+        {others.map((entry) => (
+          <OwnRunButton
+            key={getEntryKey(entry)}
+            title={getEntryTitle(entry)}
+            detail={formatTimeAgo(entry.savedAt, now)}
+            load={() => openEntry(entry)}
+          />
+        ))}
+      </ul>
     </section>
   )
 }
 
-/** Converts the open run, rewound to its start, into an entry of a lecture. */
+const openEntry = async (entry: WorkEntry): Promise<Workspace> =>
+  entry.kind === 'run'
+    ? (await import('#visualizer/share/ui/saved-work/deserializer.ts')).openRunEntry(entry)
+    : (await import('#visualizer/sandbox/ui/code-change/entries.ts')).openAlgorithmEntry(entry)
+
+function OwnRunButton({ title, detail, load }: { title: string; detail: string; load: () => Promise<Workspace> }) {
+  const add = async () => addLecturePart(await createPart(await load()), title)
+  return (
+    <li className="max-w-full">
+      <button
+        type="button"
+        aria-label={`Add ${title}, ${detail}`}
+        className="flex min-h-11 max-w-full items-center gap-3 rounded-card border-[1.5px] border-border px-3 py-1.5 text-start hover:border-ink"
+        onClick={() => void add().catch(showOpenError)}
+      >
+        <span className="min-w-0">
+          <span className="block truncate text-15 font-bold">{title}</span>{' '}
+          <span className="block text-14 text-muted first-letter:uppercase">{detail}</span>
+        </span>
+        <Icon name="plus" size={18} />
+      </button>
+    </li>
+  )
+}
+
+/** Converts the shown run, rewound to its start, into an entry of a lecture. */
 const createPart = async (workspace: Workspace): Promise<LecturePart> =>
   preloadPartInfo({ run: await createWorkspaceLink(createRewoundCopy(workspace), { keepsNotes: true }) })
 

@@ -1,17 +1,26 @@
 import { create } from 'zustand'
 import { isSameLecture, MAX_LECTURE_PARTS, type Lecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
-import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
+import { generateId, type WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import {
+  createWorkSlot,
+  deleteWork,
+  findSlotEntry,
+  getWorkSlot,
+  isEntryOfSlot,
+  useWorkStore,
+  type WorkSlot,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { deleteLecture, saveLecture, refreshLectures, useLectureStore } from '../lecture-store.ts'
+import { loadSavedLectures, saveLecture } from '../lecture-store.ts'
 
 interface EditorState {
-  /** The lecture's key in IndexedDB. Nothing is stored until the first change. */
-  readonly id: string
+  /** Nothing is stored until the first change. */
+  readonly slot: WorkSlot
   readonly title: string
   readonly items: readonly PartItem[]
 }
 
-export const useLectureEditor = create<EditorState>()(() => ({ id: generateId(), title: '', items: [] }))
+export const useLectureEditor = create<EditorState>()(() => ({ slot: createWorkSlot(), title: '', items: [] }))
 
 const toLecture = ({ title, items }: EditorState): Lecture => ({
   lecture: 1,
@@ -19,40 +28,39 @@ const toLecture = ({ title, items }: EditorState): Lecture => ({
   parts: items.map(({ part }) => part),
 })
 
-/** Returns true if the edited lecture is in storage. A built-in lecture is stored only after a change. */
-export function useIsLectureSaved(): boolean {
-  const id = useLectureEditor((state) => state.id)
-  return useLectureStore(({ lectures }) => lectures.some((saved) => saved.id === id))
+/** Returns the edited lecture's entry in the user's work. A built-in lecture gets one only after a change. */
+export function useEditedEntry(): WorkEntry | undefined {
+  const slot = useLectureEditor((state) => state.slot)
+  return useWorkStore(({ entries }) => entries.find((entry) => isEntryOfSlot(entry, slot)))
 }
 
 export const getEditedLecture = (): Lecture => toLecture(useLectureEditor.getState())
 
 const createItem = (part: LecturePart): PartItem => ({ key: generateId(), part })
 
-/** Opens a lecture in the editor. Without `id`, the first change saves it as a new lecture. */
-export function openLectureInEditor({ title, parts }: Lecture, id = generateId()): void {
+/** Opens a lecture in the editor. Without `entry`, the first change saves it as a new lecture. */
+export function openLectureInEditor({ title, parts }: Lecture, entry?: WorkEntry): void {
+  const slot = entry ? getWorkSlot(entry) : createWorkSlot()
   const current = useLectureEditor.getState()
   // Keep the existing items if nothing changed, so that unfinished stop edits survive.
   const isUnchanged =
-    current.id === id && JSON.stringify(toLecture(current)) === JSON.stringify({ lecture: 1, title, parts })
-  if (!isUnchanged) useLectureEditor.setState({ id, title, items: parts.map(createItem) })
+    current.slot === slot && JSON.stringify(toLecture(current)) === JSON.stringify({ lecture: 1, title, parts })
+  if (!isUnchanged) useLectureEditor.setState({ slot, title, items: parts.map(createItem) })
   useUiStore.getState().openDrawer('lecture')
 }
 
 export const createLecture = (): void => openLectureInEditor({ lecture: 1, title: '', parts: [] })
 
-/** Opens a lecture from a link without saving it. Reuses the id of an identical saved lecture. */
+/** Opens a lecture from a link without saving it. Reuses the entry of an identical saved lecture. */
 export async function editSharedLecture(lecture: Lecture): Promise<void> {
-  await refreshLectures()
-  const existing = useLectureStore.getState().lectures.find((saved) => isSameLecture(saved.lecture, lecture))
-  openLectureInEditor(lecture, existing?.id)
+  const existing = (await loadSavedLectures()).find((saved) => isSameLecture(saved.lecture, lecture))
+  openLectureInEditor(lecture, existing?.entry)
 }
 
 /** Opens a lecture in the editor and saves it, unless an identical one is already saved. */
 export async function importLecture(lecture: Lecture): Promise<void> {
   await editSharedLecture(lecture)
-  const { id } = useLectureEditor.getState()
-  if (!useLectureStore.getState().lectures.some((saved) => saved.id === id)) saveEditedLecture()
+  if (!findSlotEntry(useLectureEditor.getState().slot)) saveEditedLecture()
 }
 
 export const saveEditedLecture = (): void => updateEditor({})
@@ -61,7 +69,7 @@ export const saveEditedLecture = (): void => updateEditor({})
 function updateEditor(patch: Partial<EditorState>): void {
   useLectureEditor.setState(patch)
   const state = useLectureEditor.getState()
-  void saveLecture(state.id, toLecture(state))
+  void saveLecture(state.slot, toLecture(state))
 }
 
 const updateItems = (updater: (items: readonly PartItem[]) => readonly PartItem[]): void => {
@@ -111,17 +119,13 @@ export function removeLecturePart(item: PartItem, title: string): void {
 export const updateLecturePart = (key: string, updater: (part: LecturePart) => LecturePart): void =>
   updateItems((items) => items.map((item) => (item.key === key ? { key, part: updater(item.part) } : item)))
 
-export function deleteEditedLecture(): void {
+export function deleteEditedLecture(entry: WorkEntry): void {
+  const { openDrawer } = useUiStore.getState()
   const before = useLectureEditor.getState()
-  useLectureEditor.setState({ id: generateId(), title: '', items: [] })
-  void deleteLecture(before.id)
-  useUiStore.getState().openDrawer(null)
-  useUiStore.getState().showToast({
-    text: 'Lecture deleted.',
-    undo: () => {
-      updateEditor(before)
-      useUiStore.getState().openDrawer('lecture')
-    },
+  openDrawer(null)
+  deleteWork(entry, () => {
+    useLectureEditor.setState(before)
+    openDrawer('lecture')
   })
 }
 

@@ -11,7 +11,9 @@ import { getOverallGuaranteeStatus } from '#visualizer/player/ui/state/selectors
 import { useIsDeliveryManual, useIsQueueAboveTabs } from '#visualizer/player/ui/state/selectors/delivery-mode.ts'
 import { useOffers, usePlayerSelector, useSandboxSlug, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getPageRect } from '#visualizer/base/ui/browser/page-scale.ts'
-import { getAppliedCodeItem, useHasCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
+import { useHasCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { useWorkStore } from '#visualizer/share/ui/saved-work/work-store.ts'
 
 const PseudocodeTab = lazyComponent(() => import('#visualizer/panels/ui/pseudocode/AlgorithmTab.tsx'), 'AlgorithmTab')
 const CodePanel = lazyComponent(() => import('#visualizer/sandbox/ui/code-change/CodePanel.tsx'), 'CodePanel')
@@ -30,11 +32,14 @@ const ManualDeliveryPanel = lazyComponent(
 function AlgorithmTab() {
   const slug = useSandboxSlug() ?? ''
   const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const hasChange = useWorkStore(({ entries }) =>
+    entries.some(({ kind, content }) => kind === 'algorithm' && isRecord(content) && content['protocol'] === slug),
+  )
   if (useHasCodeEditor()) return <CodePanel />
 
   return (
     <>
-      {!isPresenting && getAppliedCodeItem(slug).read() && <LastChange key={slug} />}
+      {!isPresenting && hasChange && <LastChange key={slug} />}
       <PseudocodeTab />
     </>
   )

@@ -18,6 +18,7 @@ import {
   type WorkspaceOpener,
   openPresetScenario,
 } from '#visualizer/player/ui/state/workspace.ts'
+import { listWrittenScenario } from '#visualizer/share/ui/saved-work/own-work.ts'
 import { hasUnsavedChanges, markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import {
   CUSTOM_SANDBOX_ID,
@@ -91,6 +92,7 @@ export async function createCustomWorkspace(input: Scenario, previous: Workspace
 
   const workspace = await createUserWorkspace(scenario, protocol)
   markWorkspaceSaved(workspace)
+  listWrittenScenario(workspace, previous)
 
   const { player } = workspace
   if (isSameCluster(player.run().plan, before)) player.moveNodes(previous.player.session().movedNodes)

@@ -3,7 +3,6 @@ import type { Player } from '#visualizer/player/player.ts'
 import { revealInspectorTab } from './actions/inspector.ts'
 import { useUiStore } from './ui-store.ts'
 import { useOffers, usePlayer } from './usePlayer.ts'
-import { workStorageItem } from './work-storage.ts'
 
 interface CodeEditorState {
   /** The player whose Algorithm tab shows the code instead of the pseudocode. */
@@ -26,10 +25,6 @@ export function useHasCodeEditor(): boolean {
   const isOpened = useCodeEditor().player === usePlayer()
   return useOffers('ownCode') || isOpened
 }
-
-/** Returns the storage of the user's changes of a protocol, or of the user's modules. */
-export const getAppliedCodeItem = (protocolId: string) =>
-  workStorageItem('localStorage', `faultline.applied-code.${protocolId}`, 'text')
 
 export function useIsCodeEditorShown(): boolean {
   const isTabOpen = useUiStore((ui) => ui.tab === 'algorithm')

@@ -11,9 +11,10 @@ const consequences = {
   progress: 'your progress is not saved. It lasts only until you close or reload this page.',
   programs: 'your program is not saved. Save it as a file before you leave.',
   lectures: 'the changes to your lectures are not saved. Save the lecture as a file before you leave.',
+  algorithms: 'your algorithm is not saved. Save it as a file under Your work before you leave.',
   text: 'the text that you entered is not saved. Copy it before you leave or reload this page.',
   grades: 'these submissions and grades are not saved. Download the grades before you leave.',
-  room: 'a reload would lose this room with its votes and submissions. Keep this page open.',
+  room: 'a reload would lose this room with its votes and submissions. Save it as a file under Your work.',
 }
 
 export type WorkKind = keyof typeof consequences
@@ -37,6 +38,19 @@ export const getSaveWarning = (kind: WorkKind): string | undefined =>
 
 export const useSaveWarning = (kind: WorkKind): string | undefined => useFailures(() => getSaveWarning(kind))
 
+/** Progress is not something that the user has made, and no file can save it. */
+const getAnySaveWarning = (): string | undefined =>
+  (Object.keys(consequences) as WorkKind[])
+    .filter((kind) => kind !== 'progress')
+    .map(getSaveWarning)
+    .find((warning) => warning !== undefined)
+
+export const useAnySaveWarning = (): string | undefined => useFailures(getAnySaveWarning)
+
+function askBeforeUnload(event: Event): void {
+  if (getAnySaveWarning() !== undefined) event.preventDefault()
+}
+
 const inlineWarnings = new Set<{ readonly kind: WorkKind }>()
 
 /** Turns off the notice for a kind while the page shows the warning itself. Returns a function that undoes that. */
@@ -46,13 +60,18 @@ export function claimSaveWarning(kind: WorkKind): () => void {
   return () => void inlineWarnings.delete(claim)
 }
 
-/** Records the result of writing one item. The first failure of a kind shows a notice, until all its items are saved. */
+/**
+ * Records the result of writing one item. The first failure of a kind shows a notice, until all its items are saved.
+ * Until then, the browser also asks before it closes the tab.
+ */
 export function reportSave(kind: WorkKind, key: string, error?: unknown): void {
   const before = getSaveWarning(kind)
   const failures = new Map(useFailures.getState()[kind])
   if (error !== undefined) failures.set(key, describeStorageError(kind, error))
   else if (!failures.delete(key)) return
   useFailures.setState({ [kind]: failures })
+  globalThis.addEventListener?.('beforeunload', askBeforeUnload)
+
   const text = getSaveWarning(kind)
   const { notice, setNotice } = useUiStore.getState()
   if (text === before) return
@@ -62,13 +81,6 @@ export function reportSave(kind: WorkKind, key: string, error?: unknown): void {
     setNotice({ id, text, actions: [] })
   else if (notice?.id === id) setNotice(null)
 }
-
-/** Runs and reports a write to IndexedDB. */
-export const trackSave = (kind: WorkKind, key: string, write: Promise<unknown>): Promise<void> =>
-  write.then(
-    () => reportSave(kind, key),
-    (error: unknown) => reportSave(kind, key, error),
-  )
 
 const unsavedTexts = new Map<string, string>()
 

@@ -14,6 +14,7 @@ import type { PageNotice } from './ui-store.ts'
 import { simulateRunWithProgress } from './scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from './scheduling/time-sliced-run.ts'
 import { type LongTaskContext } from './scheduling/long-task.ts'
+import type { StudentDetails } from '#visualizer/share/link/codec/payload.ts'
 import type { LinkComparison, LinkView } from '#visualizer/share/link/codec/view.ts'
 
 export interface Workspace {
@@ -46,8 +47,10 @@ export interface Workspace {
   readonly linkedTool?: FaultTool | undefined
   /** Whether the URL asked for the full listing. */
   readonly opensListing?: boolean
-  /** The id of the autosave that the workspace was restored from. */
+  /** Set if the workspace was restored from an autosave: the id of its entry in the user's work, if it has one. */
   readonly autosaveId?: string
+  /** The student's details, if the run came from the hand-in link `link`. */
+  readonly handedIn?: StudentDetails & { readonly link: string }
 }
 
 export function getShownRunSource({ player, origin, isPreset }: Workspace): RunSourceScenario {
@@ -177,7 +180,7 @@ async function openLinkedRun(text: string, task?: LongTaskContext): Promise<Work
     loadScenario: loadScenarioPrefetchProtocol,
     loadProtocolFor,
   })
-  const { origin, isPreset, variant, scenario, moment, movedNodes, view, shared } = opened
+  const { origin, isPreset, variant, scenario, moment, movedNodes, view, shared, handedIn } = opened
   const protocol = await loadProtocolFor(scenario)
   const run = await createValidatedRun(opened, protocol, task)
   const at = Math.min(moment?.at ?? 0, run.plan.endsAt)
@@ -192,5 +195,6 @@ async function openLinkedRun(text: string, task?: LongTaskContext): Promise<Work
     sharedScript: run.plan.script,
     shareLinkHasCustomText: shareLinkHasCustomText(opened) && !(await linkHasOnlySandboxText(opened, loadScenario)),
     ...(shared && { shared }),
+    ...(handedIn && { handedIn: { ...handedIn, link: `#${text.split(/#|%23/).at(-1)}` } }),
   }
 }

@@ -1,13 +1,12 @@
 import { useRef, useState } from 'react'
 import { starters } from '#visualizer/sandbox/starters.ts'
-import { isJavaScript } from '#engine/code-change/module/typescript.ts'
-import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { FileInput } from '#visualizer/base/ui/components/FilePickerButton.tsx'
 import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
 import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
 import { MenuButton } from '#visualizer/base/ui/components/MenuButton.tsx'
 import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
+import { downloadModule } from './module-download.ts'
 import type { ModuleMenuProps } from './ModuleMenu.tsx'
 
 const ModuleMenu = lazyComponent<'ModuleMenu', ModuleMenuProps>(() => import('./ModuleMenu.tsx'), 'ModuleMenu')
@@ -25,9 +24,7 @@ export function ModuleBar({ text }: { text: string }) {
 
   const [downloaded, setDownloaded] = useState<string>()
   const download = () => {
-    // A draft with a syntax error may be in either language, and TypeScript includes both.
-    if (isJavaScript(text)) downloadText(toSafeFileName(title, 'mjs'), text, 'text/javascript')
-    else downloadText(toSafeFileName(title, 'mts'), text, 'text/typescript')
+    downloadModule(title, text)
     setDownloaded(text)
   }
 

@@ -66,7 +66,7 @@ async function rerunWithCode({ player, origin }: Workspace, text: string): Promi
 
   const run = await simulateWithCode(plan, text)
   const { scenario, authored, protocol } = run.plan
-  if (offers(protocol, 'ownCode')) rememberAppliedCode(scenario, plan.scenario)
+  if (offers(protocol, 'ownCode')) await rememberAppliedCode(scenario, plan.scenario)
 
   const session = player.session()
   const ownSession = switchShownRun(

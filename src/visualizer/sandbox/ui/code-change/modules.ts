@@ -8,15 +8,16 @@ import { closeExplore, openInspector } from '#visualizer/player/ui/state/actions
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { openSandbox } from '#visualizer/sandbox/ui/controls/workspaces.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import { loadWork } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { askForConsent } from './consent.tsx'
 import { toCodeProblem, useRejectedCode, assertShareable } from './problem.ts'
-import { approveCode, getCodeId, getDraftItem, listAppliedCode, NOT_RUNNING, rememberAppliedCode } from './storage.ts'
+import { approveCode, getCodeId, findAppliedCode, getDraftItem, NOT_RUNNING, rememberAppliedCode } from './storage.ts'
 
 /** Opens the page `/write/`: the starter `slug`, or else the user's latest module, or else the first starter. */
-export function openModulePage(slug: string | null): Promise<Workspace> {
+export async function openModulePage(slug: string | null): Promise<Workspace> {
   const named = starters.find((starter) => starter.slug === slug)
-  const [latest] = listAppliedCode(MODULE_ID)
-  if (!named && latest?.module) return openModule(latest.module, latest.title)
+  const [latest] = findAppliedCode(await loadWork(), MODULE_ID)
+  if (!named && latest?.code.module) return openModule(latest.code.module, latest.entry.title)
 
   return runModule((named ?? starters[0])?.text ?? '')
 }
@@ -47,7 +48,7 @@ export async function openModule(text: string, name: string): Promise<Workspace>
     return runModule(module)
   })
 
-  rememberAppliedCode(workspace.origin)
+  await rememberAppliedCode(workspace.origin)
   return workspace
 }
 

@@ -1,10 +1,11 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { MODULE_ID } from '#engine/simulator/program/source.ts'
-import { getAppliedCodeItem } from '#visualizer/player/ui/state/code-editor.ts'
+import { createWorkSlot, loadWork, saveWork } from '#visualizer/share/ui/saved-work/work-store.ts'
+import { stubWorkDb } from '#visualizer/share/ui/saved-work/testing/work-db.ts'
 import {
   getCodeId,
-  listAppliedCode,
+  findAppliedCode,
   rememberAppliedCode,
   approveCode,
   isCodeApproved,
@@ -14,7 +15,7 @@ import {
 
 const cluster = await loadScenario('token-ring')
 const toScenario = (module: string, title = 'Ring') => ({ ...cluster, protocol: MODULE_ID, module, title })
-const listTexts = () => listAppliedCode(MODULE_ID).map(({ module }) => module)
+const listTexts = async () => findAppliedCode(await loadWork(), MODULE_ID).map(({ code }) => code.module)
 
 beforeEach(() => {
   const items = new Map<string, string>()
@@ -26,19 +27,22 @@ beforeEach(() => {
   return () => vi.unstubAllGlobals()
 })
 
-it('replaces only the edited version of a module, and only if the title stays', () => {
-  rememberAppliedCode(toScenario('first'), toScenario('starter'))
-  rememberAppliedCode(toScenario('second'), toScenario('starter'))
-  rememberAppliedCode(toScenario('first, edited'), toScenario('first'))
-  rememberAppliedCode(toScenario('renamed', 'Tree'), toScenario('second'))
+it('replaces only the edited version of a module, and only if the title stays', async () => {
+  stubWorkDb()
+  await rememberAppliedCode(toScenario('first'), toScenario('starter'))
+  await rememberAppliedCode(toScenario('second'), toScenario('starter'))
+  await rememberAppliedCode(toScenario('first, edited'), toScenario('first'))
+  await rememberAppliedCode(toScenario('renamed', 'Tree'), toScenario('second'))
 
-  expect(listTexts()).toEqual(['renamed', 'first, edited', 'second'])
+  expect(new Set(await listTexts())).toEqual(new Set(['renamed', 'first, edited', 'second']))
 })
 
-it('skips a damaged entry', () => {
-  getAppliedCodeItem(MODULE_ID).write(JSON.stringify([null, { module: 1 }, { ...toScenario('intact'), savedAt: 1 }]))
+it('skips a damaged entry', async () => {
+  stubWorkDb()
+  for (const content of [null, { module: 1 }, toScenario('intact')])
+    await saveWork(createWorkSlot(), { kind: 'algorithm', title: '', summary: '', content })
 
-  expect(listTexts()).toEqual(['intact'])
+  expect(await listTexts()).toEqual(['intact'])
 })
 
 it('does not extend the consent for a change to a module beside it', () => {

@@ -3,9 +3,16 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { scenarioFields, type Scenario, type ScenarioCode } from '#engine/simulator/scenario/schema.ts'
 import { pick } from '#engine/lib/omit.ts'
-import { tryParseJson, webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
-import { getAppliedCodeItem } from '#visualizer/player/ui/state/code-editor.ts'
+import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import {
+  createWorkSlot,
+  getWorkSlot,
+  loadWork,
+  removeWork,
+  saveWork,
+} from '#visualizer/share/ui/saved-work/work-store.ts'
 
 /** Identifies an algorithm's code. The hash is cryptographic, so that a link cannot imitate approved code. */
 export function getCodeId({ protocol, codeChange = [], module }: ScenarioCode): string {
@@ -41,29 +48,37 @@ export function moveDraft(fromId: string, toId: string, appliedText: string): vo
   if (typed && typed !== appliedText) getDraftItem(toId).write(typed)
 }
 
-const MAX_APPLIED_CODES = 20
+const codeFields = ['protocol', 'codeChange', 'module'] as const
+const codeSchema = v.object(pick(scenarioFields, codeFields))
 
-const storedFields = ['title', 'protocol', 'codeChange', 'module'] as const
-const appliedCodeSchema = v.object({ ...pick(scenarioFields, storedFields), savedAt: v.number() })
+/** Returns the code of an entry in the user's work, or `undefined` if it is no algorithm or is damaged. */
+export const readEntryCode = ({ kind, content }: WorkEntry): ScenarioCode | undefined =>
+  kind === 'algorithm' && v.is(codeSchema, content) ? content : undefined
 
-type AppliedCode = ScenarioCode & { readonly title: string; readonly savedAt: number }
-
-/** Returns the user's changes of a protocol, or the user's modules, latest first. */
-export function listAppliedCode(protocolId: string): readonly AppliedCode[] {
-  const stored = tryParseJson(getAppliedCodeItem(protocolId).read())
-  return Array.isArray(stored) ? stored.filter((entry) => v.is(appliedCodeSchema, entry)) : []
-}
+/** Returns the entries with the user's changes of a protocol, or with the user's modules. */
+export const findAppliedCode = (entries: readonly WorkEntry[], protocolId: string) =>
+  entries.flatMap((entry) => {
+    const code = readEntryCode(entry)
+    return code?.protocol === protocolId ? [{ entry, code }] : []
+  })
 
 /** Ends the title of the empty module that runs in place of one that does not load. */
 export const NOT_RUNNING = '(not running)'
 
 /** Stores a scenario's code. It replaces the version that it is an edit of, unless the user has changed its title. */
-export function rememberAppliedCode(scenario: Scenario, edited?: Scenario): void {
+export async function rememberAppliedCode(scenario: Scenario, edited?: Scenario): Promise<void> {
   const isNewVersion = edited && (edited.title === scenario.title || edited.title.endsWith(NOT_RUNNING))
-  const replaced = isNewVersion ? [scenario, edited] : [scenario]
-  const replacedIds = new Set(replaced.map(getCodeId))
-  const others = listAppliedCode(scenario.protocol).filter((code) => !replacedIds.has(getCodeId(code)))
+  const replacedIds = new Set((isNewVersion ? [scenario, edited] : [scenario]).map(getCodeId))
+  const [replaced, ...duplicates] = findAppliedCode(await loadWork(), scenario.protocol)
+    .filter(({ code }) => replacedIds.has(getCodeId(code)))
+    .map(({ entry }) => entry)
 
-  const latest = { ...pick(scenario, storedFields), savedAt: Date.now() }
-  getAppliedCodeItem(scenario.protocol).write(JSON.stringify([latest, ...others].slice(0, MAX_APPLIED_CODES)))
+  const { title, codeChange } = scenario
+  const isStored = await saveWork(replaced ? getWorkSlot(replaced) : createWorkSlot(), {
+    kind: 'algorithm',
+    title: codeChange ? `${title}, changed` : title,
+    summary: codeChange?.map(({ name }) => name).join(', ') ?? '',
+    content: pick(scenario, codeFields),
+  })
+  if (isStored) await Promise.all(duplicates.map(removeWork))
 }

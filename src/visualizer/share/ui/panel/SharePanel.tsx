@@ -131,7 +131,7 @@ function RunFiles() {
           names, save your work in this browser or as a file.
         </p>
         <Button variant="outline" onClick={() => openDrawer('saved')}>
-          Saved work…
+          Your work…
         </Button>
       </IfEditable>
     </TitledSection>

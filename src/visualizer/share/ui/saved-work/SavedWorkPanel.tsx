@@ -1,41 +1,50 @@
+import { isSimulatorPath } from '#visualizer/base/ui/browser/page-url.ts'
 import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { FilePickerButton } from '#visualizer/base/ui/components/FilePickerButton.tsx'
 import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
-import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
+import { useNavigation } from '#visualizer/player/ui/state/navigation.ts'
 import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { describeStorageError, useAnySaveWarning } from '#visualizer/player/ui/state/work-storage.ts'
 import { serializeWorkspace } from './serializer.ts'
-import { useSaveWarning } from '#visualizer/player/ui/state/work-storage.ts'
+import { hasUserChanges } from './unsaved-changes.ts'
+import { WorkList } from './WorkList.tsx'
+import { useWorkEntries, useWorkStore } from './work-store.ts'
+
+const SHOWN_ENTRIES = 50
 
 export function SavedWorkPanel() {
-  const warning = useSaveWarning('runs')
-  const openDrawer = useUiStore((ui) => ui.openDrawer)
+  const entries = useWorkEntries()
+  const { isLoaded, loadError } = useWorkStore()
+  const warning = useAnySaveWarning() ?? (loadError === undefined ? undefined : describeStorageError('runs', loadError))
   const workspace = useWorkspace()
+  const hasOpenRun = useNavigation(({ path }) => isSimulatorPath(path)) || hasUserChanges(workspace)
   return (
-    <SideDrawer title="Saved work" onClose={() => openDrawer(null)}>
-      <TitledSection title="Current work">
-        <p className="mb-2 text-14 text-muted">
-          Each tab autosaves its current work, so a reload restores it. To keep your work, save it as a file.
-        </p>
-        <Button variant="outline" onClick={() => runOrRetryAsLongTask(() => downloadWorkspace(workspace))}>
-          Save as file
-        </Button>
-      </TitledSection>
-      <TitledSection title="Open from a file">
-        <p className="mb-2 text-14 text-muted">
-          Open saved work, a scenario or a lecture. You can also drop the file anywhere on the page.
-        </p>
+    <SideDrawer title="Your work" onClose={() => useUiStore.getState().openDrawer(null)}>
+      <div className="flex flex-wrap gap-2 text-14">
         <FilePickerButton variant="outline" label="Saved work or scenario file">
           Open a file…
         </FilePickerButton>
-      </TitledSection>
-      <p className="text-14 text-muted">
-        {warning ?? 'Autosaves are stored only in this browser, and nothing is uploaded.'}
+        {hasOpenRun && (
+          <Button variant="outline" onClick={() => runOrRetryAsLongTask(() => downloadWorkspace(workspace))}>
+            Save this run as file
+          </Button>
+        )}
+      </div>
+      <p className={`py-3 text-14 ${warning === undefined ? 'text-muted' : 'font-semibold'}`}>
+        {warning ?? 'Your work stays in this browser until you delete it. Nothing is uploaded.'}
       </p>
+      {entries.length > 0 && <WorkList entries={entries} limit={SHOWN_ENTRIES} />}
+      {isLoaded && entries.length === 0 && (
+        <p>
+          Nothing is here yet. A run is listed when you give it a title or a pause point. So are your lectures,
+          algorithms and rooms.
+        </p>
+      )}
     </SideDrawer>
   )
 }

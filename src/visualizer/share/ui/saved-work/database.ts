@@ -1,20 +1,13 @@
 import { openDB, type IDBPDatabase } from 'idb'
+import type { WorkEntry } from './records.ts'
 
-/** IndexedDB storage for autosaves and lectures. */
+/** IndexedDB storage for the user's work. Every method rejects with a `DOMException` if storage is unavailable. */
 
-type StoreName = 'autosaves' | 'lectures'
+const VERSION = 4
+const STORE = 'work'
 
-/** The database of saved work. Every method rejects with a `DOMException` if storage is unavailable. */
-export interface WorkspaceDb {
-  /** Returns the records without validating them. Even a corrupt one has an `id`, because that is the store's key. */
-  getAll(storeName: StoreName): Promise<readonly { readonly id: string }[]>
-  /** Adds a record, or replaces the one with the same `id`. */
-  put(storeName: StoreName, record: object): Promise<void>
-  delete(storeName: StoreName, id: string): Promise<void>
-}
-
-const VERSION = 3
-const storeNames: readonly StoreName[] = ['autosaves', 'lectures']
+/** The stores of versions 1.0 to 1.3. */
+const earlierStores = ['autosaves', 'lectures']
 
 let dbPromise: Promise<IDBPDatabase> | undefined
 
@@ -31,11 +24,7 @@ async function open(): Promise<IDBPDatabase> {
   if (!('indexedDB' in globalThis)) throw new DOMException('Browser storage is not available.', 'SecurityError')
   const reset = () => (dbPromise = undefined)
   return openDB('faultline', VERSION, {
-    upgrade: (db) => {
-      for (const storeName of storeNames) {
-        if (!db.objectStoreNames.contains(storeName)) db.createObjectStore(storeName, { keyPath: 'id' })
-      }
-    },
+    upgrade: (db) => void db.createObjectStore(STORE, { keyPath: ['id', 'revision'] }),
     // Close the connection so that a newer version in another tab can upgrade the database.
     blocking: (_current, _newer, event) => {
       ;(event.target as IDBDatabase).close()
@@ -45,16 +34,47 @@ async function open(): Promise<IDBPDatabase> {
   })
 }
 
-export const workspaceDb: WorkspaceDb = {
-  getAll: async (storeName) => (await getDb()).getAll(storeName),
+export const workDb = {
+  /** Returns the records without validating them. */
+  getAll: async (): Promise<readonly unknown[]> => (await getDb()).getAll(STORE),
 
-  put: async (storeName, record) => {
-    const transaction = (await getDb()).transaction(storeName, 'readwrite')
-    const request = transaction.store.put(record)
+  /** Adds a revision and deletes the `replaced` ones, atomically. Returns the number of revisions that the entry has now. */
+  async put(entry: WorkEntry, replaced: readonly string[]): Promise<number> {
+    const transaction = (await getDb()).transaction(STORE, 'readwrite')
+    const { store, done } = transaction
+    const requests = [store.put(entry), ...replaced.map((revision) => store.delete([entry.id, revision]))]
+    const count = store.count(IDBKeyRange.bound([entry.id], [entry.id, []]))
     // Commit explicitly: auto-commit waits for the page, which may have been unloaded by then.
     transaction.commit()
-    await Promise.all([request, transaction.done])
+
+    await Promise.all([done, count, ...requests])
+    return count
   },
 
-  delete: async (storeName, id) => (await getDb()).delete(storeName, id),
+  async delete(id: string, revisions: readonly string[]): Promise<void> {
+    const { store, done } = (await getDb()).transaction(STORE, 'readwrite')
+    await Promise.all([done, ...revisions.map((revision) => store.delete([id, revision]))])
+  },
+
+  /** Returns the records in the stores of versions 1.0 to 1.3, without validating them. */
+  async getEarlier(): Promise<{ readonly storeName: string; readonly record: Record<string, unknown> }[]> {
+    const db = await getDb()
+    const read = async (storeName: string) =>
+      ((await db.getAll(storeName)) as Record<string, unknown>[]).map((record) => ({ storeName, record }))
+    return (await Promise.all(findEarlierStores(db).map(read))).flat()
+  },
+
+  /** Adds the entries and empties the stores of versions 1.0 to 1.3, atomically. */
+  async replaceEarlier(entries: readonly WorkEntry[]): Promise<void> {
+    const db = await getDb()
+    const storeNames = findEarlierStores(db)
+    const transaction = db.transaction([STORE, ...storeNames], 'readwrite')
+    await Promise.all([
+      ...entries.map((entry) => transaction.objectStore(STORE).put(entry)),
+      ...storeNames.map((storeName) => transaction.objectStore(storeName).clear()),
+      transaction.done,
+    ])
+  },
 }
+
+const findEarlierStores = (db: IDBPDatabase) => earlierStores.filter((name) => db.objectStoreNames.contains(name))

@@ -1,3 +1,4 @@
+import * as v from 'valibot'
 import { loadScenario, scenarioIds } from '#protocols/catalog/scenario-registry.ts'
 import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import {
@@ -19,7 +20,7 @@ import { assertKnownCheckIds } from '#engine/run/verdicts.ts'
 import { forEachWithProgress, simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { FileOpenError } from './file-open-error.ts'
+import { createDamagedEntryError, FileOpenError } from './file-open-error.ts'
 import {
   toFileError,
   parseWorkspaceOrScenario,
@@ -31,10 +32,11 @@ import {
 } from './workspace-file.ts'
 import { markWorkspaceSaved } from './unsaved-changes.ts'
 import { restorePausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
-import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
-import { unloadAutosave } from './reload-state.ts'
+import { autosaveSchema, type AutosaveRecord, type WorkEntry } from './records.ts'
+import { getWorkSignature, hasOwnText, listedRuns, type ListedRun } from './own-work.ts'
+import { closedRunId, unloadAutosave } from './reload-state.ts'
 import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
-import { workspaceDb } from './database.ts'
+import { getEntryTitle, getWorkSlot, isEntryOfSlot, loadWork } from './work-store.ts'
 import { defaultRunBudget, extendedRunBudget } from '#engine/simulator/run/budget.ts'
 import { untrustedInputLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { type LongTaskContext } from '#visualizer/player/ui/state/scheduling/long-task.ts'
@@ -171,26 +173,63 @@ async function withFilePath<Result>(file: string, path: string, open: () => Prom
   }
 }
 
-/** Restores an autosave. Later changes overwrite the same record. Throws `FileOpenError`. */
-export async function openAutosave(record: AutosaveRecord): Promise<Workspace> {
-  const { id, title, isUnsaved, drafts, hasThirdPartyText } = record
+/** Restores an autosave. Later changes go to the entry of `listed`, which is up to date if `isStored`. Throws `FileOpenError`. */
+export async function openAutosave(
+  record: AutosaveRecord,
+  listed?: Pick<ListedRun, 'slot'> & { readonly isStored?: boolean },
+): Promise<Workspace> {
+  const { title, isUnsaved, isUnedited, drafts, hasThirdPartyText } = record
   const workspace = await restoreWorkspace(parseWorkspaceFile(record.workspace, title), title, true)
   if (isUnsaved) markWorkspaceSaved(workspace, [])
-  else markWorkspaceSaved(workspace)
+  else if (!isUnedited) markWorkspaceSaved(workspace)
   restorePausePointDrafts(workspace.player, drafts)
-  return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: id }
+
+  if (listed) {
+    const signature = listed.isStored ? getWorkSignature(workspace) : undefined
+    listedRuns.set(workspace.player, { slot: listed.slot, signature, hasOwnText: hasOwnText(workspace) })
+  }
+  return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: listed?.slot.id ?? '' }
 }
 
-/** Restores this tab's workspace after a reload, with the view in `link`. Returns `undefined` if there is none; throws `FileOpenError`. */
-export async function restoreAfterReload(slot: string, link: string): Promise<Workspace | undefined> {
-  const records = await workspaceDb.getAll('autosaves').catch(() => [])
-  const record = parseAutosaveRecords([tryParseJson(unloadAutosave.read()), ...records]).find(({ id }) => id === slot)
-  if (!record) return undefined
+/** Opens an entry of the kind `run`. Throws `FileOpenError`. */
+export async function openRunEntry(entry: WorkEntry): Promise<Workspace> {
+  const { success, output } = v.safeParse(autosaveSchema, entry.content)
+  if (!success) throw createDamagedEntryError(getEntryTitle(entry))
+  return openAutosave({ ...output, isUnsaved: false, isUnedited: false }, { slot: getWorkSlot(entry), isStored: true })
+}
 
-  const workspace = await openAutosave(record)
+const unloadCopySchema = v.object({
+  ...autosaveSchema.entries,
+  id: v.string(),
+  /** The revisions of the entry that this tab knew. Absent if the workspace has no entry. */
+  revisions: v.optional(v.array(v.string())),
+  isStored: v.optional(v.boolean(), false),
+})
+
+/** Restores this tab's workspace after a reload, with the view in `link`. Returns `undefined` if there is none; throws `FileOpenError`. */
+export async function restoreAfterReload(id: string, link: string): Promise<Workspace | undefined> {
+  const workspace = await openTabAutosave(id)
+  if (!workspace) return undefined
+  if (closedRunId.read() === id) closedRunId.write(undefined)
+
   const view = readView(link)
   if (view?.comparison) workspace.player.compare(view.comparison.other.index)
   return { ...workspace, view }
+}
+
+async function openTabAutosave(id: string): Promise<Workspace | undefined> {
+  const entry = (await loadWork()).find((candidate) => candidate.id === id)
+  const { success, output: copy } = v.safeParse(unloadCopySchema, tryParseJson(unloadAutosave.read()))
+  if (!success || copy.id !== id) return entry && openRunEntry(entry)
+
+  const { revisions, isStored } = copy
+  if (!revisions) return openAutosave(copy, entry && { slot: getWorkSlot(entry) })
+
+  const slot = { id, revisions }
+  if (entry && isEntryOfSlot(entry, slot)) return openAutosave(copy, { slot: getWorkSlot(entry), isStored })
+  // Another tab has continued from this tab's last change.
+  if (entry && isStored) return openRunEntry(entry)
+  return openAutosave(copy, { slot, isStored })
 }
 
 function readView(link: string): LinkView | undefined {

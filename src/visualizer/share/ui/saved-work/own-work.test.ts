@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
-import { hasOwnWork } from './own-work.ts'
+import { restoreWorkspace } from './deserializer.ts'
+import { serializeWorkspace } from './serializer.ts'
+import { getWorkSignature, hasOwnWork } from './own-work.ts'
 
 test('a fork is work, but one fault or the introduction is not', async () => {
   const workspace = await openPresetScenario('F1')
@@ -27,4 +29,17 @@ test('attempts at a goal are work only once the user names one', async () => {
 
   player.rename(player.getState().shown, 'Early crash')
   expect(hasOwnWork(workspace)).toBe(true)
+})
+
+test('the signature of a sandbox survives its link and playback, but not an edit', { tags: 'slow' }, async () => {
+  const workspace = await openPresetScenario('raft')
+  const { player } = workspace
+  player.annotate({ title: 'Demo', stops: [{ when: 100, say: 'Look.' }] })
+  const signature = getWorkSignature(workspace)
+  expect(getWorkSignature(await restoreWorkspace(serializeWorkspace(workspace), 'file'))).toBe(signature)
+
+  player.seek(player.run().plan.endsAt)
+  expect(getWorkSignature(workspace)).toBe(signature)
+  player.intervene({ do: 'crash', node: 'n1' })
+  expect(getWorkSignature(workspace)).not.toBe(signature)
 })

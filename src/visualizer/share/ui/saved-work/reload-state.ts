@@ -7,8 +7,14 @@ import { getUrlAppearance, parseAppearance } from '#visualizer/player/ui/state/t
 /** Stores the id of this tab's autosave across reloads. Without storage, a reload falls back to the URL. */
 const lastSlot = webStorageItem('sessionStorage', 'faultline.autosave')
 
-/** The autosave as the page unloaded, in JSON. A write to IndexedDB is asynchronous, and may not finish by then. */
+/** The workspace as the page unloaded, in JSON. It may have no entry, and a write to IndexedDB may not finish by then. */
 export const unloadAutosave = webStorageItem('sessionStorage', 'faultline.unloadAutosave')
+
+/** The id of the entry whose run a tab was editing when it closed. The next visit offers to reopen it. */
+export const closedRunId = webStorageItem('localStorage', 'faultline.closed-run')
+
+/** The id of the entry that has this tab's room. A window that the tab opens inherits it. */
+export const tabRoomId = webStorageItem('sessionStorage', 'faultline.room-entry')
 
 /** Returns the part of the URL that identifies the run: the fragment, or else the path and query. */
 const getUrlKey = (): string => location.hash || `${location.pathname}${location.search}`

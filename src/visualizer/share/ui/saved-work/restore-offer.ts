@@ -1,16 +1,19 @@
 import { readLastVisitedScenario, useNavigation } from '#visualizer/player/ui/state/navigation.ts'
 import { useUiStore, type PageNotice } from '#visualizer/player/ui/state/ui-store.ts'
 import { formatTimeAgo } from './relative-time.ts'
-import { parseAutosaveRecords, type AutosaveRecord } from './records.ts'
-import { getLockedSlots } from './autosave-slots.ts'
-import { workspaceDb } from './database.ts'
-import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import { closedRunId } from './reload-state.ts'
+import { getEntryTitle, loadWork } from './work-store.ts'
+import type { Workspace, WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
 
 let offered: PageNotice | undefined
 
-/** Shows a notice whose button, `label`, reopens an autosave. */
-export function offerAutosave(opener: WorkspaceOpener, text: string, label: string, slot: AutosaveRecord): void {
-  const load = async () => (await import('./deserializer.ts')).openAutosave(slot)
+/** Shows a notice whose button, `label`, opens the workspace that `load` returns. */
+export function offerAutosave(
+  opener: WorkspaceOpener,
+  text: string,
+  label: string,
+  load: () => Promise<Workspace>,
+): void {
   offered = { text, actions: [{ label, onClick: () => void opener.workspace(load) }] }
   queueNotice(offered)
 }
@@ -20,20 +23,24 @@ export function dismissAutosaveOffer(): void {
   if (notice === offered) setNotice(null)
 }
 
-/** Offers the unsaved work that a closed tab left, once. */
+/** Loads the user's work, and offers the run that a closed tab was editing, once. */
 export async function offerEarlierWork(opener: WorkspaceOpener): Promise<void> {
+  const entries = await loadWork()
+  const closedId = closedRunId.read()
+  const entry = entries.find(({ id }) => id === closedId)
+  if (!entry || !canOffer()) return
+  closedRunId.write(undefined)
+
+  const text = `You were working on “${getEntryTitle(entry)}” ${formatTimeAgo(entry.savedAt, Date.now())}.`
+  offerAutosave(opener, text, 'Reopen', async () => (await import('./deserializer.ts')).openRunEntry(entry))
+}
+
+function canOffer(): boolean {
   const { path } = useNavigation.getState()
   // The course page has its own offer to continue.
   const hasOwnOffer = path.startsWith('/course/') && readLastVisitedScenario() !== undefined
   // Nothing in a series of questions would dismiss the offer, so it waits for another page.
-  if (hasOwnOffer || path.startsWith('/practice/') || useUiStore.getState().isPresenting) return
-
-  const slot = await findOrphanedAutosave()
-  if (!slot) return
-  await workspaceDb.put('autosaves', { ...slot, isOffered: true }).catch(ignoreError)
-
-  const ago = formatTimeAgo(slot.savedAt, Date.now())
-  offerAutosave(opener, `You were working on “${slot.title}” ${ago}.`, 'Reopen', slot)
+  return !hasOwnOffer && !path.startsWith('/practice/') && !useUiStore.getState().isPresenting
 }
 
 function queueNotice(notice: PageNotice): void {
@@ -45,12 +52,3 @@ function queueNotice(notice: PageNotice): void {
     setTimeout(() => queueNotice(notice))
   })
 }
-
-/** Returns the latest autosave that a closed tab left with unsaved changes, and that is still to be offered. */
-async function findOrphanedAutosave(): Promise<AutosaveRecord | undefined> {
-  const [slots, active] = await Promise.all([workspaceDb.getAll('autosaves').catch(ignoreError), getLockedSlots()])
-  return parseAutosaveRecords(slots).find(({ id, isUnsaved, isOffered }) => isUnsaved && !isOffered && !active.has(id))
-}
-
-/** Treats a storage error as an empty result. Errors matter only once there is something to save. */
-const ignoreError = () => []

@@ -1,12 +1,15 @@
 import { useEffect, useLayoutEffect } from 'react'
+import { isRecord } from '#engine/simulator/scenario/errors.ts'
+import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { countWithNoun } from '#engine/lib/format-text.ts'
+import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
 import { isLoadErrorShown } from '#visualizer/base/ui/browser/load-error.ts'
 import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
-import { generateId, type AutosaveRecord } from './records.ts'
-import { getLockedSlots, pruneAutosaves, claimAutosaveSlot } from './autosave-slots.ts'
-import { workspaceDb } from './database.ts'
+import type { AutosaveRecord, WorkEntry } from './records.ts'
 import {
   hasPausePointDrafts,
   getPausePointDrafts,
@@ -14,13 +17,14 @@ import {
 } from '#visualizer/lessons/ui/pause-points/store.ts'
 import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
+import { closedRunId, saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
 import type { serializeWorkspace } from './serializer.ts'
 import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#visualizer/player/ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
-import { hasOwnWork } from './own-work.ts'
+import { getWorkSignature, hasOwnText, hasOwnWork, listedRuns, type ListedRun } from './own-work.ts'
+import { createWorkSlot, getWorkSlot, loadWork, saveWork, useWorkStore } from './work-store.ts'
 
 /** Autosaves the open workspace, and offers to reopen it if a link or a file replaces it. */
 export function useAutosave(): void {
@@ -38,20 +42,23 @@ export function useAutosave(): void {
     })
   }, [workspace])
 
-  const offerReplaced = useStableCallback((slot: AutosaveRecord, replaced: Workspace) => {
+  const offerReplaced = useStableCallback((record: AutosaveRecord, replaced: Workspace) => {
     // Going on to another page is silent, because Back returns to the run. A link or a file replaces it unasked.
     const isPlainPage = workspace.pristine !== undefined && workspace.sharedScript === undefined
     if (useUiStore.getState().isPresenting || isPlainPage) return
-    if (!workspace.isRerun) offerAutosave(opener, `Your work on “${slot.title}” was replaced.`, 'Reopen', slot)
+
+    const listed = listedRuns.get(replaced.player)
+    const load = async () => (await import('./deserializer.ts')).openAutosave(record, listed && { slot: listed.slot })
+    if (!workspace.isRerun) offerAutosave(opener, `Your work on “${record.title}” was replaced.`, 'Reopen', load)
     else if (countUserRuns(replaced) > 1)
-      offerAutosave(opener, 'Only the shown run was repeated with your new program.', 'Reopen the earlier runs', slot)
+      offerAutosave(opener, 'Only the shown run was repeated with your new program.', 'Reopen the earlier runs', load)
   })
   // A layout effect, so that a reload at the first sight of the run already restores it.
   useLayoutEffect(
     // The faults of the introduction are not the user's work.
     () =>
-      startAutosave(workspace, (slot) => {
-        if (!workspace.isWelcome) offerReplaced(slot, workspace)
+      startAutosave(workspace, (record) => {
+        if (!workspace.isWelcome) offerReplaced(record, workspace)
       }),
     [workspace, offerReplaced],
   )
@@ -79,35 +86,81 @@ const loadSerializer = async () =>
   }))
 const preloadSerializer = () => void loadSerializer().catch(() => undefined)
 
-function createAutosave(id: string, workspace: Workspace, loaded: Serializer): AutosaveRecord {
-  const { player } = workspace
+const hasUnsavedWork = (workspace: Workspace): boolean =>
+  hasUnsavedChanges(workspace) || hasPausePointDrafts(workspace.player)
+
+const hasEditsOrAnswers = (workspace: Workspace): boolean =>
+  hasUserChanges(workspace) || hasAnswers(workspace) || hasPausePointDrafts(workspace.player)
+
+function createAutosave(workspace: Workspace, loaded: Serializer): AutosaveRecord {
   const file = loaded.serializeWorkspace(workspace, { hasChecksums: false })
   return {
-    id,
     title: getWorkspaceTitle(workspace),
-    savedAt: Date.now(),
-    isUnsaved: hasUnsavedChanges(workspace) || hasPausePointDrafts(player),
-    isOffered: !hasOwnWork(workspace),
-    drafts: [...getPausePointDrafts(player)],
+    isUnsaved: hasUnsavedWork(workspace),
+    isUnedited: !hasEditsOrAnswers(workspace),
+    drafts: [...getPausePointDrafts(workspace.player)],
     hasThirdPartyText: workspace.shareLinkHasCustomText ?? false,
     workspace: withLearnerAnswers(file, workspace),
   }
 }
 
-async function writeAutosave(id: string, workspace: Workspace): Promise<AutosaveRecord> {
-  const record = createAutosave(id, workspace, await loadSerializer())
-  await workspaceDb.put('autosaves', record)
-  reportSave('runs', 'autosave')
-  return record
+/** Returns the workspace's entry if it has to be written. It starts one when the workspace becomes the user's work. */
+function findOutdatedEntry(workspace: Workspace): ListedRun | undefined {
+  const { player } = workspace
+  const listed = listedRuns.get(player)
+  if (listed?.signature === getWorkSignature(workspace)) return undefined
+  if (listed && !hasDiscardedWork(workspace, listed)) return listed
+
+  listedRuns.delete(player)
+  if (isNewWork(workspace)) listedRuns.set(player, { slot: createWorkSlot() })
+  return listedRuns.get(player)
+}
+
+/** A user who starts over has not deleted the entry, so it stays as it is. */
+const hasDiscardedWork = (workspace: Workspace, listed: ListedRun): boolean =>
+  !hasOwnWork(workspace) || (listed.hasOwnText === true && !hasOwnText(workspace))
+
+function isNewWork(workspace: Workspace): boolean {
+  const isImprovised = useUiStore.getState().isPresenting && isLectureWorkspace(workspace)
+  const isMeantToStay = !isImprovised || hasPausePointDrafts(workspace.player)
+  return isMeantToStay && hasUnsavedWork(workspace) && hasOwnWork(workspace)
+}
+
+/** Resolves to false if the browser refuses the write. The list then keeps the entry in memory, and tries again. */
+function writeEntry(workspace: Workspace, listed: ListedRun, loaded: Serializer): Promise<boolean> {
+  listed.signature = getWorkSignature(workspace)
+  listed.hasOwnText = hasOwnText(workspace)
+
+  const content = createAutosave(workspace, loaded)
+  return saveWork(listed.slot, { kind: 'run', title: content.title, summary: summarizeRuns(workspace), content })
+}
+
+function summarizeRuns({ player }: Workspace): string {
+  const { runs } = player.getState()
+  if (runs.length > 1) return countWithNoun(runs.length, 'run')
+
+  const pausePoints = getUserPausePoints(player.run().plan).length
+  return pausePoints > 0 ? countWithNoun(pausePoints, 'pause point') : ''
 }
 
 /** Autosaves a recording before it is shown. No URL can hold a recording, so an early reload would lose it. */
 export async function autosaveIfRecording(workspace: Workspace): Promise<Workspace> {
   if (!workspace.origin.recording) return workspace
-  // The regular autosave tries again, and reports a failure.
-  const record = await writeAutosave(generateId(), workspace).catch(() => undefined)
-  saveTabAutosaveSlot(record?.id)
-  return record ? { ...workspace, autosaveId: record.id } : workspace
+
+  const earlier = (await loadWork()).find((entry) => isEntryOfRecording(entry, workspace))
+  const listed = { slot: earlier ? getWorkSlot(earlier) : createWorkSlot() }
+  listedRuns.set(workspace.player, listed)
+
+  // The regular autosave reports a failed download.
+  const loaded = await loadSerializer().catch(() => undefined)
+  const isStored = loaded && (await writeEntry(workspace, listed, loaded))
+  saveTabAutosaveSlot(isStored ? listed.slot.id : undefined)
+  return isStored ? { ...workspace, autosaveId: listed.slot.id } : workspace
+}
+
+function isEntryOfRecording({ content }: WorkEntry, { origin }: Workspace): boolean {
+  const file = isRecord(content) && content['workspace']
+  return isRecord(file) && isSameJsonValue(file['origin'], origin)
 }
 
 /** The root element has this attribute from a change until its autosave. */
@@ -115,88 +168,88 @@ const PENDING = 'data-autosave-pending'
 const markPending = (value: boolean) => document.documentElement.toggleAttribute(PENDING, value)
 const isPending = () => document.documentElement.hasAttribute(PENDING)
 
-/** The autosave of this tab's previous workspace. It is kept until the open workspace has an autosave of its own. */
-let replacedId: string | undefined
+/** The entries of the workspaces that this tab has left. Back opens such a run from its link, as a new workspace. */
+const leftRuns = new Set<ListedRun>()
 
-async function deleteOldAutosaves(): Promise<void> {
-  const active = await getLockedSlots()
-  if (replacedId !== undefined && !active.has(replacedId)) await workspaceDb.delete('autosaves', replacedId)
-  await pruneAutosaves(workspaceDb, active)
+function continueLeftEntry({ player, isReceived }: Workspace, signature: string): void {
+  const left = [...leftRuns].find((listed) => listed.signature === signature)
+  if (left && isReceived === false && !listedRuns.has(player)) listedRuns.set(player, left)
 }
 
+/** The id of an autosave that has no entry, and so exists only in `unloadAutosave`. */
+const UNLISTED = 'unlisted'
+
 /**
- * Autosaves the workspace after each change and when the page is hidden. The returned function stops
- * autosaving, and calls `onAbandoned` if there were unsaved changes.
+ * Writes the workspace's entry after each edit, and keeps any changed workspace for a reload. The returned function
+ * stops autosaving, and calls `onAbandoned` if there were unsaved changes.
  */
-function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord) => void): () => void {
-  const { player, autosaveId } = workspace
-  const slotLock = new AbortController()
+function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecord) => void): () => void {
+  const { player } = workspace
   const listeners = new AbortController()
-  let slot: string | undefined
-  let isWritten = false
+  const openedSignature = getWorkSignature(workspace)
+  continueLeftEntry(workspace, openedSignature)
+
+  let wasEdited = workspace.autosaveId !== undefined
   let changeCount = 0
   let timer: ReturnType<typeof setTimeout> | undefined
-  const slotPromise = claimAutosaveSlot(autosaveId, slotLock.signal)
-  void slotPromise.then((id) => (slot = id))
 
-  const shouldSave = () => hasUserChanges(workspace) || hasAnswers(workspace) || hasPausePointDrafts(player)
-  async function write(id: string): Promise<AutosaveRecord | undefined> {
-    if (!shouldSave()) {
-      if (isWritten) await workspaceDb.delete('autosaves', id)
-      isWritten = false
-      return undefined
-    }
-    // Write first: if the page is unloading, later requests will not run.
-    const record = await writeAutosave(id, workspace)
-    if (!isWritten) await deleteOldAutosaves()
-    isWritten = true
-    return record
-  }
-  async function tryWrite(): Promise<AutosaveRecord | undefined> {
+  // An undone edit or a moved node is in the URL too, but a reload may open the URL from before it.
+  const isNeededForReload = () => wasEdited || hasEditsOrAnswers(workspace)
+
+  async function write(): Promise<void> {
     clearTimeout(timer)
+    const countBefore = changeCount
     try {
-      const countBefore = changeCount
-      const record = await write(slot ?? (await slotPromise))
-      if (changeCount !== countBefore || listeners.signal.aborted) return record
+      const loaded = serializer ?? (isNeededForReload() && (await loadSerializer()))
+      reportSave('runs', 'serializer')
 
-      markPending(false)
-      if (record) unloadAutosave.write(undefined)
-      return record
+      const listed = findOutdatedEntry(workspace)
+      if (listed && loaded) await writeEntry(workspace, listed, loaded)
     } catch (error) {
       // Quiz answers alone are also stored as progress, which has its own warning.
-      if (hasUserChanges(workspace) || hasPausePointDrafts(player)) reportSave('runs', 'autosave', error)
-      return undefined
+      if (hasUserChanges(workspace) || hasPausePointDrafts(player)) reportSave('runs', 'serializer', error)
+      return
     }
+    if (changeCount === countBefore && !listeners.signal.aborted) markPending(false)
   }
   function writeSoon(): void {
     changeCount++
     markPending(true)
-    if (shouldSave()) preloadSerializer()
+    wasEdited ||= getWorkSignature(workspace) !== openedSignature
+    if (isNeededForReload()) preloadSerializer()
     clearTimeout(timer)
-    timer = setTimeout(() => void tryWrite(), SAVE_DELAY_MS)
+    timer = setTimeout(() => void write(), SAVE_DELAY_MS)
   }
   function writeOnUnload(): void {
-    // An undone edit or a moved node needs no autosave, except until the URL has it.
-    const { future, movedNodes } = player.session()
-    const isUrlOutdated = isPending() && (future.length > 0 || movedNodes.length > 0)
-    const id = shouldSave() || isUrlOutdated ? (slot ?? autosaveId ?? generateId()) : undefined
+    void write()
+    const slot = listedRuns.get(player)?.slot
+    const id = slot?.id ?? UNLISTED
+    if (slot && hasUnsavedWork(workspace)) closedRunId.write(id)
 
-    saveTabAutosaveSlot(id, shouldSave())
-    if (id && serializer) unloadAutosave.write(JSON.stringify(createAutosave(id, workspace, serializer)))
-    void tryWrite()
+    saveTabAutosaveSlot(slot || isNeededForReload() ? id : undefined, hasEditsOrAnswers(workspace))
+    if (!serializer || !isNeededForReload()) return
+
+    const isStored = useWorkStore.getState().pendingWrites === 0 && getSaveWarning('runs') === undefined
+    const copy = { ...createAutosave(workspace, serializer), id, revisions: slot?.revisions, isStored }
+    if (unloadAutosave.write(JSON.stringify(copy))) unloadAutosave.write(undefined)
   }
   function confirmUnload(event: Event): void {
-    // Without an autosave, a reload would lose the work, so the browser asks first.
-    const cannotSave = !serializer || getSaveWarning('runs') !== undefined || isLoadErrorShown()
-    const hasWork = hasUnsavedChanges(workspace) || hasPausePointDrafts(player)
-    if (cannotSave && isPending() && hasWork) event.preventDefault()
+    // The latest change has not been tried yet, but its write would fail.
+    const cannotSave = !serializer || isLoadErrorShown()
+    const isRefused = useWorkStore.getState().loadError !== undefined && hasOwnWork(workspace)
+    if ((cannotSave || isRefused) && isPending() && hasUnsavedWork(workspace)) event.preventDefault()
+  }
+  function onChange(): void {
+    // After a crash, the entry is more recent than the copy from an earlier reload.
+    if (!isPending()) unloadAutosave.write(undefined)
+    writeSoon()
   }
 
   const { signal } = listeners
   addEventListener('beforeunload', confirmUnload, { signal })
   addEventListener('pagehide', writeOnUnload, { signal })
-  document.addEventListener('visibilitychange', () => document.hidden && void tryWrite(), { signal })
-  const subscriptions = [player.subscribe(writeSoon), subscribeToPausePointDrafts(player, writeSoon)]
+  document.addEventListener('visibilitychange', () => document.hidden && void write(), { signal })
+  const subscriptions = [player.subscribe(onChange), subscribeToPausePointDrafts(player, onChange)]
   if (hasUserChanges(workspace)) writeSoon()
   const preloadTimer = setTimeout(preloadSerializer, PRELOAD_DELAY_MS)
 
@@ -206,10 +259,10 @@ function startAutosave(workspace: Workspace, onAbandoned: (slot: AutosaveRecord)
     markPending(false)
     for (const unsubscribe of subscriptions) unsubscribe()
     const finish = async () => {
-      const record = await tryWrite()
-      slotLock.abort()
-      if (record) replacedId = record.id
-      if (record?.isUnsaved) onAbandoned(record)
+      await write()
+      const listed = listedRuns.get(player)
+      if (listed) leftRuns.add(listed)
+      if (serializer && hasUnsavedWork(workspace)) onAbandoned(createAutosave(workspace, serializer))
     }
     void finish()
   }

@@ -169,6 +169,9 @@ export function isLectureFile(content: string): boolean {
   return isRecord(json) && 'lecture' in json && 'parts' in json
 }
 
+/** Detects the file of a room, even an invalid one. */
+export const isRoomFile = (content: string): boolean => /^\uFEFF?\s*\{\s*"votingRoom"/.test(content)
+
 /** Detects a challenge file, even an invalid one. */
 export function isChallengeFile(content: string): boolean {
   const json = tryParseFileContent(content)

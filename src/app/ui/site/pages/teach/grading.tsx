@@ -1,11 +1,9 @@
-import { useEffect } from 'react'
 import { getTopLevelPage } from '#visualizer/base/ui/components/top-level-pages.ts'
 import { GradingPage } from '#teach/ui/gradebook/GradingPage.tsx'
-import { refreshLectures, useLectureStore } from '#teach/ui/lecture/lecture-store.ts'
+import { useSavedLectures } from '#teach/ui/lecture/lecture-store.ts'
 
 /** Renders the grading page, and passes in what it needs from features that it may not import. */
 export function Page() {
-  const saved = useLectureStore((state) => state.lectures)
-  useEffect(() => void refreshLectures(), [])
+  const saved = useSavedLectures()
   return <GradingPage heading={getTopLevelPage('teach/grading')} lectures={saved.map(({ lecture }) => lecture)} />
 }

@@ -1,0 +1,47 @@
+import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
+import type { WorkHandlers } from '#visualizer/share/ui/saved-work/work-handlers.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { opener } from './workspace-opener.ts'
+
+const loadRuns = () => import('#visualizer/share/ui/saved-work/deserializer.ts')
+const loadAlgorithms = () => import('#visualizer/sandbox/ui/code-change/entries.ts')
+const loadLectures = () => import('#teach/ui/lecture/lecture-entries.ts')
+const loadRooms = () => import('#teach/ui/classroom/lecturer/room-entries.ts')
+const loadTalkTimer = () => import('#teach/ui/presentation/speaker/talk-timer.ts')
+
+const show = (load: () => Promise<Workspace>): Promise<void> =>
+  opener.workspace(load, { onShow: () => useUiStore.getState().openDrawer(null) })
+
+/** Tells the list of the user's work how to open and save each kind of entry. */
+export const workHandlers: WorkHandlers = {
+  onError: (error) => void showOpenError(error),
+  kinds: {
+    run: {
+      name: 'Run',
+      actions: { Open: (entry) => show(async () => (await loadRuns()).openRunEntry(entry)) },
+      download: async (entry) =>
+        (await import('#visualizer/share/ui/saved-work/entry-file.ts')).downloadRunEntry(entry),
+    },
+    lecture: {
+      name: 'Lecture',
+      actions: {
+        Present: async (entry) => {
+          const [{ presentLectureEntry }, { startTalkTimer }] = await Promise.all([loadLectures(), loadTalkTimer()])
+          await presentLectureEntry(entry, opener, startTalkTimer)
+        },
+        Edit: async (entry) => (await loadLectures()).editLectureEntry(entry),
+      },
+    },
+    algorithm: {
+      name: 'Algorithm',
+      actions: { Open: (entry) => show(async () => (await loadAlgorithms()).openAlgorithmEntry(entry)) },
+      download: async (entry) => (await loadAlgorithms()).downloadAlgorithmEntry(entry),
+    },
+    room: {
+      name: 'Class',
+      actions: { Open: async (entry) => (await loadRooms()).openRoomEntry(entry) },
+      download: async (entry) => (await loadRooms()).downloadRoomEntry(entry),
+    },
+  },
+}

@@ -1,0 +1,15 @@
+import { truncate } from '#engine/lib/truncate.ts'
+import type { PageNotice } from '#visualizer/player/ui/state/ui-store.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { toShareUrl } from '#visualizer/share/ui/link/share-url.ts'
+import { openGradebookFiles } from './entry-points.ts'
+
+const MAX_EXPLANATION_CHARS = 300
+
+/** Returns a notice that names the student of a hand-in link, and leads to its grade. */
+export function createHandInNotice({ name, id, why, link }: NonNullable<Workspace['handedIn']>): PageNotice {
+  const student = `${name ? `“${name}”` : 'a student without a name'}${id ? ` (${id})` : ''}`
+  const explanation = why ? ` Explanation: “${truncate(why, MAX_EXPLANATION_CHARS)}”` : ''
+  const grade = () => void openGradebookFiles([new File([toShareUrl(link)], '')])
+  return { text: `Handed in by ${student}.${explanation}`, actions: [{ label: 'Grade', onClick: grade }] }
+}

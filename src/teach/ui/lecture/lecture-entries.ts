@@ -1,0 +1,16 @@
+import type { WorkspaceOpener } from '#visualizer/player/ui/state/workspace.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import { openLectureInEditor } from './editor/store.ts'
+import { startLecture } from './lecture-start.ts'
+import { readLectureEntry } from './lecture-store.ts'
+
+/** Opens the lectures in the list of the user's work. The functions throw `FileOpenError` if the entry is damaged. */
+
+export const editLectureEntry = (entry: WorkEntry): void => openLectureInEditor(readLectureEntry(entry), entry)
+
+/** An empty lecture opens in the editor instead. */
+export async function presentLectureEntry(entry: WorkEntry, opener: WorkspaceOpener, onStart: () => void) {
+  const lecture = readLectureEntry(entry)
+  if (lecture.parts.length === 0) editLectureEntry(entry)
+  else await startLecture(lecture, opener, onStart)
+}

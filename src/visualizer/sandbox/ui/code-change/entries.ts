@@ -1,0 +1,45 @@
+import { loadCode, withCode } from '#protocols/catalog/changeable-registry.ts'
+import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
+import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
+import type { ScenarioCode } from '#engine/simulator/scenario/schema.ts'
+import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import { openSandbox } from '#visualizer/sandbox/ui/controls/workspaces.ts'
+import { createDamagedEntryError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
+import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
+import { getEntryTitle } from '#visualizer/share/ui/saved-work/work-store.ts'
+import { askForConsent } from './consent.tsx'
+import { downloadModule } from './module-download.ts'
+import { openModule } from './modules.ts'
+import { approveCode, getCodeId, getDraftItem, NOT_RUNNING, readEntryCode } from './storage.ts'
+
+/** The algorithms in the list of the user's work. The functions throw `FileOpenError` if the entry is damaged. */
+
+function readCode(entry: WorkEntry): ScenarioCode {
+  const code = readEntryCode(entry)
+  if (!code) throw createDamagedEntryError(getEntryTitle(entry))
+  return code
+}
+
+/** Opens a sandbox that runs the entry's code. The user is asked first if the original of a change has changed since. */
+export async function openAlgorithmEntry(entry: WorkEntry): Promise<Workspace> {
+  const code = readCode(entry)
+  if (code.module !== undefined) return openModule(code.module, entry.title)
+
+  await askForConsent(code)
+  const origin = await loadScenario(code.protocol)
+  const scenario = await withCode(origin, await loadCode(code))
+  approveCode(getCodeId(scenario))
+  return openSandbox(origin, scenario)
+}
+
+/** Saves a module as its source file, and a change as a scenario file. */
+export async function downloadAlgorithmEntry(entry: WorkEntry): Promise<void> {
+  const code = readCode(entry)
+  // The entry of a module that does not load has only a stand-in, and the user's text is its draft.
+  const draft = entry.title.endsWith(NOT_RUNNING) ? getDraftItem(getCodeId(code)).read() : null
+  if (code.module !== undefined) return downloadModule(entry.title, draft ?? code.module)
+
+  const scenario = { ...withoutNarration(await loadScenario(code.protocol)), ...code, expect: [] }
+  downloadText(toSafeFileName(entry.title), JSON.stringify(scenario, null, 2), 'application/json')
+}

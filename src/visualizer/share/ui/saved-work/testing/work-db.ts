@@ -1,0 +1,28 @@
+import { onTestFinished, vi } from 'vitest'
+import { workDb } from '../database.ts'
+import type { WorkEntry } from '../records.ts'
+import { getEntryKey, removeWork, loadWork } from '../work-store.ts'
+
+/** Replaces IndexedDB with an empty database in memory, until the test ends. While `isFull`, it refuses every write. */
+export function stubWorkDb() {
+  const db = { records: new Map<string, WorkEntry>(), isFull: false }
+  const remove = (id: string, revisions: readonly string[]) => {
+    for (const revision of revisions) db.records.delete(`${id} ${revision}`)
+  }
+
+  const spies = [
+    vi.spyOn(workDb, 'getAll').mockImplementation(async () => [...db.records.values()]),
+    vi.spyOn(workDb, 'delete').mockImplementation(async (id, revisions) => remove(id, revisions)),
+    vi.spyOn(workDb, 'put').mockImplementation(async (entry, replaced) => {
+      if (db.isFull) throw new DOMException('', 'QuotaExceededError')
+      db.records.set(getEntryKey(entry), entry)
+      remove(entry.id, replaced)
+      return [...db.records.values()].filter(({ id }) => id === entry.id).length
+    }),
+  ]
+  onTestFinished(async () => {
+    await Promise.all((await loadWork()).map(removeWork))
+    for (const spy of spies) spy.mockRestore()
+  })
+  return db
+}
