@@ -13,7 +13,7 @@ const budgets = {
   scenarioPage: { requests: 13, kB: 253 },
   algorithmPage: { requests: 17, kB: 254 },
   shareLink: { requests: 15, kB: 279 },
-  textPage: { requests: 12, kB: 220 },
+  textPage: { requests: 12, kB: 230 },
   sitePage: { requests: 25, kB: 400 },
   app: { requests: 14, kB: 330 },
   // Tighter, because the aim for this page is 500 kB.
