@@ -63,7 +63,7 @@ test.describe('takes a picture of @soak', () => {
 
   test('a partition, a split brain and a lost write, as an animation', async ({ page }) => {
     const frameMs = 120
-    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 900, height: 680 })
+    const { addFrame, save: saveAnimation } = await startAnimation(page, { width: 1100, height: 680 })
 
     /** The page's clock advances by one frame at a time, however long a screenshot takes. */
     async function playFrames(count: number) {
