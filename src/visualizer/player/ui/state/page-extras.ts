@@ -1,7 +1,7 @@
 import { createContext, type ComponentType } from 'react'
 import type { Chapter } from '#protocols/catalog/syllabus/definition.ts'
 
-/** What the course and the tools for teaching add to the page of a run. The app provides it, and an embed has none. */
+/** The additions of the course and of the tools for teaching to the page of a run. The app provides them; an embed has none. */
 export interface PageExtras {
   /** Set if the open run is a step of the course. */
   readonly courseStep?: CourseStep | undefined
