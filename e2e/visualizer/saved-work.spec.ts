@@ -37,6 +37,7 @@ import {
   seekToStart,
 } from '../pages/playback.ts'
 import { stopActionButton, stopForm } from '../pages/demo.ts'
+import { choosePresentationAction, startPresenting } from '../pages/presentation.ts'
 import { expandSection, inspector } from '../pages/inspector.ts'
 
 /** Crashes a node before the furthest moment shown, which forks a second run. */
@@ -176,17 +177,36 @@ test('a reload that opens the URL from before an undo keeps the undo', async ({ 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const workTitles = (page: Page) => page.getByRole('list', { name: 'Your work' }).getByRole('heading')
 
+async function setTitle(page: Page, title: string): Promise<void> {
+  await expandSection(page, 'Setup', 'Pause points')
+  await inspector(page).getByLabel('Title').fill(title)
+  await page.keyboard.press('Enter')
+  await expect(heading(page)).toHaveText(title)
+  await waitForAutosave(page)
+}
+
+test('a fault during a presentation leaves the demo as it was prepared', async ({ page }) => {
+  await openApp(page)
+  await killNode(page, 'S2')
+  await setTitle(page, 'Demo')
+  await startPresenting(page)
+  await seekToEnd(page)
+  await killNode(page, 'S3')
+  await choosePresentationAction(page, 'End presentation')
+  await waitForAutosave(page)
+
+  await openApp(page, 'teach/present/')
+  await expect(workTitles(page)).toHaveText(['Demo (copy)', 'Demo'])
+  await button(page, 'Open: Demo').click()
+  await seekToEnd(page)
+  await expectDown(page, 'S2')
+  await expectUp(page, 'S3')
+})
+
 test('a demo stays listed after another run is opened, and a second tab does not overwrite it', async ({
   page,
   context,
 }) => {
-  const setTitle = async (tab: Page, title: string) => {
-    await expandSection(tab, 'Setup', 'Pause points')
-    await inspector(tab).getByLabel('Title').fill(title)
-    await tab.keyboard.press('Enter')
-    await expect(heading(tab)).toHaveText(title)
-    await waitForAutosave(tab)
-  }
   await openApp(page)
   await killNode(page, 'S2')
   await setTitle(page, 'Demo')

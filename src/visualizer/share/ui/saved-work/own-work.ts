@@ -56,6 +56,8 @@ export interface ListedRun {
   /** The signature of the entry's content. It is absent if the entry still has to be written. */
   signature?: string | undefined
   hasOwnText?: boolean
+  /** True if the entry was last written during a presentation. */
+  isImprovised?: boolean
 }
 
 export const listedRuns = new WeakMap<Player, ListedRun>()

@@ -105,24 +105,40 @@ function createAutosave(workspace: Workspace, loaded: Serializer): AutosaveRecor
 }
 
 /** Returns the workspace's entry if it has to be written. It starts one when the workspace becomes the user's work. */
-function findOutdatedEntry(workspace: Workspace): ListedRun | undefined {
+function findOutdatedEntry(workspace: Workspace, isPresenting: boolean): ListedRun | undefined {
   const { player } = workspace
   const listed = listedRuns.get(player)
   if (listed?.signature === getWorkSignature(workspace)) return undefined
-  if (listed && !hasDiscardedWork(workspace, listed)) return listed
 
+  const next = chooseEntry(workspace, listed, isPresenting)
   listedRuns.delete(player)
-  if (isNewWork(workspace)) listedRuns.set(player, { slot: createWorkSlot() })
-  return listedRuns.get(player)
+  if (!next) return undefined
+
+  next.isImprovised = isPresenting
+  listedRuns.set(player, next)
+  return next
+}
+
+function chooseEntry(
+  workspace: Workspace,
+  listed: ListedRun | undefined,
+  isPresenting: boolean,
+): ListedRun | undefined {
+  if (!listed || hasDiscardedWork(workspace, listed))
+    return isNewWork(workspace, isPresenting) ? { slot: createWorkSlot() } : undefined
+
+  // The next class should see the demo as it was prepared.
+  const isPreparedDemo = isPresenting && listed.signature !== undefined && !listed.isImprovised
+  return isPreparedDemo ? { slot: { ...createWorkSlot(), copyOf: getWorkspaceTitle(workspace) } } : listed
 }
 
 /** A user who starts over has not deleted the entry, so it stays as it is. */
 const hasDiscardedWork = (workspace: Workspace, listed: ListedRun): boolean =>
   !hasOwnWork(workspace) || (listed.hasOwnText === true && !hasOwnText(workspace))
 
-function isNewWork(workspace: Workspace): boolean {
-  const isImprovised = useUiStore.getState().isPresenting && isLectureWorkspace(workspace)
-  const isMeantToStay = !isImprovised || hasPausePointDrafts(workspace.player)
+function isNewWork(workspace: Workspace, isPresenting: boolean): boolean {
+  const isInLecture = isPresenting && isLectureWorkspace(workspace)
+  const isMeantToStay = !isInLecture || hasPausePointDrafts(workspace.player)
   return isMeantToStay && hasUnsavedWork(workspace) && hasOwnWork(workspace)
 }
 
@@ -196,14 +212,14 @@ function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecor
   // An undone edit or a moved node is in the URL too, but a reload may open the URL from before it.
   const isNeededForReload = () => wasEdited || hasEditsOrAnswers(workspace)
 
-  async function write(): Promise<void> {
+  async function write({ isPresenting } = useUiStore.getState()): Promise<void> {
     clearTimeout(timer)
     const countBefore = changeCount
     try {
       const loaded = serializer ?? (isNeededForReload() && (await loadSerializer()))
       reportSave('runs', 'serializer')
 
-      const listed = findOutdatedEntry(workspace)
+      const listed = findOutdatedEntry(workspace, isPresenting)
       if (listed && loaded) await writeEntry(workspace, listed, loaded)
     } catch (error) {
       // Quiz answers alone are also stored as progress, which has its own warning.
@@ -249,7 +265,12 @@ function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecor
   addEventListener('beforeunload', confirmUnload, { signal })
   addEventListener('pagehide', writeOnUnload, { signal })
   document.addEventListener('visibilitychange', () => document.hidden && void write(), { signal })
-  const subscriptions = [player.subscribe(onChange), subscribeToPausePointDrafts(player, onChange)]
+  const subscriptions = [
+    player.subscribe(onChange),
+    subscribeToPausePointDrafts(player, onChange),
+    // A pending change belongs to the mode in which it was made.
+    useUiStore.subscribe((now, before) => now.isPresenting !== before.isPresenting && void write(before)),
+  ]
   if (hasUserChanges(workspace)) writeSoon()
   const preloadTimer = setTimeout(preloadSerializer, PRELOAD_DELAY_MS)
 
