@@ -48,6 +48,17 @@ test('a lecturer repairs a module, returns to it and shares it', async ({ page, 
   })
 })
 
+test('two tabs share the text that is not applied yet', async ({ page, context }) => {
+  const editor = (tab: Page) => tab.getByRole('textbox', { name: 'Algorithm code' })
+  const other = await context.newPage()
+  await Promise.all([openApp(page, 'write/'), openApp(other, 'write/')])
+
+  await editor(page).pressSequentially('/*one*/')
+  await expect(editor(other)).toContainText('/*one*/')
+  await editor(other).pressSequentially('/*two*/')
+  await expect(editor(page)).toContainText('/*two*//*one*/')
+})
+
 test('a module in TypeScript is explored and downloaded, and the editor has a guide', async ({ page }) => {
   await openApp(page, 'algorithms/')
   await dropFile(page, 'typed.ts', TYPESCRIPT_MODULE)

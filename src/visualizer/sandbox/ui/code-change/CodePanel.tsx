@@ -19,7 +19,7 @@ import { foldingExtension, foldOtherFunctions } from './folding.ts'
 import { ModuleBar } from './ModuleBar.tsx'
 import { toCodeProblem, useCheckError, useRejectedCode, useRunProblem, type CodeProblem } from './problem.ts'
 import { searchExtension } from './search.ts'
-import { getCodeId, getDraftItem, moveDraft } from './storage.ts'
+import { getCodeId, getDraftItem, getDraftKey, moveDraft } from './storage.ts'
 import './change.css'
 
 interface Code {
@@ -61,19 +61,32 @@ export function CodePanel() {
   )
 }
 
-/** Returns the editor's text, and the text that it was opened with. Other code reopens it only if the text differs. */
+/**
+ * Returns the editor's text, and the text that it was opened with. Other code reopens it only if the text differs. Tabs
+ * share one draft, so the editor shows what another tab types, instead of overwriting it.
+ */
 function useEditorText(code: Code) {
   const player = usePlayer()
   const read = () => getDraftItem(code.id).read() ?? code.running
   const [text, setText] = useState(read)
   const [opened, setOpened] = useState({ text })
 
-  const [shownCode, setShownCode] = useState(code)
-  if (code !== shownCode) {
-    setShownCode(code)
+  const showStoredText = () => {
     setText(read())
     if (read() !== text) setOpened({ text: read() })
   }
+
+  const [shownCode, setShownCode] = useState(code)
+  if (code !== shownCode) {
+    setShownCode(code)
+    showStoredText()
+  }
+
+  const onStorage = useStableCallback(({ key }: StorageEvent) => key === getDraftKey(code.id) && showStoredText())
+  useEffect(() => {
+    addEventListener('storage', onStorage)
+    return () => removeEventListener('storage', onStorage)
+  }, [onStorage])
 
   const onChange = (typed: string) => {
     setText(typed)

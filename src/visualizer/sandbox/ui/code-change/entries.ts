@@ -3,6 +3,7 @@ import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { withoutNarration } from '#engine/simulator/scenario/fields.ts'
 import type { ScenarioCode } from '#engine/simulator/scenario/schema.ts'
 import { downloadText, toSafeFileName } from '#visualizer/base/ui/browser/download.ts'
+import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { openSandbox } from '#visualizer/sandbox/ui/controls/workspaces.ts'
 import { createDamagedEntryError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
@@ -11,7 +12,7 @@ import { getEntryTitle } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { askForConsent } from './consent.tsx'
 import { downloadModule } from './module-download.ts'
 import { openModule } from './modules.ts'
-import { approveCode, getCodeId, getDraftItem, NOT_RUNNING, readEntryCode } from './storage.ts'
+import { approveCode, getCodeId, getDraftItem, readEntryCode } from './storage.ts'
 
 /** The algorithms in the list of the user's work. The functions throw `FileOpenError` if the entry is damaged. */
 
@@ -33,13 +34,13 @@ export async function openAlgorithmEntry(entry: WorkEntry): Promise<Workspace> {
   return openSandbox(origin, scenario)
 }
 
-/** Saves a module as its source file, and a change as a scenario file. */
+/** Saves a module as the text that its editor shows, and a change as a scenario file. */
 export async function downloadAlgorithmEntry(entry: WorkEntry): Promise<void> {
   const code = readCode(entry)
-  // The entry of a module that does not load has only a stand-in, and the user's text is its draft.
-  const draft = entry.title.endsWith(NOT_RUNNING) ? getDraftItem(getCodeId(code)).read() : null
+  const draft = getDraftItem(getCodeId(code)).read()
   if (code.module !== undefined) return downloadModule(entry.title, draft ?? code.module)
 
   const scenario = { ...withoutNarration(await loadScenario(code.protocol)), ...code, expect: [] }
   downloadText(toSafeFileName(entry.title), JSON.stringify(scenario, null, 2), 'application/json')
+  if (draft !== null) useUiStore.getState().showToast({ text: 'The file lacks the edits that you have not applied.' })
 }

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { MODULE_ID } from '#engine/simulator/program/source.ts'
-import { createWorkSlot, loadWork, saveWork } from '#visualizer/share/ui/saved-work/work-store.ts'
+import { createWorkSlot, getEntryTitle, loadWork, saveWork } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { stubWorkDb } from '#visualizer/share/ui/saved-work/testing/work-db.ts'
 import {
   getCodeId,
@@ -35,6 +35,15 @@ it('replaces only the edited version of a module, and only if the title stays', 
   await rememberAppliedCode(toScenario('renamed', 'Tree'), toScenario('second'))
 
   expect(new Set(await listTexts())).toEqual(new Set(['renamed', 'first, edited', 'second']))
+})
+
+it('marks the second of two edits of one version as a copy', async () => {
+  stubWorkDb()
+  await rememberAppliedCode(toScenario('base'))
+  await rememberAppliedCode(toScenario('from one tab'), toScenario('base'))
+  await rememberAppliedCode(toScenario('from another tab'), toScenario('base'))
+
+  expect((await loadWork()).map(getEntryTitle).toSorted()).toEqual(['Ring', 'Ring (copy)'])
 })
 
 it('skips a damaged entry', async () => {

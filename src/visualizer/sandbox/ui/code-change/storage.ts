@@ -37,9 +37,10 @@ export function approveCode(codeId: string): void {
   storedApprovals.write([...new Set([codeId, ...readApprovals()])].slice(0, MAX_STORED_APPROVALS).join(' '))
 }
 
+export const getDraftKey = (codeId: string): string => `faultline.code-draft.${codeId}`
+
 /** Returns the storage of the text that the user has typed, but not applied, while the code `codeId` was running. */
-export const getDraftItem = (codeId: string) =>
-  workStorageItem('localStorage', `faultline.code-draft.${codeId}`, 'text')
+export const getDraftItem = (codeId: string) => workStorageItem('localStorage', getDraftKey(codeId), 'text')
 
 /** Ends the draft that was applied as the code `toId`. Text that the user has typed since then stays in the editor. */
 export function moveDraft(fromId: string, toId: string, appliedText: string): void {
@@ -69,16 +70,17 @@ export const NOT_RUNNING = '(not running)'
 export async function rememberAppliedCode(scenario: Scenario, edited?: Scenario): Promise<void> {
   const isNewVersion = edited && (edited.title === scenario.title || edited.title.endsWith(NOT_RUNNING))
   const replacedIds = new Set((isNewVersion ? [scenario, edited] : [scenario]).map(getCodeId))
-  const [replaced, ...duplicates] = findAppliedCode(await loadWork(), scenario.protocol)
+  const stored = findAppliedCode(await loadWork(), scenario.protocol)
+  const [replaced, ...duplicates] = stored
     .filter(({ code }) => replacedIds.has(getCodeId(code)))
     .map(({ entry }) => entry)
 
-  const { title, codeChange } = scenario
-  const isStored = await saveWork(replaced ? getWorkSlot(replaced) : createWorkSlot(), {
-    kind: 'algorithm',
-    title: codeChange ? `${title}, changed` : title,
-    summary: codeChange?.map(({ name }) => name).join(', ') ?? '',
-    content: pick(scenario, codeFields),
-  })
+  const { codeChange } = scenario
+  const title = codeChange ? `${scenario.title}, changed` : scenario.title
+  const summary = codeChange?.map(({ name }) => name).join(', ') ?? ''
+  const hasNamesake = stored.some(({ entry }) => entry.title === title && entry.summary === summary)
+  const slot = replaced ? getWorkSlot(replaced) : { ...createWorkSlot(), copyOf: hasNamesake ? title : undefined }
+
+  const isStored = await saveWork(slot, { kind: 'algorithm', title, summary, content: pick(scenario, codeFields) })
   if (isStored) await Promise.all(duplicates.map(removeWork))
 }
