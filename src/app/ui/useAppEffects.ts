@@ -39,9 +39,14 @@ export function useAppEffects(showsRun: boolean): void {
     if (!isOnboarding) skipOnboardingFlag.write('yes')
   }, [isOnboarding])
 
+  // The room's store reopens this tab's room after a reload. The page of a run loads it anyway.
+  const role = useClassroomRoleStore((state) => state.role)
+  useEffect(() => {
+    if (role === 'lecturer' && !showsRun) void import('#teach/ui/classroom/lecturer/room-store.ts')
+  }, [role, showsRun])
+
   // Drawers, presentations and live voting act on a run, even in front of a page that shows none.
-  const isStudent = useClassroomRoleStore(({ role }) => role === 'phone')
-  const needsRun = useUiStore((ui) => ui.drawer !== null || ui.isPresenting) || isStudent
+  const needsRun = useUiStore((ui) => ui.drawer !== null || ui.isPresenting) || role === 'phone'
   useEffect(() => {
     if (needsRun && !getWorkspace()) void openHiddenRun().finally(markPagePartLoading())
   }, [needsRun])

@@ -11,6 +11,7 @@ import { sum } from '#engine/lib/lists.ts'
 import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
 import { WorkList } from '#visualizer/share/ui/saved-work/WorkList.tsx'
 import { deleteWork, isEntryOfSlot, useWorkEntries } from '#visualizer/share/ui/saved-work/work-store.ts'
+import { stripPausePointAnswers } from '#visualizer/share/link/pause-point-diff.ts'
 import { PollChart } from '../PollChart.tsx'
 import { mqttBrokerConfig } from '../room-config.ts'
 import { NewRoomForm } from './NewRoomForm.tsx'
@@ -24,6 +25,7 @@ import {
   useLecturerRoomStore,
 } from './room-store.ts'
 import { describeRoomProblem } from './room-errors.ts'
+import type { AskedPollQuestion } from './room-storage.ts'
 import { SendExerciseForm } from './SendExerciseForm.tsx'
 
 const closePanel = () => useUiStore.getState().openDrawer(null)
@@ -148,6 +150,10 @@ function OpenRoomStatus({ lecturer: { code, inbox, dropped } }: { lecturer: Lect
   )
 }
 
+/** A vote that was interrupted may continue, so its correct answer stays hidden. */
+const getEarlierOptions = ({ stop: { options = [] }, isClosed }: AskedPollQuestion) =>
+  isClosed ? options : stripPausePointAnswers(options)
+
 /** Lists the results of past votes. An open vote is hidden, because the audience can see this panel. */
 function VoteResults() {
   const { asked, inbox } = useLecturerRoomStore()
@@ -165,7 +171,7 @@ function VoteResults() {
             <p className="text-muted">Voting is open.</p>
           ) : (
             <PollChart
-              options={current?.asked.id === question.id ? getAudienceOptions(current) : (question.stop.options ?? [])}
+              options={current?.asked.id === question.id ? getAudienceOptions(current) : getEarlierOptions(question)}
               counts={getVoteCounts(question, inbox)}
               previous={getPreviousClassVotes(question)}
             />

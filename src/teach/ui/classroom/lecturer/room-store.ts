@@ -123,7 +123,9 @@ export const closeVotingRoom = (): void => useLecturerRoomStore.getState().host?
 
 /** Hosts a room again that was not closed. Its phones reconnect. */
 export function resumeVotingRoom(room: StoredVotingRoom['room']): void {
-  if (room && mqttBrokerConfig) openVotingRoom(loadBrokerLogin(mqttBrokerConfig.url), room)
+  if (!room || !mqttBrokerConfig) return
+  tabRoomId.write(useLecturerRoomStore.getState().slot.id)
+  openVotingRoom(loadBrokerLogin(mqttBrokerConfig.url), room)
 }
 
 export function updateAskedQuestion(id: number, patch: Partial<Pick<AskedPollQuestion, 'hands' | 'isClosed'>>): void {
