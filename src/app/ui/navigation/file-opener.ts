@@ -46,7 +46,13 @@ export async function openFiles(files: readonly File[], opener: WorkspaceOpener)
       text: `These ${files.length} files cannot be opened together. Only histories can be combined. Open other files one at a time.`,
       actions: [],
     })
-  return openHistoryFiles(files, { onRead: showCheckerPage })
+  const isMeantAsHistory = isCheckerPageShown() || files.length > 1 || (await mayBeHistory(first))
+  return openHistoryFiles(files, { onRead: showCheckerPage, ...(!isMeantAsHistory && { onError: reportUnknownFile }) })
+}
+
+function reportUnknownFile(historyError: string): void {
+  const text = `Faultline does not recognize this file as saved work, and cannot read it as a history. ${historyError}`
+  useUiStore.getState().setNotice({ text, actions: [] })
 }
 
 /** Returns true for an LMS's files. An archive, a table or a program next to a history does not count. */
@@ -61,8 +67,10 @@ async function areForGrading(files: readonly File[]): Promise<boolean> {
   return !(await Promise.all(others.map(mayBeHistory))).includes(true)
 }
 
+const isCheckerPageShown = (): boolean => useNavigation.getState().path === '/check/'
+
 function showCheckerPage(): void {
-  if (useNavigation.getState().path !== '/check/') navigate('/check/')
+  if (!isCheckerPageShown()) navigate('/check/')
 }
 
 const readFileHead = (file: File): Promise<string> =>

@@ -1,7 +1,7 @@
 import { resolveNamesInLecture } from '#protocols/catalog/names.ts'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { parseLecture, type Lecture, type LecturePart } from '#visualizer/share/lecture/schema.ts'
-import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { describeLinkErrorInFile, ShareLinkError } from '#visualizer/share/link/error.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
 import { toFileError, parseJsonFile } from '#visualizer/share/ui/saved-work/workspace-file.ts'
 import { preloadPartInfo } from './part-info.ts'
@@ -30,7 +30,7 @@ export async function readLectureFile(content: string, file: string): Promise<Le
     return lecture
   } catch (error) {
     if (!(error instanceof ShareLinkError)) throw toFileError(file, error, path)
-    throw new FileOpenError(`“${file}” cannot be opened because the link at ${path}.run is invalid. ${error.message}`)
+    throw new FileOpenError(describeLinkErrorInFile(file, `${path}.run`, error))
   }
 }
 

@@ -107,9 +107,6 @@ function LectureHeader() {
   const title = useLectureEditor((state) => state.title)
   const items = useLectureEditor((state) => state.items)
   const entry = useEditedEntry()
-  const hasOriginal = useWorkStore(({ entries }) =>
-    entries.some((other) => other !== entry && other.title === entry?.copyOf),
-  )
   const warning = useSaveWarning('lectures')
   const isFlushed = useWorkStore(({ pendingWrites }) => pendingWrites === 0)
   return (
@@ -142,9 +139,9 @@ function LectureHeader() {
           </Button>
         </p>
       )}
-      {entry && isUnrenamedCopy(entry) && hasOriginal && (
+      {entry && isUnrenamedCopy(entry) && (
         <p role="alert" className="mt-2 rounded-card bg-lost-soft px-3 py-2 text-14 font-semibold">
-          This lecture was changed in two tabs, and you are editing a copy. Both versions are under Your work.
+          This lecture was changed in two tabs, and both versions were kept. Give this copy its own title.
         </p>
       )}
       <SaveWarning kind="lectures" className="mt-2" />

@@ -6,7 +6,7 @@ import { useUiStore } from './ui-store.ts'
 
 /** For each kind of work, the effect of a failed write and the remedy. */
 const consequences = {
-  runs: 'your work will be lost when you close the page. Save it as a file, or copy its link.',
+  runs: 'your work will be lost when you close the page. Save it as a file under Your work.',
   answers: 'your answers are not saved. Hand in before you leave or reload this page.',
   progress: 'your progress is not saved. It lasts only until you close or reload this page.',
   programs: 'your program is not saved. Save it as a file before you leave.',

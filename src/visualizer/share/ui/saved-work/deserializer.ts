@@ -10,7 +10,7 @@ import {
 import { applyScenarioVariant, parseScenario, withoutPausePoints } from '#engine/simulator/scenario/parser.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { ShareLinkError } from '#visualizer/share/link/error.ts'
+import { describeLinkErrorInFile, ShareLinkError } from '#visualizer/share/link/error.ts'
 import { openShareLink } from '#visualizer/share/link/share-link.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import { getRunLetter } from '#visualizer/player/edits.ts'
@@ -164,11 +164,8 @@ async function withFilePath<Result>(file: string, path: string, open: () => Prom
   try {
     return await open()
   } catch (error) {
-    if (error instanceof ShareLinkError) {
-      throw new FileOpenError(
-        `“${file}” cannot be opened because the link at ${path}.scenario is invalid. ${error.message}`,
-      )
-    }
+    if (error instanceof ShareLinkError)
+      throw new FileOpenError(describeLinkErrorInFile(file, `${path}.scenario`, error))
     throw toFileError(file, error, path)
   }
 }

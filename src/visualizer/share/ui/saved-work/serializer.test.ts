@@ -156,7 +156,7 @@ describe('invalid files', () => {
     [
       'truncated link',
       (file) => void (file['runs'][1].scenario = file['runs'][1].scenario.slice(0, -4)),
-      /the link at runs\[1\]\.scenario is invalid\. The link is incomplete/,
+      /the link at runs\[1\]\.scenario is invalid\. The link is incomplete.* The file is damaged/,
     ],
     [
       'invalid scenario',
