@@ -100,6 +100,18 @@ export const splitListItems = (list: string): string[] =>
     .split(/[ ,;]/)
     .filter((item) => item !== '')
 
+/** Returns the error for a number such as `1,000` or `2,5`, which a list would split in two. */
+export const createCommaError = (line: NotationLine, written: string): NotationError =>
+  new NotationError(
+    line.number,
+    'syntax',
+    'A number cannot contain a comma.',
+    `Write '${written}' with a point for decimals and no comma for thousands, as in 2.5 or 1000. If it is two numbers, add a space.`,
+  )
+
+/** Matches `1,024` and the number in `balance P1=1,500`. Elsewhere, `1,500` is a list of two numbers. */
+const GROUPED_DIGITS = /(?<![\p{L}\d])[1-9]\d{0,2},0\d\d(?!\d)|(?<=[\p{L}\d],? [\p{L}\d]+ ?= ?)\d{1,3},\d{3}(?!\d|,\d)/u
+
 /**
  * Reads an integer. Throws a `syntax` error if the item is not an integer, and a `range` error if it is out of range.
  * `subject` starts a sentence, as in "A term".
@@ -118,6 +130,8 @@ export function parseIntegerInRange(
       `${subject} must be a whole number.`,
       `Replace '${item}' with a whole number.`,
     )
+  const [grouped] = (item.length === 3 && GROUPED_DIGITS.exec(line.text)) || []
+  if (grouped?.endsWith(item)) throw createCommaError(line, grouped)
   // Adding 0 turns -0 into 0.
   const value = Number(item) + 0
   if (value >= min && value <= max) return value

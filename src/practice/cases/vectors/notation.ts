@@ -30,7 +30,10 @@ const VECTOR = new RegExp(String.raw`${LABEL}(?:${LIST})(?:[ ,;]|and\b|vs\b\.?)*
 const ENTRY = new RegExp(String.raw`(?:(${NAME})[ :=,]+)?([^ ,;]+)`, 'gu')
 
 const NAMED_ENTRY = String.raw`${NAME} ?[:=] ?\d+`
-const PAIR = String.raw`\( ?${NAME} ?, ?\d+ ?\)`
+/** `(A,2)` in any brackets, or `(A:2)`. In other brackets, `{A:2}` is a whole vector. */
+const PAIR = String.raw`(?:[[({<] ?${NAME}[ ,]+\d+ ?[\])}>]|\( ?${NAMED_ENTRY} ?\))`
+/** Captures a series of pairs, and a last pair after `and`. It skips a list, which may have pairs inside. */
+const PAIRS = new RegExp(String.raw`(${PAIR}(?:[ ,;]*${PAIR})+)([ ,]*and ${PAIR}(?![ ,;]*${PAIR}))?|${LIST}`, 'gu')
 
 /** Other ways to print a vector, each with its usual form. They apply in this order. */
 const SPELLINGS: readonly (readonly [RegExp, string])[] = [
@@ -48,8 +51,25 @@ const SPELLINGS: readonly (readonly [RegExp, string])[] = [
   [new RegExp(String.raw`\( ?(\d+) ?, ?(${NAME}) ?\)`, 'gu'), '($2,$1)'],
   // A line of named entries without brackets around them.
   [new RegExp(String.raw`^(${NAME} ?[:=] ?)?(${NAMED_ENTRY}(?:[ ,;]+${NAMED_ENTRY})+)$`, 'gu'), '$1{$2}'],
-  [new RegExp(String.raw`^(${NAME} ?[:=] ?)(${PAIR}(?:[ ,;]*${PAIR})+)$`, 'gu'), '$1[$2]'],
 ]
+
+const createBoundaryError = (line: NotationLine, text: string): NotationError =>
+  new NotationError(
+    line.number,
+    'syntax',
+    `It is unclear whether '${text}' is one vector or several.`,
+    'Write one vector on each line, with only commas between its entries.',
+  )
+
+/** Puts brackets around each series of pairs, such as `(A,2), (B,1)`, so that it is one vector. */
+const bracketPairs = (line: NotationLine, text: string): string =>
+  text.replaceAll(PAIRS, (all, pairs?: string, last?: string) => {
+    // A line such as `(A,2), (A,3)` cannot be one vector.
+    const isOneProcess = all === text && new Set(pairs?.match(new RegExp(NAME, 'gu'))).size === 1
+    if (!pairs || isOneProcess) return all
+    if (last) throw createBoundaryError(line, all)
+    return `[${pairs.replaceAll(/[[{<]/g, '(').replaceAll(/[\]}>]/g, ')')}]`
+  })
 
 /** Some spellings take quadratic time. */
 const MAX_LINE_CHARS = 5000
@@ -58,7 +78,8 @@ function readVectors(line: NotationLine): WrittenVector[] {
   if (line.text.length > MAX_LINE_CHARS)
     throw new NotationError(line.number, 'range', 'This line is too long.', 'Write one vector on each line.')
 
-  const text = SPELLINGS.reduce((before, [pattern, usual]) => before.replaceAll(pattern, usual), line.text)
+  const respelled = SPELLINGS.reduce((before, [pattern, usual]) => before.replaceAll(pattern, usual), line.text)
+  const text = bracketPairs(line, respelled)
   const vectors: WrittenVector[] = []
   for (let at = 0; at < text.length; at = VECTOR.lastIndex) {
     VECTOR.lastIndex = at
@@ -72,6 +93,8 @@ function readVectors(line: NotationLine): WrittenVector[] {
       const remedy = 'Write one number for each process, as in [3,0,4], or names and numbers, as in {A:3, B:1}.'
       throw new NotationError(line.number, 'syntax', `The entries of '${list.slice(0, 30)}' are unclear.`, remedy)
     }
+    if (/; ?\S/.test(list) && /[\d)\]] ?,/.test(list.replaceAll(new RegExp(NAME, 'gu'), 'A')))
+      throw createBoundaryError(line, list)
     const entries = [...list.replaceAll(/[[\]()]/g, ' ').matchAll(ENTRY)].map(
       ([, process, value = '']) => [process, parseIntegerInRange(line, value, 'An entry', 0)] as const,
     )
@@ -86,8 +109,11 @@ function toEntries({ line, entries }: WrittenVector, processes: readonly string[
   if (length > MAX_ENTRIES) throw reject('The vectors are too long.', `Use at most ${MAX_ENTRIES} entries.`)
   if (processes.length > 0) {
     const values = new Map(entries)
-    if (values.has(undefined) || values.size < entries.length)
+    if (values.has(undefined))
       throw reject('Each entry needs a process of its own.', 'Name the process of every entry, or of none.')
+    const [repeated] = entries.find(([process], i) => entries.findIndex(([other]) => other === process) < i) ?? []
+    if (repeated)
+      throw reject(`This vector has two entries for ${repeated}.`, 'Remove one, or write each vector on its own line.')
     return processes.map((process) => values.get(process) ?? 0)
   }
   if (entries.length < 2) throw reject('A vector needs at least two entries.', 'Separate them with commas: [2,4,0].')
