@@ -14,6 +14,12 @@ export const getResolution = (decimals: number): bigint => 10n ** BigInt(SCALE_D
 
 const ONE = getResolution(0)
 
+/** Two clock times that differ by more than this are probably on different days. */
+export const HALF_DAY = 12n * 3600n * ONE
+
+export const MIDNIGHT_REMEDY = 'For a time after midnight, add 24 hours, as in 24:05.'
+export const TIME_REMEDY = 'Write it as 12.5, 30ms, 3:25 or 3:25:07.5. The units are us, ms, s, min and h.'
+
 /** From the finest to the coarsest. */
 const UNITS = new Map([
   ['us', getResolution(6)],
@@ -36,13 +42,7 @@ const toUnit = (time: bigint, unit: string): bigint => (time * ONE) / (UNITS.get
 /** Returns the item if it is a time, and throws otherwise. */
 export function validateClockTimeText(line: NotationLine, item: string): string {
   const match = TIME.exec(item)
-  if (!match)
-    throw new NotationError(
-      line.number,
-      'syntax',
-      `'${item}' is not a time.`,
-      'Write it as 12.5, 30ms, 3:25 or 3:25:07.5. The units are us, ms, s, min and h.',
-    )
+  if (!match) throw new NotationError(line.number, 'syntax', `'${item}' is not a time.`, TIME_REMEDY)
   if (match.slice(1).some((digits?: string) => (digits ?? '').length > MAX_DIGITS))
     throw new NotationError(
       line.number,

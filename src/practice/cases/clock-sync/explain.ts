@@ -8,10 +8,17 @@ import {
   intersectOffsetBounds,
 } from './solve.ts'
 import type { ClockSyncCase, ClockSyncSolution } from './solve.ts'
-import { absExactTime, createTimeFormat, formatReading, lacksUnit, toExactTime, type TimeFormat } from './exact-time.ts'
+import {
+  absExactTime,
+  createTimeFormat,
+  formatReading,
+  lacksUnit,
+  toExactTime,
+  type TimeFormat,
+  HALF_DAY,
+  MIDNIGHT_REMEDY,
+} from './exact-time.ts'
 import { findSelectedClockTime } from './notation.ts'
-
-const HALF_DAY = toExactTime('12:00')
 
 const formatTyped = (time = ''): string => formatReading(time, toExactTime(time))
 const toOperand = (text: string): string => (text.startsWith('−') ? `(${text})` : text)
@@ -78,7 +85,7 @@ function explainAssumptions(parsed: ClockSyncCase, { unit }: TimeFormat): Worksh
     },
     others.some((time) => absExactTime(time - earliest) > HALF_DAY) && {
       statement: 'All times are on the same day',
-      reason: 'For a time after midnight, add 24 hours, as in 24:05.',
+      reason: MIDNIGHT_REMEDY,
     },
     toExactTime(parsed.processing) === 0n &&
       parsed.exchanges.some(({ length }) => length < 4) && {

@@ -33,6 +33,10 @@ it.each([
   ['berkeley M=600 A=0 B=30 / tolerance 50', 'within the tolerance of each other, which gives 15'],
   ['berkeley M=600 A=0 B=30 / tolerance 50 / tolerance-from group', 'M is left out of the average'],
   ['berkeley M=1 s=3 h = 5', 'The average is 3'],
+  ['berkeley T1=1 T2=2 T3=4 T4=5', 'The average is 3'],
+  ['exchange (4000,7000,4500)', 'sets its clock to 7250'],
+  ['RTT,  Time / 500,7000', 'sets its clock to 7250'],
+  ['t1 = 23:59:59.900 / t2 = 24:00:00.150 / t3 = 24:00:00.160 / t4 = 24:00:00.010', '+0.2 s'],
 ])('answers %s', (lines, answer) => {
   expect(explain(lines)).toContain(answer)
 })
@@ -47,6 +51,38 @@ it.each([
   ['exchange 0 5 10 / processing 20', 'longer than the round trip'],
 ])('does not guess what %s means', (lines, message) => {
   expect(() => parse(lines)).toThrow(message)
+})
+
+const failure = (line: number, message: string, remedy: string) =>
+  expect.objectContaining({ line, message: expect.stringContaining(message), remedy: expect.stringContaining(remedy) })
+
+it.each([
+  ['Client sends request: 8:22:10,300', '8:22:10,300'],
+  ['T1 = 1,000 ms', '1,000'],
+  ['exchange ts=1000 rtt=2,5', '2,5'],
+  ['exchange 0, 5,5, 10', '5,5'],
+  ['berkeley M=1,000 A=2', '1,000'],
+  ['min-delay 0,5', '0,5'],
+  ['20 8:22:10,300', '8:22:10,300'],
+])('names the comma in %s', (line, number) => {
+  expect(() => parse(`RTT Time / ${line}`)).toThrow(failure(3, 'cannot contain a comma', number))
+})
+
+it.each(['T2 = 1 500', 'T2 = 1 min 30 s', 'Request arrives at 1 500', 'T2 = 8:22 PM', 'T2 = 10 seconds', 'T2:'])(
+  'names the time, and not the label, in %s',
+  (line) => {
+    expect(() => parse(`T1 = 0 / ${line} / T3 = 600 / T4 = 900`)).toThrow(failure(3, 'The time after', '30ms'))
+  },
+)
+
+it.each([
+  ['t1 = 23:59:59.900 / t2 = 00:00:00.150 / t3 = 00:00:00.160 / t4 = 00:00:00.010', 'add 24 hours'],
+  ['exchange 23:59:58 23:59:59 0:00:00 23:59:59.5', 'add 24 hours'],
+  ['exchange 23:59:59 0:00:00 0:00:01', 'add 24 hours'],
+  ['exchange 8:00:02 21:00:00 8:00:01', 'order of the events'],
+  ['exchange 90000 5 10', 'order of the events'],
+])('gives the remedy for a clock that goes back in %s', (lines, remedy) => {
+  expect(() => parse(lines)).toThrow(failure(2, '', remedy))
 })
 
 it('keeps the unit of a time that it changes', () => {

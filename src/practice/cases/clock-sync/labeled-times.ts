@@ -1,4 +1,5 @@
 import { NotationError, type NotationLine } from '../notation.ts'
+import { TIME_REMEDY } from './exact-time.ts'
 
 /** Reads an exchange whose times have labels, such as `Client sends request: 8:22:10.300` or `t1 = 1000`. */
 
@@ -18,6 +19,10 @@ const MAX_LINE_CHARS = 400
 const MAX_TIMES = 4
 /** A label, a sign or a word such as `at`, and a time that ends the line, a list item or the words before a label. */
 const LABELED_TIME = /(?:and )?(\p{L}.*?)(?: ?[:=] ?| )([+-]?\d[\d:.]*[a-zμ]*)(?:$|[,;] ?| (?=\p{L}))/uy
+/** The words before a sign or a number. */
+const LABEL = /^(?:and )?(\p{L}[^:=]*?)(?: ?[:=]| [+-]?\d)/u
+/** A time that has further numbers before it, as in `T1 = 1 500`. They would become part of the label. */
+const SPLIT_TIME = /(?:[:=] ?[+-]?\d\S* .*| \d[^ :=]*(?::\d+)* )[+-]?\d[\d:.]*[a-zμ]*[,; ]*$/u
 
 const ROLES_BY_NAME: readonly (readonly [RegExp, string])[] = [
   [/^(?:rtt|round.?trip(?: time| delay)?)$/, 'rtt'],
@@ -61,20 +66,32 @@ function readRole(label: string): string | undefined {
   return ROLES_BY_NAME.find(([pattern]) => pattern.test(text))?.[1] ?? readEvent(text)
 }
 
-/** Returns no times unless the whole line consists of times with known labels. */
+/** Throws if the text starts with a known label, because then the mistake is in its time. */
+function rejectTimeAfterLabel(line: NotationLine, text: string): void {
+  const [, label = ''] = LABEL.exec(text) ?? []
+  if (readRole(label))
+    throw new NotationError(line.number, 'syntax', `The time after '${label}' cannot be read.`, TIME_REMEDY)
+}
+
+/** Returns no times unless the whole line consists of times with known labels. Throws `NotationError`. */
 function readLabeledTimes(line: NotationLine): LabeledTime[] {
-  if (line.text.length > MAX_LINE_CHARS) return []
+  if (line.text.length > MAX_LINE_CHARS || /^berkeley\b/i.test(line.text)) return []
 
   const text = line.text
     .replaceAll(/[\s|]+/g, ' ')
     .trim()
     .replace(/^(?:exchange\b:?|\d[.)]|[-*]) /i, '')
   const times: LabeledTime[] = []
-  for (let at = 0; at < text.length; at = LABELED_TIME.lastIndex) {
+  for (let at = 0, previous = 0; at < text.length; previous = at, at = LABELED_TIME.lastIndex) {
     LABELED_TIME.lastIndex = at
-    const [, label = '', time = ''] = LABELED_TIME.exec(text) ?? []
+    const [written = '', label = '', time = ''] = LABELED_TIME.exec(text) ?? []
     const role = readRole(label)
-    if (!role) return []
+    if (!role || SPLIT_TIME.test(written)) {
+      // An `exchange` line has its own errors.
+      if (!/^exchange\b/i.test(line.text))
+        for (const start of [at, previous]) rejectTimeAfterLabel(line, text.slice(start))
+      return []
+    }
     times.push({ line, role, time })
   }
   return times

@@ -1,12 +1,20 @@
 import { joinWithAnd, plural } from '#engine/lib/format-text.ts'
-import { NOTATION_NAME_PATTERN, NotationError, type NotationLine, type NotationSource } from '../notation.ts'
+import {
+  createCommaError,
+  NOTATION_NAME_PATTERN,
+  NotationError,
+  type NotationLine,
+  type NotationSource,
+} from '../notation.ts'
 import { groupLinesByKeyword, readChoice, readSingleValueSetting, type NotationSetting } from '../settings.ts'
 import { computeOffsetAndDelay, getTypedTimes, hasClientTimes, TOLERANCE_RULES, type ClockSyncCase } from './solve.ts'
 import {
   createTimeFormat,
   getTimeUnit,
+  HALF_DAY,
   isTimeUnit,
   lacksUnit,
+  MIDNIGHT_REMEDY,
   validateClockTimeText,
   toExactTime,
 } from './exact-time.ts'
@@ -24,9 +32,18 @@ const joinUnits = ({ number, text }: NotationLine): NotationLine => ({
   ),
 })
 
+/** An exchange or a row of a table in which only commas separate the times. */
+const COMMA_LIST = /^(?:exchange)?[\s:=[({<|]*[\d.+-][^\s;=]*[\s\])}>|;]*$/i
+
+function checkCommas(line: NotationLine): NotationLine {
+  const written = line.text.split(/[^\d:.,]|,(?!\d)/).find((word) => /\d,\d/.test(word))
+  if (written && !COMMA_LIST.test(line.text)) throw createCommaError(line, written.replace(/^[:,]/, ''))
+  return line
+}
+
 export const groupClockSyncLines = (lines: readonly NotationLine[]) =>
   groupLinesByKeyword(
-    expandRoundTripTable(joinLabeledTimes(lines.map(joinUnits))),
+    expandRoundTripTable(joinLabeledTimes(lines.map(joinUnits).map(checkCommas))),
     KEYWORDS,
     'exchange 1000 1540 1550 1090',
   )
@@ -51,17 +68,17 @@ function readExchange({ line, items }: NotationSetting): string[] {
       'An exchange has three or four times, or the server’s time and the round-trip time.',
       "Write 'exchange t1 t2 t3 t4', 'exchange t1 ts t4', or 'exchange ts=14:05:10.250 rtt=30ms'.",
     )
-  if (/\d,\d/.test(line.text) && /\d\s+\d/.test(line.text))
-    throw new NotationError(line.number, 'syntax', 'A number cannot contain a comma.', 'Write 1000 or 2.5.')
   return times.map((item) => validateClockTimeText(line, item))
 }
 
 function checkExchange(line: NotationLine, times: readonly string[], parsed: ClockSyncCase): void {
   const { t1, t2, t3, t4, delay, error } = computeOffsetAndDelay(times, parsed)
-  const order =
-    'Give the times in the order of the events: request sent, request received, response sent, response received.'
+  const crossesMidnight = times.some((time) => time.includes(':')) && (t1 - t4 > HALF_DAY || t2 - t3 > HALF_DAY)
+  const remedy = crossesMidnight
+    ? MIDNIGHT_REMEDY
+    : 'Give the times in the order of the events: request sent, request received, response sent, response received.'
   if (t3 < t2)
-    throw new NotationError(line.number, 'range', 'The server responds before it receives the request.', order)
+    throw new NotationError(line.number, 'range', 'The server responds before it receives the request.', remedy)
   if (delay < 0n && t4 >= t1 && times.length < 4)
     throw new NotationError(
       line.number,
@@ -69,7 +86,7 @@ function checkExchange(line: NotationLine, times: readonly string[], parsed: Clo
       'The processing time is longer than the round trip.',
       "Correct the times, or lower 'processing'.",
     )
-  if (delay < 0n) throw new NotationError(line.number, 'range', 'The round-trip delay is negative.', order)
+  if (delay < 0n) throw new NotationError(line.number, 'range', 'The round-trip delay is negative.', remedy)
   if (error >= 0n) return
   const message = `The round-trip delay, ${createTimeFormat(getTypedTimes(parsed)).duration(delay)}, is less than twice the minimum delay.`
   throw new NotationError(line.number, 'range', message, "Correct the times or their units, or lower 'min-delay'.")
