@@ -81,7 +81,10 @@ function CaseTextField({ id }: { id: string }) {
           autoComplete="off"
           aria-invalid={error !== undefined}
           aria-describedby={`${id}-error`}
-          onChange={({ target }) => setWorksheetText(target.value, 'typing')}
+          onChange={({ target, nativeEvent }) => {
+            const isPaste = nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertFromPaste'
+            setWorksheetText(target.value, isPaste ? 'paste' : 'typing')
+          }}
         />
       </div>
       <output id={`${id}-error`} className="worksheet-error">

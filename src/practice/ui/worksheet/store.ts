@@ -2,13 +2,18 @@ import { create } from 'zustand'
 import type { WorksheetAction, WorksheetViewState } from '#practice/cases/case-kind.ts'
 import { getWorksheetEditor, parseWorksheetCase } from '#practice/cases/editor-registry.ts'
 import type { EditableWorksheetCase } from '#practice/cases/editor-registry.ts'
-import { readWorksheetKindId, type WorksheetKindId } from '#practice/cases/kind-ids.ts'
+import {
+  readWorksheetKindId,
+  worksheetKindIds,
+  worksheetKindTitles,
+  type WorksheetKindId,
+} from '#practice/cases/kind-ids.ts'
 import { NotationError, splitNotationLines } from '#practice/cases/notation.ts'
 import type { FigureLayoutMode } from '#practice/figure/figure.ts'
 import { MAX_WORKSHEET_CHARS } from './case-link.ts'
 
 /** The cause of a change. `open` is a link, an example or a run. */
-type ChangeCause = 'open' | 'typing' | 'slider' | 'history' | WorksheetAction['type']
+type ChangeCause = 'open' | 'typing' | 'paste' | 'slider' | 'history' | WorksheetAction['type']
 
 interface WorksheetState {
   readonly text: string
@@ -50,7 +55,7 @@ export const useWorksheet = create<WorksheetState>()(() => ({
   changedAt: 0,
 }))
 
-function parseOrExplain(text: string): EditableWorksheetCase | NotationError {
+function parseOrExplain(text: string, chosen: WorksheetKindId): EditableWorksheetCase | NotationError {
   if (text.length > MAX_WORKSHEET_CHARS) {
     const line = text.slice(0, MAX_WORKSHEET_CHARS).split('\n').length
     return new NotationError(
@@ -63,14 +68,24 @@ function parseOrExplain(text: string): EditableWorksheetCase | NotationError {
   try {
     return parseWorksheetCase(text)
   } catch (error) {
-    if (error instanceof NotationError) return error
-    throw error
+    if (!(error instanceof NotationError)) throw error
+    if (error.code !== 'kind') return error
+    const remedy = `For the worksheet “${worksheetKindTitles[chosen]}”, make '${chosen}' the first line. The others are: ${worksheetKindIds.filter((id) => id !== chosen).join(', ')}.`
+    return new NotationError(error.line, error.code, error.message, remedy)
   }
+}
+
+/** Adds the line of the chosen kind if the text lacks only that. A link has only the text, so the text must name its kind. */
+function addKindLine(text: string, chosen: WorksheetKindId): string {
+  const result = parseOrExplain(text, chosen)
+  if (!(result instanceof NotationError) || result.code !== 'kind') return text
+  const completed = `${chosen}\n${text}`
+  return parseOrExplain(completed, chosen) instanceof NotationError ? text : completed
 }
 
 /** Returns the state for a new text. The view is reset, except for the clock, if the text is another case. */
 function readText(state: WorksheetState, text: string, cause: ChangeCause): Partial<WorksheetState> {
-  const result = parseOrExplain(text)
+  const result = parseOrExplain(text, state.kindId)
   const isOtherCase = cause === 'open' || cause === 'slider'
   const [valid, error] = result instanceof NotationError ? [isOtherCase ? undefined : state.valid, result] : [result]
   const view =
@@ -83,8 +98,9 @@ function readText(state: WorksheetState, text: string, cause: ChangeCause): Part
 export const resetWorksheetView = ({ clock }: WorksheetViewState): WorksheetViewState =>
   clock === undefined ? {} : { clock }
 
-export const setWorksheetText = (text: string, cause: ChangeCause): void =>
+export const setWorksheetText = (input: string, cause: ChangeCause): void =>
   useWorksheet.setState((state) => {
+    const text = cause === 'paste' ? addKindLine(input, state.kindId) : input
     if (text === state.text) return state
     const isContinuous = cause === 'typing' || cause === 'slider'
     const isSameStep = isContinuous && cause === state.cause && Date.now() - state.changedAt < UNDO_GROUP_MS
