@@ -259,7 +259,7 @@ function describeRaft(context: Context): LeaderAlgorithm<State, NoteName> {
       quorum: 'a majority',
       election: 'an election',
       failure: 'elections keep failing',
-      goal: 'for its election',
+      goal: 'to be elected',
     },
     signals: SIGNALS,
     attemptNotes: ATTEMPT_NOTES,

@@ -138,3 +138,9 @@ test('an outage is not timed from the oldest of several healed faults', async ()
 
   expect(getCaptions(user)).toMatch(/S1 took over as primary, because/)
 })
+
+test('the reason for failing elections stays true while the named server is a follower', async () => {
+  const user = (await SandboxUser.open('raft')).wait(10)
+  for (const node of ['n1', 'n2', 'n4']) user.act({ do: 'crash', node })
+  expect(getCaptions(user)).toContain('S3 needs 3 of 5 servers to be elected, but only S5 replies')
+})

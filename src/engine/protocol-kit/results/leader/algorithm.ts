@@ -24,7 +24,7 @@ export interface LeaderAlgorithm<S, N extends string = string> extends MessageRe
     readonly election: string
     /** `elections keep failing`. Leave it out if a candidate without a quorum does not try again. */
     readonly failure?: string
-    /** The purpose of a candidate's quorum: `for its election`. */
+    /** The purpose of a candidate's quorum: `to be elected`. */
     readonly goal: string
   }
   /** The types of the leader's messages that keep a follower from timing out. */

@@ -134,7 +134,7 @@ function describePrimaryBackup(context: Context): LeaderAlgorithm<State, NoteNam
       commitQuorum: config.ack === 'majority' ? 'a majority' : 'a write quorum',
       election: 'an election',
       failure: 'elections keep failing',
-      goal: 'for its election',
+      goal: 'to be elected',
     },
     signals: SIGNALS,
     attemptNotes: ATTEMPT_NOTES,
