@@ -18,7 +18,7 @@ const describeFirstEditAt = (run: Run, ...times: readonly number[]) =>
 
 test.each([
   [['n1-n2'], 'You cut the link between S1 and S2.'],
-  [['n1-n2', 'n3-n1'], 'You cut the link between S1 and S2 and S3.'],
+  [['n1-n2', 'n3-n1'], 'You cut S1’s links to S2 and S3.'],
   [['n1-n2', 'n3-c2'], 'You cut two links.'],
 ])('describes the links %j, cut in one gesture, as one edit', (links, text) => {
   const player = openPlayer()
@@ -33,8 +33,8 @@ test('merges links healed one by one at the same instant into one edit', () => {
   player.intervene({ do: 'heal', from: 'n1', to: 'n2' })
   player.intervene({ do: 'heal', from: 'n1', to: 'n3' })
   expect(describeEdits(player.run())).toEqual([
-    'You cut the link between S1 and S2 and S3.',
-    'You healed the link between S1 and S2 and S3.',
+    'You cut S1’s links to S2 and S3.',
+    'You healed S1’s links to S2 and S3.',
   ])
 })
 
@@ -51,7 +51,7 @@ test('merges links cut one by one at the same instant into one undoable edit', (
   player.intervene({ do: 'crash', node: 'n3' })
   player.intervene({ do: 'cut', from: 'n1', to: 'n2' })
   player.intervene({ do: 'cut', from: 'n1', to: 'n3' })
-  expect(describeEdits(player.run())).toEqual(['You killed S3.', 'You cut the link between S1 and S2 and S3.'])
+  expect(describeEdits(player.run())).toEqual(['You killed S3.', 'You cut S1’s links to S2 and S3.'])
   player.undo()
   expect(player.world().links).toEqual([])
   expect(getUserScriptEdits(player.run().plan)).toHaveLength(1)

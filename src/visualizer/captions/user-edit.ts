@@ -139,7 +139,9 @@ function describeEditedLinks(edit: UserScriptEdit, plan: RunPlan): string {
   const hub = links[0]?.find((end) => links.every((link) => link.includes(end)))
   if (hub === undefined) return `${spellOutSmallCount(links.length)} links`
   const others = links.flatMap((link) => link.filter((end) => end !== hub))
-  return `the link between ${getNodeNameInSentence(plan, hub)} and ${formatNodeNames(others, plan)}`
+  const name = getNodeNameInSentence(plan, hub)
+  const peers = formatNodeNames(others, plan)
+  return plural(links.length, `the link between ${name} and ${peers}`, `${name}’s links to ${peers}`)
 }
 
 /** Returns when an edit's effect ended, or `undefined` if it is still in force or never applied. */
