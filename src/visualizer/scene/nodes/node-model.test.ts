@@ -106,10 +106,10 @@ describe('getTimerFractionLeft', () => {
 
 describe('formatNodeClock', () => {
   const clock = (offset: number, driftPpm = 0) => ({ wall: 4_000_000 + offset, mono: 4_000_000, offset, driftPpm })
-  const textAt = (at: number, view: Partial<NodeSnapshot>, adjustsClocks = true) => {
+  const textAt = (at: number, view: Partial<NodeSnapshot>, adjustsClocks = true, pace = 1000) => {
     const world = stubWorld([stubNode('n1', {}, view)], { at: 4_000_000 })
     const [model] = buildNodeModels(world, stubProtocol, (id) => id, new Map())
-    const plan = { pace: 1000, protocol: { ...stubProtocol, adjustsClocks }, scenario: {}, workload: [], script: [] }
+    const plan = { pace, protocol: { ...stubProtocol, adjustsClocks }, scenario: {}, workload: [], script: [] }
     return formatNodeClock(model!, at, plan as never)
   }
 
@@ -117,6 +117,10 @@ describe('formatNodeClock', () => {
     expect(textAt(4_000_000, { clock: clock(0) })).toBe('')
     expect(textAt(4_210_000, { clock: clock(50_000) })).toBe('4.26 s +50 ms')
     expect(textAt(4_000_000, { clock: clock(-5_000_000) })).toBe('-1.00 s −5 s')
+  })
+
+  test('shows only whole milliseconds that have passed, as a timestamp does', () => {
+    expect(textAt(4_205_700, { clock: clock(1_000_000) }, true, 25)).toBe('5.205 s +1 s')
   })
 
   test('applies drift between two events', () => {

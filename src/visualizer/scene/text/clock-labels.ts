@@ -1,9 +1,14 @@
 import { formatClockSpeed, isClockSpeed } from '#engine/lib/clock-speed.ts'
 import type { ClockReading } from '#engine/simulator/nodes/clock.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
+import { microsToMs, msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { getRelevantOffset, usesWallClock } from '#engine/simulator/protocol/clock-use.ts'
 import { formatDuration, formatTimeOffset } from './durations.ts'
 import { formatTime } from './format.ts'
+
+/** A clock shows only the whole milliseconds that have passed, like the timestamps that are taken from it. */
+export const formatClockReading = (wall: Micros, plan: RunPlan): string =>
+  formatTime(msToMicros(Math.floor(microsToMs(wall))), plan)
 
 /** Returns `5×`, or an empty string for a correct speed. Where clocks are read, a small drift shows in the offset. */
 function formatWrongSpeed({ driftPpm }: ClockReading, plan: RunPlan): string {
@@ -23,7 +28,7 @@ export function describeClock(clock: ClockReading, plan: RunPlan): string {
   const showsAllClocks = plan.scenario.stage?.clocks === true
   const error = formatClockError(clock, plan)
   if (error === '') return showsAllClocks ? 'clock correct' : ''
-  if (usesWallClock(plan) && !showsAllClocks) return `${formatTime(clock.wall, plan)} ${error}`
+  if (usesWallClock(plan) && !showsAllClocks) return `${formatClockReading(clock.wall, plan)} ${error}`
 
   const offset = getRelevantOffset(plan, clock)
   if (offset === 0) return `clock speed ${error}`

@@ -2,7 +2,8 @@ import { plural } from '#engine/lib/format-text.ts'
 import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { NodeSnapshot } from '#engine/simulator/world.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { formatList, getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { formatClockReading } from '#visualizer/scene/text/clock-labels.ts'
+import { formatList, getNodeName } from '#visualizer/scene/text/format.ts'
 import { getNodeRoleDisplay } from '#visualizer/scene/protocol-view-cache.ts'
 import { isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
 import { isPausedAtQuestion } from '#visualizer/player/ui/state/selectors/open-question.ts'
@@ -49,11 +50,9 @@ export function getNodeBeliefs(player: Player, id: NodeId): readonly NodeBelief[
   }
 
   const { at } = player.getState()
-  const clock = view.clock.wall + (at - world.at)
-  if (formatTime(clock, plan) !== formatTime(at, plan)) {
-    const truth = `time is ${formatTime(at, plan)}`
-    beliefs.push({ belief: `time is ${formatTime(clock, plan)}`, truth, isWrong: false })
-  }
+  const belief = `time is ${formatClockReading(view.clock.wall + (at - world.at), plan)}`
+  const truth = `time is ${formatClockReading(at, plan)}`
+  if (belief !== truth) beliefs.push({ belief, truth, isWrong: false })
 
   if (isPausedAtQuestion(player)) return beliefs
   const soleCopyCount = [...run.writeStatusesAt(player.getState().moment).values()].filter(

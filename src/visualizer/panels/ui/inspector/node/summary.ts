@@ -6,7 +6,8 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { NodeState } from '#engine/simulator/protocol.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getNodeName, formatTime } from '#visualizer/scene/text/format.ts'
+import { formatClockReading } from '#visualizer/scene/text/clock-labels.ts'
+import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { formatBareEpoch, getIdLabel } from '#engine/simulator/protocol/labels.ts'
 import { getNodeRoleDisplay, getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
 import { withNodeDisplayNames } from '#visualizer/scene/text/event-sentences.ts'
@@ -49,7 +50,7 @@ export function getNodeSummary(player: Player, id: string): InspectorNodeSummary
   const display = getNodeRoleDisplay(plan.protocol, state)
   const { epoch } = display
   const clockParts = [
-    formatTime(clock.wall + (at - world.at), plan),
+    formatClockReading(clock.wall + (at - world.at), plan),
     ...(clock.offset === 0 ? [] : [formatTimeOffset(clock.offset, plan.protocol)]),
     ...(clock.driftPpm === 0
       ? []
