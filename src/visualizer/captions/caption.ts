@@ -139,7 +139,7 @@ function getOpeningText({ plan }: Run, moment: RunMoment): string {
 
 export const getPlainCaption = (text: string): StageCaption => ({ tone: 'plain', heading: '', text, detail: '' })
 
-const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
+export const getEventCaption = (event: TraceEvent, { plan, timeline }: Run): StageCaption => ({
   ...getPlainCaption(narrateSimultaneousEvents(event, { plan, trace: timeline.trace })),
   eventId: event.id,
 })

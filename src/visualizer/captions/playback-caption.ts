@@ -1,4 +1,5 @@
 import type { Micros } from '#engine/simulator/protocol.ts'
+import { wasResponseAwaited } from '#engine/simulator/world.ts'
 import { getCaptionCues } from '#visualizer/player/caption-pacing.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getPlacedFault } from '#visualizer/player/session.ts'
@@ -6,6 +7,7 @@ import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import {
   findSummary,
   formatEarlierHeading,
+  getEventCaption,
   getPlainCaption,
   getStageCaption,
   getViolationCaption,
@@ -80,5 +82,19 @@ function describeRest(player: Player, last: PlaybackStep | undefined): StageCapt
 
   const summary = findSummary(run.plan, moment.at)
   if (summary !== undefined) return getPlainCaption(summary)
-  return last ? { ...toCaption(last), heading: formatEarlierHeading(last, run) } : getStageCaption(run, moment)
+  if (!last) return getStageCaption(run, moment)
+
+  return describeFailureAfter(last, player) ?? { ...toCaption(last), heading: formatEarlierHeading(last, run) }
+}
+
+/** An old step must not hide that requests have failed since. Only the first is told, so that the line holds still. */
+function describeFailureAfter({ until }: PlaybackStep, player: Player): StageCaption | undefined {
+  const run = player.run()
+  const later = player.world().operations.filter(({ returnedAt = 0 }) => returnedAt > until)
+  const failed = later.find((request) => request.outcome !== 'ok' && wasResponseAwaited(request))
+  const event = run.timeline.trace[failed?.returnId ?? -1]
+  if (!event) return undefined
+
+  const isOld = isCaptionStale(run, event, player.getState().moment)
+  return { ...getEventCaption(event, run), heading: isOld ? formatEarlierHeading(event, run) : '' }
 }

@@ -86,7 +86,7 @@ function ExplainedSteps({
           getText={() => [counterexample.verdict.title, describeSetup(), ...formatExplanation(explanation)].join('\n')}
         />
       </div>
-      {remark && <p className="explore-note">{remark}</p>}
+      <p className="explore-note">The list explains the violation, and may leave out other events. {remark}</p>
       <StepList steps={steps} shown={shown} harmful={decisive} onChoose={choose} />
     </div>
   )
