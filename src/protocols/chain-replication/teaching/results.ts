@@ -10,6 +10,7 @@ import {
   findNextArrival,
   findReadAt,
   findWiped,
+  getArrivals,
   getEndOfWait,
   getNewNotes,
   getNotesOfRequest,
@@ -86,7 +87,7 @@ export const results: ResultRules<State, Config, NoteName> = {
           explainToleratedMessage(statement, context, getMessageReasons(context)) ?? explainServed(statement, context)
         )
       case 'recovered':
-        return explainServed(statement, context)
+        return explainStepDown(statement, context) ?? explainServed(statement, context)
       default:
         return undefined
     }
@@ -104,8 +105,8 @@ const isMember = ({ role }: NodeState) => role !== 'newcomer'
 /** Returns the master, and the configuration according to it. */
 function getChain(at: Micros, { run }: Context) {
   const master = run.serversAt(at).find(({ context }) => context.kind === 'master')
-  const { chain = [] } = master?.context.disk.membership ?? {}
-  return { master: master?.id ?? '', chain }
+  const { chain = [], full = 0 } = master?.context.disk.membership ?? {}
+  return { master: master?.id ?? '', chain, upToDate: chain.slice(0, full) }
 }
 
 const formatChain = (at: Micros, context: Context): string =>
@@ -156,18 +157,39 @@ function explainFailover({ fact, at, what }: Statement, context: Context) {
   return because(fact, cause && `${cause}, so the master removed ${context.names(what.former)}`)
 }
 
-/** A repair is complete when the removed servers are back in the chain. */
+/** A removed head keeps its old configuration, also after a restart, until it receives the new one. */
+function explainStepDown({ fact, at, what, nodes }: Statement, { run, names }: Context) {
+  if (what.is !== 'stepDown' || what.leader === undefined) return undefined
+
+  const head = run.serversAt(at).find(({ id }) => id === nodes[0])?.context.disk.membership.chain[0]
+  return head === what.leader ? because(fact, `it only now learns that ${names(head)} is the head`) : undefined
+}
+
+/** Returns the first time from `since` on at which the master has learned that `nodes` have their copies. */
+function findEndOfJoining(nodes: readonly NodeId[], since: Micros, context: Context): Micros | undefined {
+  const { master } = getChain(since, context)
+  const haveJoined = (at: Micros) => nodes.every((id) => getChain(at, context).upToDate.includes(id))
+  if (!haveJoined(context.run.to)) return undefined
+
+  const beats = getArrivals(master, { since, until: context.run.to }, context)
+  return [since, ...beats.map(({ at }) => at)].find(haveJoined)
+}
+
+/** A repair is complete when the removed servers are back in the chain, and no longer joining. */
 function reviewRejoin(finding: Finding, context: Context): Revision | undefined {
   const { run, names } = context
   const staysIn = (note: Note) =>
     !run.notes('removes').some((later) => later.at > note.at && getPeer(later) === getPeer(note))
   const unstable = getPeers(run.notes('admits').filter((note) => !staysIn(note)))
   const admissions = run.notes('admits').filter((note) => !unstable.includes(getPeer(note)))
-  const at = Math.max(finding.at, ...admissions.map((note) => note.at))
-  const { chain } = getChain(at, context)
+  const admittedAt = Math.max(finding.at, ...admissions.map((note) => note.at))
+  const { chain } = getChain(admittedAt, context)
   const nodes = chain.filter((id) => getPeers(admissions).includes(id))
   const hasCopy = ({ id, context: { disk } }: NodeState<State>) => !nodes.includes(id) || disk.isCurrent
   if (nodes.length === 0 || !run.serversAt(run.to).every(hasCopy)) return undefined
+
+  const at = findEndOfJoining(nodes, admittedAt, context)
+  if (at === undefined) return undefined
 
   const describe = () =>
     `${names(...nodes)} ${plural(nodes.length, 'rejoins', 'rejoin')} at the tail with a copy of all data, which gives the chain ${formatChain(at, context)}`

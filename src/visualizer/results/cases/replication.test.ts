@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest'
 import { findFalseClaims } from '../testing/claim-checks.ts'
-import { findRemark, SandboxUser } from '../testing/sandbox-faults.ts'
+import { findRemark, formatResult, SandboxUser } from '../testing/sandbox-faults.ts'
 
 const open = async (slug: string, knobs = {}) => (await SandboxUser.open(slug, knobs)).wait(25)
 const getLastText = ({ answer }: SandboxUser) => answer.results.at(-1)?.text
@@ -141,4 +141,30 @@ test('a replaced primary that resumes has not taken over', async () => {
   for (const node of ['n2', 'n3']) user.wait(12).act({ do: 'crash', node })
   user.wait(2).act({ do: 'resume', node: 'n1' })
   expect(user.describe().join()).not.toContain('took over as primary after 0 ms')
+})
+
+/** Kills the head of the chain, and restarts it `seconds` later. */
+async function restartHead(seconds: number) {
+  const user = (await open('chain-replication')).act({ do: 'crash', node: 'n1' })
+  return user.wait(seconds).act({ do: 'restart', node: 'n1' })
+}
+
+test.for([13, 14, 15, 16])('a server has its copy when it is said to rejoin a chain after %i s', async (seconds) => {
+  const user = await restartHead(seconds)
+  const rejoin = user.answer.results.find((result) => formatResult(result).includes('rejoins at the tail'))
+  const { timeline } = user.player.run()
+  const [master, server] = timeline.worldAt(timeline.momentAt(rejoin!.at)).nodes.map(({ state }) => state.context)
+
+  expect(server).toMatchObject({ disk: { isCurrent: true } })
+  expect(master).toMatchObject({ disk: { membership: { full: 3 } } })
+})
+
+test('a restarted head steps down because it learns of its successor', async () => {
+  expect(getLastText(await restartHead(20))).toBe(
+    'Recovered: S1 steps down as head of the chain, because it only now learns that S2 is the head.',
+  )
+})
+
+test('a remark that is later than its result has its own time', async () => {
+  expect(findRemark((await restartHead(20)).answer, 'also')).toMatch(/^By [\d.]+ s, S1 rejoins/)
 })

@@ -1,6 +1,6 @@
 import { formatDisclaimer } from '#engine/checkers/verdict.ts'
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
-import { msToMicros } from '#engine/simulator/protocol.ts'
+import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { usesWallClock } from '#engine/simulator/protocol/clock-use.ts'
 import { resultLabels, type AppliedAction, type ResultKind } from '#engine/simulator/protocol/results.ts'
 import { DURABILITY_CHECK } from '#engine/lib/durability-status.ts'
@@ -33,7 +33,7 @@ export function listRemarks(result: Candidate, detail: string | undefined, conte
     ...remark('detail', isUnreadOffset(result, context) && OFFSET_IS_HARMLESS),
     ...(kind === 'recovered' ? describeAftermath(result, context) : []),
     ...describeGuarantee(result),
-    ...asides.flatMap((aside) => describeAside(aside, context)),
+    ...asides.flatMap((aside) => describeAside(aside, result, context)),
     ...remark('contrast', ending && !isAnyway && describeEnding(ending, plan).contrast),
     ...remark('contrast', isAnyway && describeAnyway(kind, context), 'Happens anyway'),
     ...remark('rule-off', mayBreakRule(result) && describeRulesOff(context)),
@@ -71,13 +71,10 @@ function hasClockChangedWork({ kind, at, faults, context }: Candidate, { rules, 
     .some((drift) => drift.at <= at && worksAfter(drift))
 }
 
-function describeAside(aside: Aside, context: Context): readonly Remark[] {
+function describeAside(aside: Aside, { since }: Candidate, context: Context): readonly Remark[] {
   switch (aside.is) {
     case 'also':
-      return remark(
-        'also',
-        aside.other.kind === 'recovered' ? describeCandidate(aside.other).text : withName(aside.other),
-      )
+      return remark('also', describeCompanion(aside.other, since, context))
     case 'hidden':
       return remark('also', describeHidden(aside.other, context))
     case 'earlier':
@@ -106,6 +103,16 @@ function describeAside(aside: Aside, context: Context): readonly Remark[] {
 }
 
 const withName = (other: Candidate): string => `${resultLabels[other.kind]}: ${describeCandidate(other).text}`
+
+/** Why? shows a remark under the time of its result, `since`, so a later one names its own. A recovery may take a while. */
+function describeCompanion(other: Candidate, since: Micros, { plan }: Context): string {
+  const isRecovery = other.kind === 'recovered'
+  const text = isRecovery ? describeCandidate(other).text : withName(other)
+  if (other.since <= since) return text
+
+  const time = formatTime(other.since, plan)
+  return isRecovery ? `by ${time}, ${text}` : `later, at ${time}. ${text}`
+}
 
 /** The sentence of a harmless result may be only the reason for its name. */
 function describeHidden(other: Candidate, context: Context): string {
