@@ -315,7 +315,7 @@ test('explains invalid links and files, and keeps the current work', async ({ pa
 
   // An unrecognized file is reported as an unreadable history.
   await dropFile(page, 'noise.bin', '\u0000\uFFFD{[("'.repeat(700_000))
-  await expectRejected(/^noise\.bin, line 1, column 1: found/)
+  await expectRejected(/cannot read it as a history\. noise\.bin, line 1, column 1: found/)
   expect(findings).toEqual([])
 })
 

@@ -131,7 +131,7 @@ test.describe('on a phone', () => {
     await expect(button(page, 'Read')).toBeVisible()
     const stageBox = await page.locator('svg.stage').boundingBox()
     await toolButton(page, 'Kill').tap()
-    await expect(page.getByText('Select a server to kill.')).toBeVisible()
+    await expect(page.getByText('Select a server to kill.', { exact: true })).toBeVisible()
     expect(await page.locator('svg.stage').boundingBox(), 'the figure holds still').toEqual(stageBox)
     await nodeCircle(page, 'S4').tap()
     await expectDown(page, 'S4')
