@@ -45,8 +45,26 @@ export const findTransactionResults = memoizeWeak((context: Context): readonly O
     findDelayedDecision(context),
     findMissingAck(context),
     findLateCrash(context),
-  ].flatMap((finding) => finding ?? []),
+  ].flatMap((finding) => (finding ? withAbortDuringDelay(finding, context) : [])),
 )
+
+/** The result stays about the delayed transaction, so a remark tells of a later one that aborts in the meantime. */
+function withAbortDuringDelay(finding: OwnFinding, { run, previous, names }: Context): OwnFinding {
+  if (finding.kind !== 'delayed') return finding
+
+  const abort = run
+    .notes('abortsRefused', 'abortsUnanswered')
+    .find(({ at, values }) => at <= finding.at && getCommitters(Number(values['txn']), previous).length > 0)
+  if (!abort) return finding
+
+  const meanwhile = `meanwhile, ${names(abort.node)} aborts T${abort.values['txn']}, which commits without this fault`
+  const describe = () => {
+    const wording = finding.describe()
+    const sentence = typeof wording === 'string' ? { text: wording } : wording
+    return { ...sentence, remark: sentence.remark ? `${sentence.remark}; ${meanwhile}` : meanwhile }
+  }
+  return { ...finding, describe }
+}
 
 export const toTransaction = (txn: unknown) => ({ type: 'transaction', id: `T${String(txn)}` })
 
