@@ -321,7 +321,8 @@ test('a room and its submissions outlast the tab, until they are deleted', async
   await click('Live voting')
   await click('Reopen this room')
   await expect(drawer(next, 'Live voting')).toContainText('1 phone connected')
-  await next.reload()
+  // The room reconnects even on a page without a run.
+  await Promise.all([next.waitForEvent('websocket'), next.reload()])
   await waitUntilReady(next)
   await click('Live voting')
   await expect(drawer(next, 'Live voting')).toContainText('1 phone connected')
