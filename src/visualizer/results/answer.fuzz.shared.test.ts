@@ -112,7 +112,6 @@ const regressions: readonly [slug: string, seed: number, bug: string][] = [
   ['bully', 1799100000, 'the oracle missed a split brain that begins between two steps'],
   ['chord', 7700, 'a response showed a server’s id instead of its name'],
   ['paxos', 1798778475, 'the oracle expected the result of a drop, not of a partition placed before it'],
-  ['three-phase-commit', 1799142165, '“Delayed” hid that the held lock made the next transfer abort'],
 ]
 
 test.each(regressions.filter(([slug]) => selectedSandboxSlugs.includes(slug)))(

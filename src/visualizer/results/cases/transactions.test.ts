@@ -35,6 +35,17 @@ test('a later transfer that aborts does not hide the one under way', async () =>
   expect(getResult(user)?.text).toMatch(/^Delayed: T1 stays committed/)
 })
 
+// The run of the soak test's seed 1799142165.
+test('a delayed decision tells of the transfer that aborts in the meantime', async () => {
+  const user = waitUntil(await SandboxUser.open('three-phase-commit'), 720)
+  user.act({ do: 'drop', from: 'n1', to: 'n3', type: 'verdict', sentAtMs: 608.851 })
+
+  expect(getResult(user)?.kind).toBe('delayed')
+  expect(getResult(user)?.remarks.map(({ text }) => text)).toContain(
+    'Meanwhile, S1 aborts T2, which commits without this fault.',
+  )
+})
+
 test.for(['two-phase-commit', 'three-phase-commit', 'replicated-two-phase-commit'])(
   'the added transfers of %s go the same way as the first',
   async (id) => {

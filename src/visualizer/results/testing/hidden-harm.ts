@@ -26,10 +26,7 @@ export function checkHiddenHarm(result: Result, evidence: Evidence): string | un
   const isHarmless = MILD_KINDS.has(result.kind) && result.kind !== 'pending' && result === results.at(-1)
   if (!isHarmless) return undefined
 
-  // A delay that tells of the failure that it has caused hides nothing, unless the harm outlasts it.
-  const tellsFailure =
-    result.kind === 'delayed' && result.remarks.some(({ text }) => /meanwhile, .* aborts/i.test(text))
-  const period = { from: tellsFailure ? result.at : evidence.from, until: Math.min(until, shownUntil) }
+  const period = { from: evidence.from, until: Math.min(until, shownUntil) }
   const states = Object.entries(brokenStates)
   return states.find(([, holds]) => holds(run, period) && !holds(runWithoutFaults(), period))?.[0]
 }
