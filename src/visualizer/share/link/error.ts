@@ -21,7 +21,7 @@ export const COPY_LINK_AGAIN_HINT = 'Copy the whole link again.'
 export const SAVE_AS_FILE_HINT = 'Save the run as a file instead.'
 export const RELOAD_PAGE_HINT = 'Reload the page or update Faultline, then open the link again.'
 
-/** Describes the error of a link that a file holds at the JSON `path`. Nobody has copied such a link. */
+/** Describes the error of a link that a file holds at the JSON `path`, with a remedy that suits a file. */
 export function describeLinkErrorInFile(file: string, path: string, { problem, remedy }: ShareLinkError): string {
   const fileRemedy = remedy === COPY_LINK_AGAIN_HINT ? 'The file is damaged, so use another copy of it.' : remedy
   return `“${file}” cannot be opened because the link at ${path} is invalid. ${problem} ${fileRemedy}`
