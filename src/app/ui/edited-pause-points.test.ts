@@ -85,7 +85,7 @@ const edits: Readonly<Record<string, (workspace: Workspace, ms: number) => void>
   },
   'another intervention at the same time': ({ player }) => player.intervene({ do: 'heal' }),
   'a setting changed at the start': ({ player }) => {
-    player.seekToStart()
+    player.seek(0)
     changeProtocolSetting(player, { do: 'set', knob: 'detectMs', value: 700 })
   },
   'deleting an intervention': ({ player }) => player.editScript(player.run().plan.script.slice(1)),
@@ -175,7 +175,7 @@ test('editing a run drops the authored stops and keeps the custom ones', async (
   player.seek(600_000)
   player.intervene({ do: 'crash', node: 'n2' })
   expect(stopsOf(workspace)).toEqual([custom])
-  player.seekToStart()
+  player.seek(0)
   player.seekToEnd()
   expect(player.getState()).toMatchObject({ status: 'asking', at: 500_000 })
   expect(stopsOf(await openLinkedWorkspace(await createWorkspaceLink(workspace)))).toEqual([custom])

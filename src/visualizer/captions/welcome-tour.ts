@@ -7,7 +7,7 @@ import { describeIntervention } from '#visualizer/scene/text/intervention-labels
 import { isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
 import { getCachedNodeCollections } from '#visualizer/scene/protocol-view-cache.ts'
 import { toSentence } from '#visualizer/scene/text/event-sentences.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { Run } from '#engine/run/run.ts'
 import { capitalize, plural } from '#engine/lib/format-text.ts'
 import { getWritesWithDurability, getLeadershipIntervalsUpTo } from './visible-state.ts'

@@ -2,7 +2,8 @@ import type { Intervention, InterventionKind } from '#engine/simulator/faults/in
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { SettingChange } from '#engine/simulator/scenario/setting-change.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
-import type { Player, UntimedIntervention } from './player.ts'
+import type { Player } from './player.ts'
+import type { UntimedIntervention } from './commands/editing.ts'
 
 type Script = readonly Intervention[]
 

@@ -89,7 +89,7 @@ describe('a sandbox', () => {
     expect(player.getState().status).toBe('paused')
     expect(isPlayheadAtStepLimit(player.session())).toBe(true)
     await reopen(player)
-    player.seekToStart()
+    player.seek(0)
     expect(isPlayheadAtStepLimit(player.session())).toBe(false)
   })
 })

@@ -62,7 +62,7 @@ describe('interventions', () => {
     const player = createTestPlayer()
     player.seek(49_999)
     // Three heartbeats are due at 50 ms. This steps to the first.
-    player.stepEvent(1)
+    player.step(1, 'event')
     const { moment } = player.getState()
     player.intervene({ do: 'crash', node: 'n3' })
     expect(player.getState().moment.at).toBe(moment.at)

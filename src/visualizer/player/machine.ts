@@ -11,7 +11,7 @@ import {
   type PlayerSession,
 } from './session.ts'
 
-type SessionUpdate = (session: PlayerSession) => PlayerSession
+export type SessionUpdate = (session: PlayerSession) => PlayerSession
 
 export type PlayerMachineEvent =
   | { type: 'play' | 'pause' }

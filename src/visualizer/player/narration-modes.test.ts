@@ -65,7 +65,7 @@ describe('narration mode', () => {
 })
 
 test.each([
-  ['a step', (player: Player) => player.stepSignificant(1)],
+  ['a step', (player: Player) => player.step(1, 'significant')],
   ['seeking', (player: Player) => player.seek(600_000)],
 ])('%s forward dismisses a plain stop without skipping the next at the same time', (_how, moveForward) => {
   const player = createTestPlayer(['one', 'two'].map((say) => ({ when: 300, say })))

@@ -51,6 +51,8 @@ export class Pacer {
   playback: Playback
   /** The steps around the playhead. If they overlap, the first one applies. */
   steps = NO_STEPS
+  /** The time at which playback pauses: on request, or for the user's next move under manual delivery. */
+  pauseAt: Micros | undefined
   private source: StepSource | undefined
   private sourceSteps = NO_STEPS
   private told = NOTHING_TOLD

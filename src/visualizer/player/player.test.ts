@@ -87,7 +87,7 @@ describe('stepping and seeking', () => {
   test('visits every event once, forwards and backwards', () => {
     const player = createTestPlayer()
     const stepOnce = (direction: 1 | -1) => {
-      player.stepEvent(direction)
+      player.step(direction, 'event')
       return player.getState().moment.step
     }
     const forward = Array.from({ length: 40 }, () => stepOnce(1))
@@ -100,21 +100,21 @@ describe('stepping and seeking', () => {
     const player = createTestPlayer({ workload: [] })
     player.seek(55_000)
     const { step } = player.getState().moment
-    player.stepEvent(-1)
+    player.step(-1, 'event')
     expect(player.getState().moment.step).toBeLessThanOrEqual(step)
     expect(getTestPlayheadMs(player)).toBeLessThan(55)
-    player.stepEvent(1)
+    player.step(1, 'event')
     expect(getTestPlayheadMs(player)).toBeLessThanOrEqual(60)
   })
 
   test('significant steps skip routine messages', () => {
     const player = createTestPlayer({ script: [{ atMs: 300, do: 'crash', node: 'n2' }] })
     player.seek(260_000)
-    for (let i = 0; i < 20 && getTestPlayheadMs(player) < 300; i++) player.stepSignificant(1)
+    for (let i = 0; i < 20 && getTestPlayheadMs(player) < 300; i++) player.step(1, 'significant')
     expect(getTestPlayheadMs(player)).toBe(300)
     expect(player.world().nodes[1]?.state.up).toBe('down')
-    player.stepEvent(-1)
-    player.stepEvent(-1)
+    player.step(-1, 'event')
+    player.step(-1, 'event')
     expect(getTestPlayheadMs(player)).toBeLessThanOrEqual(300)
   })
 
@@ -122,7 +122,7 @@ describe('stepping and seeking', () => {
     const player = createTestPlayer()
     const { timeline } = player.run()
     const kinds = ['call', 'return'].map(() => {
-      player.stepSignificant(1)
+      player.step(1, 'significant')
       const last = timeline.trace[timeline.traceCount(player.getState().moment) - 1]
       return timeline.trace.filter(({ step }) => step === last?.step).map(({ kind }) => kind)
     })
@@ -134,7 +134,7 @@ describe('stepping and seeking', () => {
     player.seek(500_000)
     const nodes = player.world().nodes
     player.seekToEnd()
-    player.seekToStart()
+    player.seek(0)
     expect(getTestPlayheadMs(player)).toBe(0)
     player.seek(500_000)
     expect(player.world().nodes).toEqual(nodes)
@@ -216,7 +216,7 @@ describe('stops and questions', () => {
   test.each([
     ['seeking', (player: Player) => player.seek(900_000)],
     ['going to the end', (player: Player) => player.seekToEnd()],
-    ['stepping', (player: Player) => Array.from({ length: 200 }, () => player.stepEvent(1))],
+    ['stepping', (player: Player) => Array.from({ length: 200 }, () => player.step(1, 'event'))],
     ['a hundred times the speed', (player: Player) => (player.setSpeed(100), player.play(), player.tick(20))],
   ])('%s does not skip a question', (_how, go) => {
     const player = createTestPlayer(withQuestions)
@@ -319,7 +319,7 @@ describe('stops and questions', () => {
     expect(player.getState()).toMatchObject({ status: 'paused', at: 300_000 })
     player.seek(500_000)
     expect(player.getState()).toMatchObject({ status: 'paused', at: 500_000 })
-    player.seekToStart()
+    player.seek(0)
     player.seekToEnd()
     expect(player.getState()).toMatchObject({ status: 'asking', at: 300_000, stop: { index: 0 } })
   })
@@ -351,7 +351,7 @@ describe('stops and questions', () => {
     player.seekToEnd()
     expect(player.getState().status).toBe('ended')
     player.undo()
-    player.seekToStart()
+    player.seek(0)
     player.seekToEnd()
     expect(player.getState().status).toBe('asking')
     const authored = counterScenario({ pace: 1000, ...withQuestions })

@@ -44,8 +44,8 @@ function sync(): void {
 const moves = [
   (player: Player) => player.stepStop(1),
   (player: Player) => player.stepStop(-1),
-  (player: Player) => player.stepEvent(1),
-  (player: Player) => player.stepEvent(-1),
+  (player: Player) => player.step(1, 'event'),
+  (player: Player) => player.step(-1, 'event'),
   // Do not play past the end, which would create a different run.
   (player: Player) => player.getState().status !== 'ended' && player.toggle(),
   (player: Player) => player.answer(1),
@@ -132,7 +132,7 @@ describe('syncing two players', () => {
     leader.show(shown)
     sync()
     follower.show(0)
-    follower.seekToStart()
+    follower.seek(0)
     follower.seek(150_000)
     expect(follower.getState().status).toBe('paused')
   })

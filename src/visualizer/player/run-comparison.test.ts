@@ -55,7 +55,7 @@ describe('comparing two runs', () => {
     player.show(0)
     player.compare(1)
     player.seek(49_999)
-    player.stepEvent(1)
+    player.step(1, 'event')
     const { moment, beside, runs } = player.getState()
     const [a, b] = runs.map(({ run }) => run.timeline)
     expect(moment.step).toBeLessThan(a!.momentAt(50_000).step)
@@ -84,7 +84,7 @@ describe('comparing two runs', () => {
     const player = createComparingPlayer()
     player.seek(49_999)
     for (let i = 0; i < 3; i++) {
-      player.stepEvent(1)
+      player.step(1, 'event')
       expect(player.getState().beside?.moment).toEqual(player.getState().moment)
     }
   })

@@ -28,7 +28,7 @@ test('does not hide the outcome after a question that the user has just written'
   player.annotate({ stops: [{ when: 500, say: 'Look.', ask: 'What now?' }] })
   player.step(1, 'event')
   expect(isOutcomeHidden(player)).toBe(false)
-  player.seekToStart()
+  player.seek(0)
   expect(isOutcomeHidden(player)).toBe(true)
 })
 

@@ -43,21 +43,21 @@ type Handler = (player: Player, navigate: Navigate) => void
 /** Keys that work anywhere on the page, unless the focused control handles them itself. */
 const playbackKeys: Readonly<Record<string, Handler>> = {
   ' ': (player) => player.toggle(),
-  ArrowLeft: (player) => player.stepEvent(-1),
-  ArrowRight: (player) => player.stepEvent(1),
+  ArrowLeft: (player) => player.step(-1, 'event'),
+  ArrowRight: (player) => player.step(1, 'event'),
   'Shift+ArrowLeft': (player) => stepToSignificantEvent(player, -1),
   'Shift+ArrowRight': (player) => stepToSignificantEvent(player, 1),
   PageUp: (_, navigate) => navigate(-1),
   PageDown: (_, navigate) => navigate(1),
-  Home: (player) => player.seekToStart(),
+  Home: (player) => player.seek(0),
   End: (player) => player.seekToEnd(),
 }
 
 /** The single-key shortcuts. Inactive inside panels and dialogs, and can be turned off (WCAG 2.1.4). */
 const letterShortcuts: Readonly<Record<string, Handler>> = {
   '.': (player) => player.toggle(),
-  '<': (player) => player.stepEvent(-1),
-  '>': (player) => player.stepEvent(1),
+  '<': (player) => player.step(-1, 'event'),
+  '>': (player) => player.step(1, 'event'),
   h: () => toggleTimelineView('calls'),
   t: () => toggleTimelineView('messages'),
   g: () => toggleTimelineView('charts'),

@@ -1,5 +1,5 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { EssayFigure } from './types.ts'
 
 /** Returns the name of the figure's first action that contains all of `interventions`, if any. */

@@ -1,6 +1,6 @@
 import type * as v from 'valibot'
 import type { DeepReadonly } from '#engine/simulator/scenario/schema-primitives.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { figureSchema } from '../parser/figure-schema.ts'
 
 /** A validated figure block. `course/essays/parser/figure-schema.ts` documents the fields. */

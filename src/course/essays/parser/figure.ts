@@ -1,7 +1,7 @@
 import { isNode, LineCounter, parseDocument, type Document } from 'yaml'
 import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
 import { parseWithSchema, parseIntervention } from '#engine/simulator/scenario/parser.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { EssayError, toEssayErrorWithLine } from '../error.ts'
 import type { EssayFigure } from '../figure/types.ts'
 import { figureSchema, figureIdentifierSchema } from './figure-schema.ts'

@@ -1,6 +1,6 @@
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { Run } from '#engine/run/run.ts'
 import type { EssayFigure, FigureControlValues } from '../figure/types.ts'
 import { simulateToEnd } from '../figure/simulation.ts'

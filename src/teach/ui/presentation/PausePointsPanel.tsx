@@ -108,7 +108,7 @@ function ShareDemo() {
       <div className="mt-3 flex flex-col items-start gap-2">
         <QrCodeButton
           onClick={() => {
-            player.seekToStart()
+            player.seek(0)
             useUiStore.getState().openDrawer('qr')
           }}
         />

@@ -1,7 +1,7 @@
 import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol.ts'
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getShownRunEntry, replaceRunListEntry } from '#visualizer/player/run-list.ts'
 import { seekToTime, type PlayerSession } from '#visualizer/player/session.ts'
 import type { SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'

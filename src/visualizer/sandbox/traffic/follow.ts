@@ -4,8 +4,8 @@ import { getAddedInterventions, subtractInterventions } from '#engine/simulator/
 import { planHasClients } from '#engine/simulator/protocol/applicable-settings.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '#visualizer/player/run-list.ts'
-import { simulateToTime, type PlayerSession } from '#visualizer/player/session.ts'
+import { getShownRunEntry } from '#visualizer/player/run-list.ts'
+import type { PlayerSession } from '#visualizer/player/session.ts'
 import type { Run } from '#engine/run/run.ts'
 import { getTrafficLog } from './log.ts'
 import { findEndOfOwnRequests } from './own-requests.ts'
@@ -48,21 +48,20 @@ export function followAction(player: Player, sandbox: TrafficSource): void {
   const leadUp = addLeadUp(remaining, sandbox, action, log.count)
   if (leadUp) {
     recordTraffic(player, remaining, leadUp, action)
-    return replayFrom(leadUp.from, leadUp.run, player, player.getState().status === 'playing')
+    return player.amend(leadUp.run, { rewindTo: leadUp.from })
   }
 
   // Undo removes the request whose message was dropped together with the drop.
   const hasDropRequest = action.do === 'drop' && historyAfterDropRequest.get(player)?.at(-1) === session.past.at(-2)
   const followsRequest = hasDropRequest && session.past.length > 1
   const rounds = getTrafficRounds(sandbox).slice(interruptsWork(action, remaining, player.world()) ? 1 : 0)
-  const past = followsRequest ? session.past.slice(0, -1) : session.past
 
   const isUsers = (entry: Intervention) => log.getOrigin(entry) !== 'added'
   const from = findEndOfOwnRequests(remaining, frontier.at, isUsers)
   const added = addTraffic(remaining, sandbox, rounds, { action, from, count: log.count })
   recordTraffic(player, remaining, added, action)
   added.run.timeline.advanceTo(frontier.at)
-  player.setSession(withShownRun({ ...session, past }, { run: added.run }), player.getState().status === 'playing')
+  player.amend(added.run, { mergesUndoSteps: followsRequest })
 }
 
 /** A type of message that is still sent in this interval after a fault is periodic. In seconds of playback. */
@@ -95,14 +94,10 @@ function rerunWith(action: Intervention, player: Player): void {
 
   const rerun = run.edit(moveFaultsToStart(run, at))
   getTrafficLog(player).record(subtractInterventions(rerun.plan.script, run.plan.script), 'moved')
-  replayFrom(getStartTime(run), rerun, player, isSynchronous || player.getState().status === 'playing')
-}
-
-/** Replaces the shown run without a new undo step, and moves the playhead back to `at`. */
-function replayFrom(at: Micros, run: Run, player: Player, isPlaying: boolean): void {
-  const start = simulateToTime(run.timeline, at)
-  const rewound = { ...player.session(), exactAt: start.at, moment: start }
-  player.setSession(withShownRun(rewound, { run, frontier: start }), isPlaying)
+  player.amend(rerun, {
+    rewindTo: getStartTime(run),
+    isPlaying: isSynchronous || player.getState().status === 'playing',
+  })
 }
 
 /**
@@ -121,8 +116,7 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
     return true
   }
   // The message must be on the timeline, so that the playhead can go there.
-  const extendTo = (end: Micros) =>
-    player.setSession(withShownRun(player.session(), { run: run.extendPast(end) }), false)
+  const extendTo = (end: Micros) => player.amend(run.extendPast(end), { isPlaying: false })
   extendTo(at + msToMicros(run.plan.pace * DROP_WAIT_SECONDS))
   if (hasMessageWithin(run, at, DROP_WAIT_SECONDS)) return false
 
@@ -142,7 +136,3 @@ function recordTraffic(player: Player, before: Run, added: ReturnType<typeof add
   log.recordRequests(subtractInterventions(added.run.plan.script, before.plan.script), action)
   log.count = added.count
 }
-
-/** Changes the shown run without a new undo step. */
-const withShownRun = (session: PlayerSession, change: Partial<RunListEntry>): PlayerSession =>
-  replaceRunListEntry(session, { ...getShownRunEntry(session), ...change })

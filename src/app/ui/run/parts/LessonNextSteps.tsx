@@ -39,7 +39,7 @@ export function LessonNextSteps({ onBack }: { onBack: () => void }) {
   const [showsSources, setShowsSources] = useState(false)
   const id = useId()
   const playAgain = () => {
-    player.seekToStart()
+    player.seek(0)
     player.play()
   }
 

@@ -1,6 +1,6 @@
 import { interventionStartsFault } from '#engine/checkers/learner-edits.ts'
 import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { TargetMenu } from '#visualizer/gestures/ui/menu/TargetMenu.tsx'
 import { openNodeInInspector } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'

@@ -4,7 +4,8 @@ import type { EssayFigure, FigureControlValues } from '#course/essays/figure/typ
 import { getFigureStartTime, buildFigureScenario } from '#course/essays/figure/scenario.ts'
 import { getControlValuesKey, getControlDefaults } from '#course/essays/figure/controls.ts'
 import { seekToFigureOutcome, skipPlaybackWarmUp } from '#course/essays/figure/playback.ts'
-import { createPlayer, type UntimedIntervention, type Player } from '#visualizer/player/player.ts'
+import { createPlayer, type Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { Run } from '#engine/run/run.ts'
 import { loadFigure } from '#visualizer/drawing/ui/stage/figure-registry.ts'
 import { runTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
@@ -134,7 +135,7 @@ export class FigureController {
     if (!this.current) return
     const { player, setting } = this.current
     this.recordInteraction()
-    if (!this.isLive && player.getState().status === 'ended') player.seekToStart()
+    if (!this.isLive && player.getState().status === 'ended') player.seek(0)
     player.intervene(...interventions)
     if (this.options.prefersReducedMotion() && this.intent !== 'play')
       return this.isLive ? seekToFigureOutcome(this.figure, setting, player) : player.seekToEnd()
@@ -166,7 +167,7 @@ export class FigureController {
     const { status } = player.getState()
     this.autoplaysLeft = 0
     this.intent = status === 'playing' ? 'pause' : 'play'
-    if (!this.isLive && this.progress === undefined) player.seekToStart()
+    if (!this.isLive && this.progress === undefined) player.seek(0)
     else if (status === 'ended') this.restart()
     this.syncPlayback()
   }
@@ -241,7 +242,7 @@ export class FigureController {
     if (!current || this.autoplaysLeft === 0 || this.options.prefersReducedMotion()) return
     if (!shouldAutoplayFigure(figure, current.player.run().plan, current.at)) return
     this.autoplaysLeft -= 1
-    current.player.seekToStart()
+    current.player.seek(0)
     this.intent = 'play'
     this.syncPlayback()
   }

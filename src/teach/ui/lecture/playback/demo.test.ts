@@ -1,7 +1,7 @@
 // @module-tag slow
 import { afterEach, expect, test } from 'vitest'
 import { msToMicros } from '#engine/simulator/protocol.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { addPendingTraffic, followWithTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
 import { requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
@@ -32,7 +32,7 @@ async function prepare(name: string, script: Script, askedMs: readonly number[])
   const options = [{ say: 'Yes', right: true as const }, { say: 'No' }]
   const stops = askedMs.map((when, index) => ({ when, say: '', ask: `Question ${index + 1}?`, options }))
   if (stops.length > 0) player.annotate({ stops })
-  player.seekToStart()
+  player.seek(0)
   return workspace
 }
 

@@ -109,14 +109,14 @@ const detours: Readonly<Record<string, () => unknown>> = {
     page.player.play()
     playToEnd(page)
   },
-  'a step back': () => page.player.stepEvent(-1),
-  'a rewind': () => page.player.seekToStart(),
+  'a step back': () => page.player.step(-1, 'event'),
+  'a rewind': () => page.player.seek(0),
   'the fix': () => {
     if (page.workspace) addFixRun(page.workspace)
     playToEnd(page)
   },
   'two runs side by side': () => {
-    page.player.seekToStart()
+    page.player.seek(0)
     page.player.intervene({ do: 'crash', node: 'd2' })
     toggleRunComparison(page.player)
     page.player.seekToEnd()

@@ -46,7 +46,7 @@ test('a presentation can start at the fix, and asks its questions again after a 
 
   page.player.compare(null)
   page.player.show(0)
-  page.player.seekToStart()
+  page.player.seek(0)
   expect((await page.walk(1, true)).slice(1)).toEqual(views.slice(1))
 })
 

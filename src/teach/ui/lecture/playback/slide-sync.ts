@@ -100,7 +100,7 @@ function isOwnDemo(workspace: Workspace): boolean {
 export function presentFromStart(workspace: Workspace): void {
   const { player } = workspace
   player.pause()
-  player.seekToStart()
+  player.seek(0)
   player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
 
   if (isPresentedAlone(workspace)) presentOpenRun(workspace)

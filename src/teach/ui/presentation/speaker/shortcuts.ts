@@ -11,8 +11,8 @@ export function togglePlaybackUnlessEnded(player: Player): void {
 }
 
 const letterShortcuts: Readonly<Record<string, (player: Player) => void>> = {
-  '<': (player) => player.stepEvent(-1),
-  '>': (player) => player.stepEvent(1),
+  '<': (player) => player.step(-1, 'event'),
+  '>': (player) => player.step(1, 'event'),
   b: toggleBlackout,
   x: toggleRunComparison,
   '[': (player) => setLoopBoundAtPlayhead(player, 'from'),

@@ -1,5 +1,6 @@
 import type { NodeId } from '#engine/simulator/protocol.ts'
-import type { UntimedIntervention, Player } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { addResponseCards } from '../graph/annotations/response-cards.ts'
 import { FaultAnimations } from '../graph/animations/faults.ts'
 import { attachHighlight } from '../graph/highlight/player-highlight.ts'

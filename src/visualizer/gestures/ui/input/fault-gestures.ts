@@ -1,6 +1,7 @@
 import type { MessageId } from '#engine/simulator/trace.ts'
 import { getToolWorld } from '#visualizer/player/edit-rules.ts'
-import type { UntimedIntervention, Player } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { Point } from '#visualizer/scene/layout/geometry.ts'
 import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
 import type { StageClickTarget, FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'

@@ -1,4 +1,5 @@
-import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { distance, type Point } from '#visualizer/scene/layout/geometry.ts'
 import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { countMissedGesture } from '#visualizer/player/ui/state/actions/page-mode.ts'

@@ -1,6 +1,6 @@
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { simplifyStroke, splitNodesByLine } from '#visualizer/scene/layout/partition/drawn-line.ts'
 import { distance, intersectSegments, type Point } from '#visualizer/scene/layout/geometry.ts'
 import { usesRingLayout } from '#visualizer/scene/layout/ring/threshold.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import { buildInterventionFromForm } from '../input/actions/menu-action.ts'
 import { getMenuActions } from '../input/actions/target-actions.ts'

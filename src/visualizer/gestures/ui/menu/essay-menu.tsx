@@ -1,5 +1,6 @@
 import { createRoot } from 'react-dom/client'
-import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { TargetMenu } from './TargetMenu.tsx'
 

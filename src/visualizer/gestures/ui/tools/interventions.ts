@@ -4,7 +4,7 @@ import type { MessageId } from '#engine/simulator/trace.ts'
 import type { InFlightMessage, WorldSnapshot } from '#engine/simulator/world.ts'
 import { arePartitioned, isLinkBlocked } from '#visualizer/scene/network/link-model.ts'
 import { isSameMessageId } from '#visualizer/scene/network/packet-model.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 
 export const buildDropIntervention = (messageId: MessageId): UntimedIntervention => ({
   do: 'drop',

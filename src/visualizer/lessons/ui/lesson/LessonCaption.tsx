@@ -1,4 +1,4 @@
-import type { PlayerStatus } from '#visualizer/player/player.ts'
+import type { PlayerStatus } from '#visualizer/player/core.ts'
 import type { ShownPausePoint } from '#visualizer/player/session.ts'
 import { isPausePointAfterEdit } from '#visualizer/player/pause-points.ts'
 import { formatAnswerForSentence, NO_ANSWER_TEXT } from '#visualizer/player/question-verdicts.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getStageCaption } from '#visualizer/captions/caption.ts'
 import { getRunWithFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
 import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'

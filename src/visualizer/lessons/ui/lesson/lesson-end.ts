@@ -1,5 +1,5 @@
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
-import type { PlayerState } from '#visualizer/player/player.ts'
+import type { PlayerState } from '#visualizer/player/core.ts'
 
 /** Returns true if the learner has played a lesson's unedited run to its end. False for goal attempts. */
 export function isAtLessonEnd({ status, beside, runs, shown }: PlayerState): boolean {

@@ -61,5 +61,5 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
 /** Rewinds a run that still waits for the student's crash. */
 export function leaveOpeningCrash(player: Player): void {
   const wasWaiting = waitingPlayers.delete(player)
-  if (wasWaiting && isAtOpeningCrash(player)) player.seekToStart()
+  if (wasWaiting && isAtOpeningCrash(player)) player.seek(0)
 }

@@ -2,7 +2,8 @@ import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '#visualizer/base/ui/browser/letter-shortcuts-flag.ts'
 import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
 import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
-import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
 export type UiSelection = StageClickTarget | { readonly kind: 'op'; readonly id: string }

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { untrustedInputLimits, assertWithinLimits } from '#engine/simulator/scenario/input-limits.ts'
 import { isRecord, ScenarioError, formatValueForError } from '#engine/simulator/scenario/errors.ts'
 import { parseWithSchema } from '#engine/simulator/scenario/parser.ts'
-import type { PlayerStatus } from '#visualizer/player/player.ts'
+import type { PlayerStatus } from '#visualizer/player/core.ts'
 
 /**
  * The `postMessage` API between an embedded Faultline (`?embed=1`) and its parent page. See `public/embed.md`.

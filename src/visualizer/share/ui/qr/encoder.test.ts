@@ -76,7 +76,7 @@ test('a custom scenario with three stops, a question and two faults fits in a QR
       { when: 1511.568, say: 'S3 follows again and has erased the write. Ana has no answer.' },
     ],
   })
-  player.seekToStart()
+  player.seek(0)
   const link = await createLinkWithChecksum('K7QX', { origin, isPreset: false, protocol: raft, player })
   expect(encodeQrCode(`${HOST}${link}`)).toBeDefined()
 })

@@ -103,8 +103,8 @@ describe('saved answers', () => {
     return workspace
   }
   const isAskedAgain = ({ player }: Workspace) => {
-    player.seekToStart()
-    player.stepEvent(1)
+    player.seek(0)
+    player.step(1, 'event')
     player.seekToEnd()
     return player.getState().status === 'asking' && player.getState().stop?.stop.ask !== undefined
   }

@@ -40,7 +40,7 @@ function stepNow(player: Player, direction: 1 | -1): void {
 
   const violation = direction === 1 ? findViolationBeforeNextEvent(player) : findViolationAfterPreviousEvent(player)
   if (violation) player.seekToMoment(violation)
-  else player.stepSignificant(direction)
+  else player.step(direction, 'significant')
 }
 
 function findViolationBeforeNextEvent(player: Player): RunMoment | undefined {

@@ -1,5 +1,5 @@
 import type { Value } from '#engine/simulator/protocol.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { IconName } from '#visualizer/base/ui/components/Icon.tsx'
 import type { Command } from '../../tools/commands.ts'
 

@@ -3,7 +3,7 @@ import type { ServerIdArgumentSpec, ProtocolOperationSpec } from '#engine/simula
 import { areConnected, getReachableNodes } from '#engine/simulator/network/reachability.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { NodeSnapshot, WorldSnapshot } from '#engine/simulator/world.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
 import {
   canClientTargetServer,

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { PlayerStatus } from '#visualizer/player/player.ts'
+import type { PlayerStatus } from '#visualizer/player/core.ts'
 import { findResultAhead } from '#visualizer/player/step-navigation.ts'
 import { BigPlayButton } from '#visualizer/timeline/ui/transport/BigPlayButton.tsx'
 import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'

@@ -78,7 +78,7 @@ function showGoalPanel(): void {
 function playWithNarration(workspace: Workspace): void {
   updateLessonState(workspace, { wantsNarration: true })
   workspace.player.reveal(undefined)
-  workspace.player.seekToStart()
+  workspace.player.seek(0)
 }
 
 function GoalControls() {

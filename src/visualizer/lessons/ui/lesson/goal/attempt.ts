@@ -135,7 +135,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   updateLessonState(workspace, { isGoalOpen: true, isHintOpen: false })
   useUiStore.getState().openTab('evidence')
   player.compare(null)
-  player.seekToStart()
+  player.seek(0)
   const run = player.run().derive({ ...authored, stops: [], script: [...(script ?? authored.script)] }, authored)
   if (kind === 'solution') sampleSolutions.add(run)
   const title = kind === 'attempt' ? 'your attempt' : 'sample solution'
@@ -166,7 +166,7 @@ export function resumeGoalAttempt(workspace: Workspace): void {
   player.compare(null)
   if (isGoalAttemptRun(runs[shown])) return
   player.show(latest)
-  player.seekToStart()
+  player.seek(0)
 }
 
 export function showGoalSolutionRun(workspace: Workspace): void {

@@ -90,7 +90,7 @@ describe('events of the same instant', () => {
     player.pause()
 
     const captions = Array.from({ length: 5 }, () => {
-      player.stepSignificant(1)
+      player.step(1, 'significant')
       return getPlayerCaption(player).text
     })
     expect(captions.slice(1)).toEqual([

@@ -12,7 +12,7 @@ import { getGoalAttemptStatus } from '#visualizer/lessons/ui/lesson/goal/attempt
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { omit } from '#engine/lib/omit.ts'
 import { getEditRules } from '#visualizer/player/edit-rules.ts'
-import type { UntimedIntervention } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import {
   buildInterventionFromForm,
   type FormValues,

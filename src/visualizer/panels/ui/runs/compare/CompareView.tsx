@@ -83,7 +83,7 @@ function tryToBreak(player: Player, entry: RunListEntry): void {
   const index = player.getState().runs.indexOf(entry)
   player.compare(null)
   player.show(index)
-  player.seekToStart()
+  player.seek(0)
 }
 
 function CostBars({ bars }: { bars: NonNullable<FixCostSummary['bars']> }) {

@@ -1,6 +1,7 @@
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
-import type { Player, PlayerState } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { PlayerState } from '#visualizer/player/core.ts'
 import type { ComparedRunAtMoment } from '#visualizer/captions/compare/outcomes.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { usePreviewState } from '#visualizer/player/ui/state/usePlayer.ts'

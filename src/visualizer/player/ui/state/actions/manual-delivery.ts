@@ -1,5 +1,6 @@
 import { hasSameJsonText } from '#engine/simulator/scenario/user-edits.ts'
-import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getDeliveryChoices } from '../manual-delivery-store.ts'
 import { useUiStore } from '../ui-store.ts'
 

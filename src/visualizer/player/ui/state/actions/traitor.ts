@@ -28,7 +28,7 @@ export function replayWithoutComposedMessages(
   const removed = getAddedInterventions(plan).filter(
     (entry) => entry.do === 'send' || isSchedulerMove(plan, entry) || isReplaced(entry),
   )
-  player.seekToStart()
+  player.seek(0)
   player.editScript([...script.filter((entry) => !removed.includes(entry)), ...added].sort((a, b) => a.atMs - b.atMs))
   player.play()
 }

@@ -1,6 +1,7 @@
 import { useRef, type MouseEvent, type PointerEvent, type TouchEvent } from 'react'
 import { LONG_PRESS_MS } from '#visualizer/gestures/ui/input/gesture.ts'
-import type { Player, UntimedIntervention } from '#visualizer/player/player.ts'
+import type { Player } from '#visualizer/player/player.ts'
+import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { createDrop } from '#visualizer/gestures/drag/faults.ts'
 import { microsToMs } from '#engine/simulator/protocol.ts'
 import { distance, distanceToPolyline } from '#visualizer/scene/layout/geometry.ts'

@@ -1,0 +1,106 @@
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
+import { findNextByzantineTurn, findSyncSandboxEndTime } from '../byzantine-turns.ts'
+import type { PlayerCore } from '../core.ts'
+import { findManualDeliveryPause } from '../manual-delivery.ts'
+import type { FrameAdvance, Playback, StepSource, ToldSteps } from '../pacer.ts'
+import { getShownRunEntry } from '../run-list.ts'
+import { getPlacedFault, seekToResult, seekToTime, type PlayerSession } from '../session.ts'
+import { findStepAt, type PlaybackStep } from '../steps.ts'
+
+/** Moves the playhead during playback. A player has no clock, so the page must call `tick`. */
+export interface Pacing {
+  tick(elapsedMs: number): void
+  /** Almost pauses playback for `durationMs` of real time, so that an unexpected event can be animated. */
+  holdPlayback(durationMs: number): void
+  /** Sets where the steps come from if the run has no captions of its own. Without a source, it plays evenly. */
+  setStepSource(source: StepSource | undefined): void
+  /** Sets the steps from an action to its results, until the run changes. They replace those of the source. */
+  tell(told: ToldSteps): void
+  /**
+   * Says that a consequence of the user's last action becomes visible at time `at`. Where no step sets the pace,
+   * playback fast-forwards to it. An edit or a rewind cancels this, and so does `undefined`. After a fault that was
+   * placed at another time than the playhead, jumps there instead.
+   */
+  expect(at: Micros | undefined): void
+  playback(): Playback
+  /** Returns the steps around the playhead, as far as they are known. Those of a source are known once the run has played. */
+  steps(): readonly PlaybackStep[]
+  /** Returns the step at the playhead, also while paused. It is the same object in every frame of the step. */
+  currentStep(): PlaybackStep | undefined
+  /** Makes the current playback pause at a later time. Any command that changes the player cancels this. */
+  pauseAt(at: Micros): void
+}
+
+export function createPacing(core: PlayerCore): Pacing {
+  const { pacer, view } = core
+  return {
+    tick: (elapsedMs) => tick(core, elapsedMs),
+    holdPlayback: (durationMs) => pacer.hold(durationMs),
+    setStepSource: (source) => pacer.setSource(source),
+    tell: (told) => tell(core, told),
+    expect: (at) => expect(core, at),
+    playback: () => pacer.playback,
+    steps: () => pacer.steps,
+    currentStep: () => findStepAt(pacer.steps, view.getState().at),
+    pauseAt: (at) => void (pacer.pauseAt = at),
+  }
+}
+
+function tick(core: PlayerCore, elapsedMs: number): void {
+  const { view, pacer, queue } = core
+  if (view.getState().status !== 'playing' || queue.hasPending) return
+
+  const event = { type: 'tick' as const, us: 0 }
+  let frame: FrameAdvance | undefined
+  let turnAt: Micros | undefined
+  const playAhead = () => {
+    frame = pacer.planFrame(view.session(), elapsedMs)
+    event.us = frame.us
+    turnAt = findUserTurn(core, Math.floor(view.session().exactAt + frame.us))
+    if (turnAt === undefined) core.prepare(event)
+  }
+
+  // If the simulation is interrupted, the playhead waits and the next frame continues it.
+  if (!core.scheduler.attempt(playAhead) || !frame) return
+
+  pacer.countFrame(frame)
+  if (turnAt === undefined) core.deliver(event)
+  else core.move((session) => seekToTime(session, turnAt ?? 0))
+}
+
+/** Returns the time, up to `until`, at which playback stops for the user's next move. */
+function findUserTurn({ view, pacer }: PlayerCore, until: Micros): Micros | undefined {
+  const { at, moment, loop } = view.getState()
+  const entry = getShownRunEntry(view.session())
+  const { plan, timeline } = entry.run
+
+  // A lesson plays through, and the user's own run waits for each move of a traitor.
+  const waitsForTraitor = isEndlessRun(plan) || !isUneditedRun(plan)
+  const traitorAt = waitsForTraitor ? findNextByzantineTurn(timeline, moment, until) : undefined
+  const turnAt = traitorAt ?? findSyncSandboxEndTime(plan, at, until)
+
+  if (!loop) pacer.pauseAt ??= findManualDeliveryPause(entry, at, () => view.world())
+  const { pauseAt } = pacer
+  const pausesFirst = pauseAt !== undefined && pauseAt <= Math.min(until, turnAt ?? until)
+  return pausesFirst ? pauseAt : turnAt
+}
+
+/** During playback and a drag, the next frame shows the new steps. A paused run has no next frame. */
+function tell({ view, pacer, refresh }: PlayerCore, told: ToldSteps): void {
+  pacer.tell(told)
+
+  const { status, isPreview } = view.getState()
+  if (status !== 'playing' && !isPreview) refresh()
+}
+
+function expect({ view, pacer, queue }: PlayerCore, at: Micros | undefined): void {
+  const state = view.getState()
+  const placed = getPlacedFault(view.session())
+  if (!placed || state.status === 'playing') return pacer.expect(view.session(), at)
+  if (at === undefined || at <= state.at) return
+
+  const seek = (session: PlayerSession) => seekToResult(session, { ...placed, resultAt: at })
+  queue.send({ type: 'move', change: seek, isPlaying: false, isPreview: state.isPreview })
+}
