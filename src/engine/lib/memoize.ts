@@ -21,10 +21,10 @@ export function lazy<Result>(compute: () => Result): () => Result {
 /** Returns a cache with one result per key object. The result is computed again when one of its `inputs` changes. */
 export function createWeakCache<Result>() {
   const cache = new WeakMap<object, { readonly inputs: readonly unknown[]; readonly result: Result }>()
-  return (key: object, inputs: readonly unknown[], compute: () => Result): Result => {
+  return (key: object, inputs: readonly unknown[], compute: (previous?: Result) => Result): Result => {
     const cached = cache.get(key)
     if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.result
-    const result = compute()
+    const result = compute(cached?.result)
     cache.set(key, { inputs, result })
     return result
   }

@@ -46,12 +46,12 @@ import { useIsTableInFigure } from '#visualizer/player/ui/state/selectors/layout
 import { RunLayout } from './RunLayout.tsx'
 import { UndoButton } from '#visualizer/gestures/ui/tools/UndoButtons.tsx'
 import { LessonResetButton } from '#visualizer/lessons/ui/lesson/result/LessonResetButton.tsx'
-import { usePlayerState, useSandboxSlug, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useSlideScale } from '#visualizer/base/ui/slide/useSlideScale.ts'
 import { showLinkedView } from '#visualizer/player/ui/state/link-view.ts'
 import { useIsComparing } from './run-state.ts'
 import { FigureLabel } from './parts/FigureLabel.tsx'
 import { WhySlot } from '#visualizer/lessons/ui/lesson/why/WhySlot.tsx'
+import { usePlayerState, useSandboxSlug, useWorkspace, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 const CompareView = lazyComponent(() => import('#visualizer/panels/ui/runs/compare/CompareView.tsx'), 'CompareView')
 const MainDiagram = lazyComponent(() => import('#visualizer/timeline/ui/views/MainDiagram.tsx'), 'MainDiagram')
@@ -147,8 +147,8 @@ const EmbeddedSlide = ({ slide }: { slide: TextSlide }) => (
 function EmbeddedRun({ title, hasControls }: { title: string; hasControls: boolean }) {
   const { player, origin } = useWorkspace()
   const isComparing = useIsComparing()
-  const showsGraph = useUiStore((ui) => ui.graphMainFor === player)
-  const swap = () => (showsGraph ? showDiagramAsMain() : showGraphAsMain(player))
+  const showsGraph = useOpenRun('isGraphMain') === true
+  const swap = () => (showsGraph ? showDiagramAsMain(player) : showGraphAsMain(player))
 
   const figure = (
     <>

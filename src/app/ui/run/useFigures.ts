@@ -5,7 +5,6 @@ import { useMediaQuery } from '#visualizer/base/ui/hooks/useMediaQuery.ts'
 import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
-import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useIsPanelBelowStage } from '#visualizer/player/ui/state/selectors/layout.ts'
 import type { Figures, RunPage } from './run-page.ts'
 import {
@@ -13,6 +12,7 @@ import {
   TALL_SCREEN_QUERY,
   type StateTableSize,
 } from '#visualizer/player/ui/state/selectors/state-table-size.ts'
+import { useWorkspace, usePlayer, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 export function useFigures(page: RunPage): Figures {
   // Server logs replace the state: an operator sees nothing else.
@@ -27,8 +27,8 @@ export function useFigures(page: RunPage): Figures {
 }
 
 function useMainFigure(): Figures['main'] {
-  const { player, origin } = useWorkspace()
-  const wantsGraph = useUiStore((ui) => ui.graphMainFor === player)
+  const { origin } = useWorkspace()
+  const wantsGraph = useOpenRun('isGraphMain') === true
   // A figure without nodes has no links to cut and no messages to drop.
   const isSeparate = isSeparateFigure(origin.stage?.figure)
   const needsGraph = useUiStore(({ tool }) => isSeparate && (tool === 'cut' || tool === 'drop'))

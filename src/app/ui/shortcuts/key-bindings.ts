@@ -34,7 +34,8 @@ import { stepToSignificantEvent } from '#visualizer/timeline/ui/stepping/next-vi
 import type { StageClickTarget } from '#visualizer/player/ui/state/stage-targets.ts'
 import { getFocusedOrSelectedNode } from '#visualizer/gestures/ui/input/focused-node.ts'
 import { runOffers, showReadOnlyToast } from '#visualizer/player/ui/state/selectors/capabilities.ts'
-import { closeWhy, useWhyStore } from '#visualizer/player/ui/state/why.ts'
+import { closeWhy } from '#visualizer/player/ui/state/why.ts'
+import { getOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Handler for a presentation clicker's back and forward buttons. */
 type Navigate = (direction: 1 | -1) => void
@@ -115,7 +116,7 @@ export function installKeyBindings(player: Player, navigate: Navigate, isTextSli
   const stopClicker = listenForClicker(onClicker, () => useUiStore.getState().isPresenting)
   const stopShortcuts = listenForShortcuts((event, focused) => {
     const find = isTextSlide ? findTextSlideHandler : event.ctrlKey || event.metaKey ? findModifierHandler : findHandler
-    const handler = find(event, focused)
+    const handler = find(event, focused, player)
     if (!handler) return undefined
     return () => {
       closeMenu()
@@ -132,11 +133,11 @@ export function installKeyBindings(player: Player, navigate: Navigate, isTextSli
 /** The shortcuts that do not act on a run, and so also work on a title or text slide. */
 const textSlideShortcuts = new Set(['Escape', '?', 'e', 'f', 'b', 'Shift+s', 'Shift+d'])
 
-function findTextSlideHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
+function findTextSlideHandler(event: KeyboardEvent, focused: Element, player: Player): Handler | undefined {
   if (event.ctrlKey || event.metaKey) return undefined
   const name = getKeyName(event)
   const direction = textSlideKeyDirections[name]
-  if (!direction) return textSlideShortcuts.has(name) ? findHandler(event, focused) : undefined
+  if (!direction) return textSlideShortcuts.has(name) ? findHandler(event, focused, player) : undefined
   const isTaken = focusedControlHandlesKey(focused, event.key) || focused.closest(':modal') !== null
   return isTaken ? undefined : (_, navigate) => navigate(direction)
 }
@@ -151,9 +152,9 @@ function getKeyName({ key, shiftKey }: KeyboardEvent): string {
 const findModifierHandler = (event: KeyboardEvent, focused: Element): Handler | undefined =>
   isTextField(focused) ? undefined : modifierShortcuts[getKeyName(event)]
 
-function findHandler(event: KeyboardEvent, focused: Element): Handler | undefined {
+function findHandler(event: KeyboardEvent, focused: Element, player: Player): Handler | undefined {
   const name = getKeyName(event)
-  if (name === 'Escape') return findEscapeHandler(focused)
+  if (name === 'Escape') return findEscapeHandler(focused, player)
   if (/^\d$/.test(name)) return findDigitHandler(name, focused)
 
   const playbackHandler = playbackKeys[name]
@@ -161,14 +162,14 @@ function findHandler(event: KeyboardEvent, focused: Element): Handler | undefine
   return findSingleKeyHandler(name, focused)
 }
 
-function findEscapeHandler(focused: Element): Handler | undefined {
+function findEscapeHandler(focused: Element, player: Player): Handler | undefined {
   const { drawer, openDrawer, tool, isPresenting, setPresenting } = useUiStore.getState()
   // A drawer that is still loading cannot close itself.
   if (drawer && !document.querySelector('.panel, dialog[open]')) return () => openDrawer(null)
   if (tool) return deactivateFaultTool
   if (!isInStageArea(focused)) return undefined
 
-  const { why } = useWhyStore.getState()
+  const { why } = getOpenRun(player)
   if (why) return () => closeWhy(why)
   // Escape ends the presentation, as in slide software.
   return isPresenting ? () => setPresenting(false) : undefined

@@ -7,8 +7,8 @@ import { runTimeSliced } from '#visualizer/player/ui/state/scheduling/time-slici
 import { createTimeSlicedRun } from '#visualizer/player/ui/state/scheduling/time-sliced-run.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { updateLessonState } from '#visualizer/lessons/ui/lesson/store.ts'
 import { anomalyScenarios } from './anomalies.ts'
+import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** The isolation levels under their database's names, weakest first. `level` is the protocol's knob value. */
 export const isolationLevelColumns = [
@@ -70,7 +70,7 @@ export async function openAnomalyRun({ id }: AnomalyScenario, level: IsolationLe
   if (origin.knobs?.['level'] === level.level) {
     const workspace = await openPresetScenario(id)
     // A user who comes from the table wants to watch the run, not attempt the goal.
-    updateLessonState(workspace, { wantsNarration: true })
+    updateOpenRun(workspace.player, { wantsNarration: true })
     return workspace
   }
   const variant = findLevelVariant(origin, level.level)

@@ -4,13 +4,8 @@ import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { parseLecture, type Lecture } from '#visualizer/share/lecture/schema.ts'
 import { createDamagedEntryError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
 import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
-import {
-  getEntryTitle,
-  loadWork,
-  saveWork,
-  useWorkEntries,
-  type WorkSlot,
-} from '#visualizer/share/ui/saved-work/work-store.ts'
+import { getEntryTitle, loadWork, saveWork, useWorkEntries } from '#visualizer/share/ui/saved-work/work-store.ts'
+import type { WorkSlot } from '#visualizer/player/ui/state/open-run-types.ts'
 
 /** The lectures in the list of the user's work. */
 

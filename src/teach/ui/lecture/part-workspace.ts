@@ -21,11 +21,7 @@ import { addOriginalRun } from '#visualizer/lessons/ui/lesson/result/original-ru
 import { addFixRun, findFixRunIndex } from '#visualizer/lessons/ui/lesson/ShowFixButton.tsx'
 import { resumeGoalAttempt } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
 import { assignExercise } from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
-import {
-  enablePausePoints,
-  setLecturePosition,
-  type LecturePosition,
-} from '#visualizer/player/ui/state/lecture-position.ts'
+import { enablePausePoints, setLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { getPreparedRun, findPreparedRunIndex, rememberPreparedRun } from './prepared-run.ts'
 import { scheduler, simulateRunWithProgress } from '#visualizer/player/ui/state/scheduling/time-slicing.ts'
 import { type LongTaskContext } from '#visualizer/player/ui/state/scheduling/long-task.ts'
@@ -34,6 +30,7 @@ import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
 import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getPresentedPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
+import type { LecturePosition } from '#visualizer/player/ui/state/open-run-types.ts'
 
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {

@@ -1,14 +1,14 @@
 import { use, type ReactNode } from 'react'
-import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
 import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
 import { ErrorBoundary } from '#visualizer/base/ui/components/ErrorBoundary.tsx'
 import { ManualDeliveryControls } from '#visualizer/panels/ui/manual-delivery/ManualDeliveryControls.tsx'
 import { Stage } from '#visualizer/drawing/ui/stage/Stage.tsx'
-import { showGraphAsMain, showDiagramAsMain, showDiagnosticLog } from '#visualizer/player/ui/state/actions/figure.ts'
+import { showGraphAsMain, showDiagramAsMain } from '#visualizer/player/ui/state/actions/figure.ts'
 import { isSeparateFigure } from '#engine/simulator/protocol/figures/kinds.ts'
 import { useWorkspace, usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import { FiguresContext } from '../run-page.ts'
 import { FigureSwapButton } from './FigureSwapButton.tsx'
+import { useLogOrder, showDiagnosticLog } from '#visualizer/panels/ui/logs/view-state.ts'
 
 const DiagnosticLogView = lazyComponent(
   () => import('#visualizer/panels/ui/logs/DiagnosticLogView.tsx'),
@@ -56,7 +56,7 @@ export function Figure({ settings, overlay }: FigureProps) {
 
 function Diagram({ isSmall }: { isSmall: boolean }) {
   const { player, origin } = useWorkspace()
-  const swap = () => (isSmall ? showDiagramAsMain() : showGraphAsMain(player))
+  const swap = () => (isSmall ? showDiagramAsMain(player) : showGraphAsMain(player))
   return (
     <>
       {isSeparateFigure(origin.stage?.figure) ? <SeparateFigure /> : <MainDiagram isSmall={isSmall} />}

@@ -16,7 +16,6 @@ import {
   removeWork,
   saveWork,
   useWorkStore,
-  type WorkSlot,
 } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { generateSecret, type MqttBrokerLogin } from '../broker-connection.ts'
 import { mqttBrokerConfig, useClassroomRoleStore } from '../room-config.ts'
@@ -29,6 +28,7 @@ import {
   type AskedPollQuestion,
   type StoredVotingRoom,
 } from './room-storage.ts'
+import type { WorkSlot } from '#visualizer/player/ui/state/open-run-types.ts'
 
 export interface LecturerRoomState extends Pick<StoredVotingRoom, 'isCountingHands' | 'asked' | 'exercises' | 'sent'> {
   /** The lecturer's state machine. `null` unless a room is open or opening. */

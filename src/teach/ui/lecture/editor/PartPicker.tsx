@@ -8,7 +8,6 @@ import { TextSlideThumbnail } from '../PartThumbnail.tsx'
 import { textSlideLimits } from '#visualizer/share/lecture/text-slide.ts'
 import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import { createRewoundCopy, getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
-import { listedRuns } from '#visualizer/share/ui/saved-work/own-work.ts'
 import type { WorkEntry } from '#visualizer/share/ui/saved-work/records.ts'
 import { formatTimeAgo } from '#visualizer/share/ui/saved-work/relative-time.ts'
 import {
@@ -36,6 +35,7 @@ import { addLecturePart, useLectureEditor } from './store.ts'
 import { readSlideImage } from './image-file.ts'
 import { PartNumberBadge } from './PartRow.tsx'
 import { getScenarioPath, recordingIds } from '#protocols/catalog/scenario-registry.ts'
+import { getOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 const sandboxSlugsByPath = new Map(algorithmCatalog.map((entry) => [getAlgorithmPath(entry), entry.slug]))
 
@@ -182,7 +182,7 @@ function Card({ card: { id, title, question, minutes = 0, picture = id } }: { ca
 /** Offers the open run, and the runs and algorithms in the list of the user's work. */
 function OwnRunPicker() {
   const workspace = useWorkspace()
-  const openSlot = listedRuns.get(workspace.player)?.slot
+  const openSlot = getOpenRun(workspace.player).listed?.slot
   const others = useWorkEntries()
     .filter(({ kind }) => kind === 'run' || kind === 'algorithm')
     .filter((entry) => !openSlot || !isEntryOfSlot(entry, openSlot))

@@ -8,10 +8,10 @@ import {
   getWorkSlot,
   isEntryOfSlot,
   useWorkStore,
-  type WorkSlot,
 } from '#visualizer/share/ui/saved-work/work-store.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { loadSavedLectures, saveLecture } from '../lecture-store.ts'
+import type { WorkSlot } from '#visualizer/player/ui/state/open-run-types.ts'
 
 interface EditorState {
   /** Nothing is stored until the first change. */

@@ -6,11 +6,7 @@ import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx
 import { textFieldClass, TextArea } from '#visualizer/base/ui/components/TextArea.tsx'
 import { ShareLinkBox } from '#visualizer/share/ui/link/ShareLinkBox.tsx'
 import { useShareLink } from '#visualizer/share/ui/link/useShareLink.ts'
-import {
-  getCurrentGoal,
-  needsStudentId,
-  type GoalWithScenario,
-} from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
+import { getCurrentGoal, needsStudentId } from '#visualizer/lessons/ui/lesson/goal/current-goal.ts'
 import { SideDrawer } from '#visualizer/base/ui/components/SideDrawer.tsx'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
@@ -18,6 +14,7 @@ import { gradeSubmissionInWorker } from '#teach/ui/gradebook/grading-jobs.ts'
 import { StudentIdForm } from './StudentIdForm.tsx'
 import { createStoredState } from '#visualizer/player/ui/state/stored-state.ts'
 import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
+import type { GoalWithScenario } from '#visualizer/player/ui/state/open-run-types.ts'
 
 const SaveProgramButton = lazyComponent(
   () => import('#challenges/ui/editor/sharing/SaveProgramButton.tsx'),

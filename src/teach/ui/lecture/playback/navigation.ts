@@ -6,18 +6,18 @@ import type { WorkspaceOpener, Workspace } from '#visualizer/player/ui/state/wor
 import { stepLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
 import { markWorkspaceSaved } from '#visualizer/share/ui/saved-work/unsaved-changes.ts'
 import { findEditedAttemptIndex } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
-import { updateLessonState } from '#visualizer/lessons/ui/lesson/store.ts'
 import { getLimitTime } from '#visualizer/sandbox/ui/controls/limits.ts'
 import { openLectureAtSlide, isFreeSandbox, showSlide } from '../part-workspace.ts'
 import {
   getLecturePosition,
   getRunningLecture,
   useLecturePosition,
-  type LecturePosition,
 } from '#visualizer/player/ui/state/lecture-position.ts'
 import { closeVote, loadVerdictTimes } from './questions.ts'
 import { getCurrentSlides, getShownSlidePosition, presentOpenRun, presentOriginalIfShown } from './slide-sync.ts'
-import { stepThroughWhy, useWhyStore } from '#visualizer/player/ui/state/why.ts'
+import { stepThroughWhy } from '#visualizer/player/ui/state/why.ts'
+import type { LecturePosition } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 export type ShowWorkspaceCallback = (workspace: Workspace) => unknown
 
@@ -70,10 +70,10 @@ export async function stepToAdjacentSlide(
   direction: 1 | -1,
   options: ClickerOptions = {},
 ): Promise<void> {
-  const { why } = useWhyStore.getState()
+  const { player } = workspace
+  const { why } = getOpenRun(player)
   if (why) return stepThroughWhy(why, direction)
 
-  const { player } = workspace
   const limitAt = direction === 1 ? getLimitTime(player) : undefined
   if (limitAt !== undefined) return (await import('./result-playback.ts')).advanceTo(player, limitAt)
 
@@ -213,7 +213,7 @@ function stepBeyondLecture(player: Player, { parts }: Lecture, direction: 1 | -1
 export function returnToSlide(workspace: Workspace): void {
   const { slide, answers } = useLecturePosition.getState()
   // Returning to the slide also closes the goal that the user was attempting.
-  updateLessonState(workspace, { isGoalOpen: false })
+  updateOpenRun(workspace.player, { isGoalOpen: false })
   showSlide(workspace, getCurrentSlides(workspace)[slide ?? 0], answers)
   // Restoring the runs may have passed other slides.
   useLecturePosition.setState({ slide })

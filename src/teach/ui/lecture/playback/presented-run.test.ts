@@ -13,6 +13,7 @@ import { openLectureAtSlide } from '../part-workspace.ts'
 import { goToLecturePart } from './navigation.ts'
 import { lecturePositionSync, restoreLecturePosition } from './position-sync.ts'
 import { expectWholeStory, FakeWindow } from './testing/fake-window.ts'
+import { getOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 const page = new FakeWindow()
 afterEach(() => page.close())
@@ -33,9 +34,9 @@ test.each(['last-write-wins-clock-skew', 'write-concern'])('the clicker leads to
 test('the clicker sorts the logs if that is the fix', async () => {
   await present('distributed-tracing')
   await page.walk(1)
-  expect(useUiStore.getState().logs?.order).toBe('cause')
+  expect(getOpenRun(page.player).logs).toBe('cause')
   await page.press(-1)
-  expect(useUiStore.getState().logs?.order).toBe('clock')
+  expect(getOpenRun(page.player).logs).toBe('clock')
 })
 
 test('a presentation can start at the fix, and asks its questions again after a rewind', async () => {

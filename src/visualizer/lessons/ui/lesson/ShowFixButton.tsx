@@ -8,9 +8,8 @@ import {
 import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { WorkspaceOpenerContext } from '#visualizer/player/ui/state/workspace-context.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { useLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
-import { showDiagnosticLog } from '#visualizer/player/ui/state/actions/figure.ts'
+import { useLogOrder, showDiagnosticLog } from '#visualizer/panels/ui/logs/view-state.ts'
 
 interface Fix {
   readonly title: string

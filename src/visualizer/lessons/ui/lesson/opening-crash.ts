@@ -5,10 +5,9 @@ import { getUserScriptEdits, isUneditedRun } from '#engine/simulator/scenario/us
 import type { Player } from '#visualizer/player/player.ts'
 import { cancelInteraction } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 const LEAD_MS = 1
-
-const waitingPlayers = new WeakSet<Player>()
 
 function findOpeningCrash(player: Player) {
   const { runs, shown } = player.getState()
@@ -37,7 +36,7 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
   if (player.getState().at === 0) player.seek(crash.waitsAt)
   if (!isAtOpeningCrash(player)) return undefined
 
-  waitingPlayers.add(player)
+  updateOpenRun(player, { awaitsOpeningCrash: true })
   const waiting = player.session()
   const resumeLesson = () => {
     player.setSession(waiting, true)
@@ -60,6 +59,7 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
 
 /** Rewinds a run that still waits for the student's crash. */
 export function leaveOpeningCrash(player: Player): void {
-  const wasWaiting = waitingPlayers.delete(player)
+  const wasWaiting = getOpenRun(player).awaitsOpeningCrash
+  updateOpenRun(player, { awaitsOpeningCrash: false })
   if (wasWaiting && isAtOpeningCrash(player)) player.seek(0)
 }

@@ -1,5 +1,4 @@
 /** A lesson has up to three phases: the failure, the fix, and the student's attempt at the goal. */
-import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getApplicablePausePoints } from '#visualizer/player/pause-points.ts'
 import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { getRunWithFixApplied, hasFixApplied } from '#visualizer/player/ui/state/actions/fixed-runs.ts'
@@ -7,7 +6,7 @@ import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { startGoalAttempt } from './goal/attempt.ts'
 import { getCurrentGoal, isGoalAttemptRun } from './goal/current-goal.ts'
 import { showFix } from './ShowFixButton.tsx'
-import { updateLessonState } from './store.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 type LessonPhase = 'failure' | 'fix' | 'attempt'
 
@@ -21,9 +20,8 @@ export interface NextLessonPhase {
 const getStorage = ({ origin }: Workspace) => webStorageItem('sessionStorage', `faultline.phase.${origin.id}`)
 
 /** A scenario that is opened at its beginning starts over. */
-const getRestoredPhase = memoizeWeak((workspace: Workspace) =>
-  workspace.pristine ? null : getStorage(workspace).read(),
-)
+const getRestoredPhase = (workspace: Workspace): string =>
+  workspace.pristine ? '' : (getOpenRun(workspace.player).restoredPhase ?? getStorage(workspace).read() ?? '')
 
 /** Returns the furthest phase that the student has opened, by any button or link. */
 export function getLessonPhase(workspace: Workspace): LessonPhase {
@@ -39,7 +37,9 @@ export function getLessonPhase(workspace: Workspace): LessonPhase {
 export function persistLessonPhase(workspace: Workspace): () => void {
   const { player } = workspace
   const isNarrated = getApplicablePausePoints(player.run().plan).length > 0
-  if (getRestoredPhase(workspace) === 'attempt' && !isNarrated) updateLessonState(workspace, { isGoalOpen: true })
+  const restoredPhase = getRestoredPhase(workspace)
+  updateOpenRun(player, { restoredPhase })
+  if (restoredPhase === 'attempt' && !isNarrated) updateOpenRun(player, { isGoalOpen: true })
 
   const save = () => void getStorage(workspace).write(getLessonPhase(workspace))
   save()

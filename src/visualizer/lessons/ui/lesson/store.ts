@@ -1,34 +1,14 @@
-import { create } from 'zustand'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import type { PausingMode } from '#visualizer/player/pause-points.ts'
 import { stopsAtPausePoints } from '#visualizer/player/ui/state/lecture-position.ts'
 import { useLearnerProgress, type ScenarioProgress } from './progress.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { findChapter } from '#protocols/catalog/syllabus/items.ts'
 import { hasEditedPausePoints } from './edited-pause-points.ts'
 import { getCurrentGoal, isGoalAttemptRun } from './goal/current-goal.ts'
-
-interface LessonState {
-  /** The workspace that the other fields apply to. They reset when the workspace changes. */
-  readonly workspace: Workspace | null
-  /** Whether the learner opened or closed the goal; `undefined` if neither. */
-  readonly isGoalOpen?: boolean
-  readonly isHintOpen?: boolean
-  readonly wantsNarration?: boolean
-}
-
-const useLessonStore = create<LessonState>()(() => ({ workspace: null }))
-
-type LessonChoices = Omit<LessonState, 'workspace'>
-
-const getChoices = (workspace: Workspace, state = useLessonStore.getState()): LessonChoices =>
-  state.workspace === workspace ? state : {}
-
-export function updateLessonState(workspace: Workspace, patch: LessonChoices): void {
-  useLessonStore.setState({ ...getChoices(workspace), ...patch, workspace }, true)
-}
+import { getOpenRun, subscribeToOpenRun } from '#visualizer/player/ui/state/open-run.ts'
+import { usePlayerState, useWorkspace, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** Returns true for the scenario's main run, as opposed to a variant, fix or attempt. */
 const isBaseRun = ({ variant, title }: RunListEntry) => variant === undefined && title === undefined
@@ -50,7 +30,7 @@ function getNarrationMode(workspace: Workspace): PausingMode {
   const { runs, shown } = workspace.player.getState()
   const entry = runs[shown]
   const isPresetBaseRun = workspace.isPreset && entry !== undefined && isBaseRun(entry)
-  if (!isPresetBaseRun || getChoices(workspace).wantsNarration) return 'full'
+  if (!isPresetBaseRun || getOpenRun(workspace.player).wantsNarration) return 'full'
   if (hasEditedPausePoints(entry, workspace.origin)) return 'each'
 
   const { telling, scenarios } = useLearnerProgress.getState()
@@ -64,12 +44,11 @@ export function syncNarrationMode(workspace: Workspace): () => void {
     if (player.getState().narration !== narration) player.setNarration(narration)
   }
   update()
-  const unsubscribes = [player, useLearnerProgress, useLessonStore, useUiStore].map((store) => store.subscribe(update))
+  const unsubscribes = [
+    ...[player, useLearnerProgress, useUiStore].map((store) => store.subscribe(update)),
+    subscribeToOpenRun(player, ['wantsNarration', 'stopsAtPausePoints'], update),
+  ]
   return () => unsubscribes.forEach((unsubscribe) => unsubscribe())
-}
-
-export function useIsGoalHintOpen(): boolean {
-  return getChoices(useWorkspace(), useLessonStore()).isHintOpen === true
 }
 
 /** Returns true while a student works on a lecturer's exercise. The goal then cannot be dismissed. */
@@ -86,11 +65,11 @@ export function isLearnerGoalShown(workspace: Workspace): boolean {
   const { narration, runs, shown } = workspace.player.getState()
   if (getCurrentGoal(workspace)?.isExercise) return !useUiStore.getState().isPresenting || isGoalAttemptRun(runs[shown])
 
-  return getChoices(workspace).isGoalOpen ?? narration === 'none'
+  return getOpenRun(workspace.player).isGoalOpen ?? narration === 'none'
 }
 
 export function useIsLearnerGoalShown(): boolean {
-  useLessonStore()
+  useOpenRun('isGoalOpen')
   usePlayerState()
   useIsInExercise()
   return isLearnerGoalShown(useWorkspace())

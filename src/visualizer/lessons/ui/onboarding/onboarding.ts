@@ -6,19 +6,18 @@ import { endOnboarding, clearMissedGestures, setOnboardingStep } from '#visualiz
 import { clearSelection } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { skipOnboardingFlag } from './skip-onboarding-flag.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** The home page's demo restarts at this time if the visitor has added no fault, so that it never ends. */
 const IDLE_RESTART_TIME = msToMicros(15_000)
 /** Once the visitor adds a fault, the home page's demo plays on by itself until this time. */
 const MAX_UNATTENDED_TIME = msToMicros(120_000)
 
-const firstSessions = new WeakMap<Player, PlayerSession>()
-
 /** Returns the session with which onboarding began, which may be earlier than the app's first render. */
 export function getFirstSession(player: Player): PlayerSession {
-  const session = firstSessions.get(player) ?? player.session()
-  firstSessions.set(player, session)
-  return session
+  const { welcomeSession = player.session() } = getOpenRun(player)
+  updateOpenRun(player, { welcomeSession })
+  return welcomeSession
 }
 
 /** Keeps the welcome run playing, and reveals the tools and the side panel when needed. Returns a cleanup function. */

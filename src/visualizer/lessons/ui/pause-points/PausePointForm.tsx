@@ -5,18 +5,12 @@ import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
 import { clearFocusRequest, removePausePointDraft, useFocusRequest, setPausePointDraft, annotateRun } from './store.ts'
-import {
-  validateDraft,
-  toDraftErrors,
-  draftToPausePoint,
-  type PausePointDraft,
-  type DraftErrors,
-  countAnswerInputs,
-} from './draft.ts'
+import { validateDraft, toDraftErrors, draftToPausePoint, type DraftErrors, countAnswerInputs } from './draft.ts'
 import { TextArea, textFieldClass, FieldErrorMessage } from '#visualizer/base/ui/components/TextArea.tsx'
 import { type ListedPausePoint, hasSameAnchor } from './placement.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { PausePoint } from '#engine/simulator/scenario/schema.ts'
+import type { PausePointDraft } from '#visualizer/lessons/pause-point-draft.ts'
 
 interface StopFormProps {
   readonly draft: PausePointDraft

@@ -9,7 +9,8 @@ import { swapPausePointContents, listPausePoints, type ListedPausePoint, hasSame
 import { formatTime } from '#visualizer/scene/text/format.ts'
 import { microsToMs } from '#engine/simulator/protocol.ts'
 import { showPausePoint } from './navigation.ts'
-import { withCurrentAnchors, type PausePointDraft } from './draft.ts'
+import { withCurrentAnchors } from './draft.ts'
+import type { PausePointDraft } from '#visualizer/lessons/pause-point-draft.ts'
 
 interface StopListProps {
   /** True if the list is shown without the simulation. Hides the actions that need a playback position. */

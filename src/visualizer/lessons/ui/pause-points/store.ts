@@ -3,54 +3,41 @@ import { create } from 'zustand'
 import type { Player } from '#visualizer/player/player.ts'
 import { setCollapsibleOpen } from '#visualizer/base/ui/components/Collapsible.tsx'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
-import { toDraft, draftSchema, type PausePointDraft } from './draft.ts'
+import { toDraft } from './draft.ts'
 import { type ListedPausePoint, addActionAnchors, getPausePointAnchors } from './placement.ts'
 import { assertXmlSafeText } from '#engine/simulator/primitives/xml-safe-text.ts'
 import { ScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { RunAnnotations } from '#engine/simulator/plan.ts'
 import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
+import { type PausePointDraft, draftSchema } from '#visualizer/lessons/pause-point-draft.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
+import { useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 type FocusField = 'say' | 'ask' | 'title'
 
 interface StopEditorState {
-  readonly drafts: ReadonlyMap<Player, readonly PausePointDraft[]>
   readonly focusRequest: { readonly stopKey?: string; readonly field: FocusField } | null
 }
 
-/** The store of unsaved pause points. It is global so that they survive playback and switching tabs. */
-const useStopEditor = create<StopEditorState>()(() => ({ drafts: new Map(), focusRequest: null }))
+const useStopEditor = create<StopEditorState>()(() => ({ focusRequest: null }))
 
 const DRAFT_WARNING = 'A pause point is still open in Setup. Add or save it there to include your text.'
 
 const NO_DRAFTS: readonly PausePointDraft[] = []
-const selectDrafts = ({ drafts }: StopEditorState, player: Player) => drafts.get(player) ?? NO_DRAFTS
 
 export const getPausePointDrafts = (player: Player): readonly PausePointDraft[] =>
-  selectDrafts(useStopEditor.getState(), player)
+  getOpenRun(player).drafts ?? NO_DRAFTS
 
 export const hasPausePointDrafts = (player: Player): boolean => getPausePointDrafts(player).length > 0
 
-/** Calls `listener` whenever a form of `player` opens, changes or closes. Returns a function that unsubscribes. */
-export const subscribeToPausePointDrafts = (player: Player, listener: () => void): (() => void) =>
-  useStopEditor.subscribe((state, previous) => {
-    if (selectDrafts(state, player) !== selectDrafts(previous, player)) listener()
-  })
-
-function setDrafts(player: Player, next: readonly PausePointDraft[]): void {
-  const drafts = new Map(useStopEditor.getState().drafts)
-  if (next.length > 0) drafts.set(player, next)
-  else drafts.delete(player)
-  useStopEditor.setState({ drafts })
+function setDrafts(player: Player, drafts: readonly PausePointDraft[]): void {
+  updateOpenRun(player, { drafts })
 
   const { notice, setNotice } = useUiStore.getState()
   if (notice?.text === DRAFT_WARNING && !describeOpenDraft(player)) setNotice(null)
 }
 
-export function usePausePointDrafts(): readonly PausePointDraft[] {
-  const player = usePlayer()
-  return useStopEditor((state) => selectDrafts(state, player))
-}
+export const usePausePointDrafts = (): readonly PausePointDraft[] => useOpenRun('drafts') ?? NO_DRAFTS
 
 export const useFocusRequest = (draft: PausePointDraft): FocusField | undefined =>
   useStopEditor(({ focusRequest }) => (focusRequest?.stopKey === draft.of ? focusRequest.field : undefined))

@@ -1,28 +1,20 @@
-import { create } from 'zustand'
 import type { Player } from '#visualizer/player/player.ts'
 import { revealInspectorTab } from './actions/inspector.ts'
 import { useUiStore } from './ui-store.ts'
-import { useOffers, usePlayer } from './usePlayer.ts'
+import { updateOpenRun } from './open-run.ts'
+import { useOffers, useOpenRun } from './usePlayer.ts'
 
-interface CodeEditorState {
-  /** The player whose Algorithm tab shows the code instead of the pseudocode. */
-  readonly player: Player | null
-  /** The names of functions, of which the editor opens the first that exists. */
-  readonly functions: readonly string[]
-}
-
-export const useCodeEditor = create<CodeEditorState>()(() => ({ player: null, functions: [] }))
-
+/** Shows the code instead of the pseudocode, at the first of `functions` that exists. */
 export function openCodeEditor(player: Player, functions: readonly string[] = []): void {
-  useCodeEditor.setState({ player, functions })
+  updateOpenRun(player, { codeEditor: { functions } })
   revealInspectorTab('algorithm')
 }
 
-export const closeCodeEditor = (): void => useCodeEditor.setState(useCodeEditor.getInitialState())
+export const closeCodeEditor = (player: Player): void => updateOpenRun(player, { codeEditor: undefined })
 
 /** Returns true if the Algorithm tab has the code. The pseudocode is not true of a changed algorithm. */
 export function useHasCodeEditor(): boolean {
-  const isOpened = useCodeEditor().player === usePlayer()
+  const isOpened = useOpenRun('codeEditor') !== undefined
   return useOffers('ownCode') || isOpened
 }
 

@@ -7,17 +7,15 @@ import { getCaptionStep, getPlayerCaption } from '#visualizer/captions/playback-
 import { toHighlight } from '#visualizer/results/highlight.ts'
 import type { Result } from '#visualizer/results/result.ts'
 import { findViolationResult } from '#visualizer/results/violation-result.ts'
-import { isTrueAt, NO_HIGHLIGHT, type Highlight, type Mark } from '#visualizer/scene/highlight.ts'
+import { isTrueAt, NO_HIGHLIGHT, type Highlight } from '#visualizer/scene/highlight.ts'
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
+import { getShownStep } from './why.ts'
+import { getOpenRun, subscribeToOpenRun } from './open-run.ts'
 
 /** Each source is asked about the playhead, and returns `undefined` if the caption there is about something else. */
 interface Sources {
   /** The result of the user's edit, which is `null` until it is known. */
   readonly edit?: (() => Result | null | undefined) | undefined
-  /** The result of the chosen limit, if it needs no fault. */
-  readonly limit?: (() => Result | undefined) | undefined
-  /** The marks of the chosen step of Why? */
-  readonly step?: (() => readonly Mark[] | undefined) | undefined
 }
 
 interface Shown {
@@ -41,9 +39,9 @@ export function setHighlightSources(player: Player, sources: Sources): void {
 const limitCache = createWeakCache<Result | undefined>()
 
 export function getLimitResult(player: Player): Result | undefined {
-  const { sources } = getShown(player)
-  if (!sources.limit || isOutcomeHidden(player)) return undefined
-  return limitCache(player, [player.session(), player.getState(), sources], sources.limit)
+  const { findLimitResult } = getOpenRun(player)
+  if (!findLimitResult || isOutcomeHidden(player)) return undefined
+  return limitCache(player, [player.session(), player.getState(), findLimitResult], findLimitResult)
 }
 
 /** Returns the result of the user's edit or of the chosen limit, or else the run's own violation. */
@@ -57,7 +55,8 @@ export function getShownResult(player: Player): Result | undefined {
 }
 
 function findHighlight(player: Player): Highlight {
-  const marks = getShown(player).sources.step?.()
+  const { why, counterexampleStep } = getOpenRun(player)
+  const marks = (why ? getShownStep(why) : counterexampleStep?.step)?.marks
   if (marks) return { marks, earlier: [] }
 
   const result = getShownResult(player)
@@ -75,7 +74,9 @@ const highlightCache = createWeakCache<Highlight>()
 /** Returns the same object while the highlight is unchanged. It runs the checkers, so do not call it in every frame. */
 export function getHighlight(player: Player): Highlight {
   const shown = getShown(player)
-  const next = highlightCache(player, [player.session(), player.getState(), shown.sources], () => findHighlight(player))
+  const next = highlightCache(player, [player.session(), player.getState(), shown.sources, getOpenRun(player)], () =>
+    findHighlight(player),
+  )
 
   if (!isSameJsonValue(next, shown.highlight)) shown.highlight = next
   return shown.highlight
@@ -96,6 +97,7 @@ export function subscribeHighlight(player: Player, onChange: (highlight: Highlig
   const cleanups = [
     () => listeners.delete(poll),
     subscribeThrottled(player, poll),
+    subscribeToOpenRun(player, ['why', 'counterexampleStep', 'findLimitResult'], poll),
     // A mark must not outlast its truth until the next poll.
     player.onFrame((at) => last.marks.every((mark) => isTrueAt(mark, at)) || poll()),
   ]

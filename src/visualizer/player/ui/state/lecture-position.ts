@@ -1,19 +1,9 @@
 import { create } from 'zustand'
 import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
-import type { PausePointAnswer } from '#visualizer/player/session.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { Workspace } from './workspace.ts'
-
-/** The current position in a lecture. Unaffected by opening other scenarios, and restored after a reload. */
-export interface LecturePosition {
-  /** The lecture that was opened, and that the URL and Share name. To step through slides, use `getRunningLecture`. */
-  readonly lecture: Lecture | null
-  readonly part: number
-  /** Index of the current slide within the part, or `null` if no lecture is running. */
-  readonly slide: number | null
-  /** The quiz answers given so far, each keyed by the text and question of its pause point. */
-  readonly answers: readonly (readonly [stop: string, given: PausePointAnswer])[]
-}
+import type { LecturePosition } from './open-run-types.ts'
+import { getOpenRun, updateOpenRun } from './open-run.ts'
 
 const NO_LECTURE: LecturePosition = { lecture: null, part: 0, slide: null, answers: [] }
 
@@ -29,13 +19,12 @@ export function getRunningLecture(): { readonly lecture: Lecture; readonly part:
   return { lecture, part: lecture.parts[position.part] ?? {} }
 }
 
-const positions = new WeakMap<Player, LecturePosition>()
-
 /** Whether the workspace is a part of an opened lecture. A run that is opened in between or presented alone is not. */
 export const isLectureWorkspace = (workspace: Workspace): boolean =>
   (getLecturePosition(workspace)?.lecture ?? null) !== null
 
-export const getLecturePosition = ({ player }: Workspace): LecturePosition | undefined => positions.get(player)
+export const getLecturePosition = ({ player }: Workspace): LecturePosition | undefined =>
+  getOpenRun(player).lecturePosition
 
 /** Returns the title or text slide that is shown in place of the workspace's run, if any. */
 export function getTextSlide(workspace: Workspace): LecturePart['slide'] {
@@ -48,15 +37,13 @@ export const useTextSlide = (workspace: Workspace): LecturePart['slide'] =>
 
 /** Sets the lecture position that takes effect when the workspace is shown. */
 export function setLecturePosition(position: LecturePosition, workspace: Workspace): void {
-  positions.set(workspace.player, position)
+  updateOpenRun(workspace.player, { lecturePosition: position })
   if (position.lecture) enablePausePoints(workspace)
 }
 
-const heldPlayers = new WeakSet<Player>()
-
 /** Makes playback pause at the points that the lecturer marked, even outside the lecture. */
-export const enablePausePoints = ({ player }: Workspace): void => void heldPlayers.add(player)
-export const stopsAtPausePoints = ({ player }: Workspace): boolean => heldPlayers.has(player)
+export const enablePausePoints = ({ player }: Workspace): void => updateOpenRun(player, { stopsAtPausePoints: true })
+export const stopsAtPausePoints = ({ player }: Workspace): boolean => getOpenRun(player).stopsAtPausePoints === true
 
 let current: Player | undefined
 
@@ -65,13 +52,13 @@ export function activateLecturePosition(workspace: Workspace): void {
   const { player } = workspace
   if (player === current) return
   current = player
-  const position = positions.get(player)
+  const position = getOpenRun(player).lecturePosition
   if (position) useLecturePosition.setState(position)
   else if (!useLecturePosition.getState().lecture) useLecturePosition.setState(NO_LECTURE)
 }
 
 /** Ends the lecture and keeps the current workspace open. */
 export function leaveLecture({ player }: Workspace): void {
-  positions.delete(player)
+  updateOpenRun(player, { lecturePosition: undefined })
   useLecturePosition.setState(NO_LECTURE)
 }

@@ -1,4 +1,4 @@
-/** Converts between the UI store and the view in a link. */
+/** Converts between the stores and the view in a link. */
 import { offers } from '#engine/simulator/capabilities.ts'
 import type { LinkView } from '#visualizer/share/link/codec/view.ts'
 import type { Player } from '#visualizer/player/player.ts'
@@ -7,17 +7,19 @@ import { getDefaultStateTableSize } from './selectors/state-table-size.ts'
 import { useUiStore } from './ui-store.ts'
 import type { Workspace } from './workspace.ts'
 import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
+import { getOpenRun, updateOpenRun, subscribeToOpenRun } from './open-run.ts'
 
 /** Returns the figures and panels on screen that differ from those with which the shown run opens. */
 export function getShownView(player: Player): LinkView {
-  const { graphMainFor, logs, timeView, isTimelineOpen, isTimeViewExpanded } = useUiStore.getState()
-  const hasOtherLogs = logs?.player === player && logs.order !== (player.run().plan.scenario.logs ?? null)
+  const { timeView, isTimelineOpen, isTimeViewExpanded } = useUiStore.getState()
+  const { isGraphMain, logs } = getOpenRun(player)
+  const defaultLogs = player.run().plan.scenario.logs ?? 'closed'
   const hasTimeline = isTimelineOpen || timeView !== 'lanes'
 
   return {
-    figure: graphMainFor === player ? 'graph' : undefined,
+    figure: isGraphMain ? 'graph' : undefined,
     table: getChangedTable(player),
-    logs: hasOtherLogs ? (logs.order ?? 'closed') : undefined,
+    logs: logs === defaultLogs ? undefined : logs,
     timeline: hasTimeline ? { id: timeView, isExpanded: isTimeViewExpanded } : undefined,
     tab: getChangedTab(player),
     node: getShownNode(player),
@@ -55,12 +57,14 @@ function getChangedTab(player: Player): LinkView['tab'] {
 /** Calls `listener` when the result of `getShownView` changes. Returns a cleanup function. */
 export function subscribeToShownView(player: Player, listener: () => void): () => void {
   let last = JSON.stringify(getShownView(player))
-  return useUiStore.subscribe(() => {
+  const check = () => {
     const next = JSON.stringify(getShownView(player))
     if (next === last) return
     last = next
     listener()
-  })
+  }
+  const cleanups = [useUiStore.subscribe(check), subscribeToOpenRun(player, ['isGraphMain', 'logs'], check)]
+  return () => cleanups.forEach((cleanup) => cleanup())
 }
 
 /** Opens the figures and panels of a workspace's link. A narrow screen keeps its side panel closed, to show the figure. */
@@ -73,12 +77,11 @@ export function showLinkedView({ player, view }: Workspace): void {
   const fitsTimeline = !useUiStore.getState().isEmbedded || view.timeline?.isExpanded
   const timeline = fitsTimeline ? view.timeline : undefined
   // A recording has no simulated logs.
-  const hasLogs = logs !== undefined && offers(player.run().plan.protocol, 'serverState')
+  const hasLogs = offers(player.run().plan.protocol, 'serverState')
 
+  updateOpenRun(player, { isGraphMain: figure === 'graph', logs: hasLogs ? logs : undefined })
   useUiStore.setState({
-    graphMainFor: figure === 'graph' ? player : null,
     isStateTableOpen: table && table === 'open',
-    logs: hasLogs ? { player, order: logs === 'closed' ? null : logs } : null,
     timeView: timeline?.id ?? 'lanes',
     isTimelineOpen: timeline !== undefined,
     isTimeViewExpanded: timeline?.isExpanded ?? false,

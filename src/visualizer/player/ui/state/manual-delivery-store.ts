@@ -2,7 +2,6 @@ import { createStore } from 'zustand/vanilla'
 import { loadStateTables } from '#protocols/catalog/protocol-displays.ts'
 import type { Protocol } from '#engine/simulator/protocol.ts'
 import type { StateTableDefinition } from '#engine/simulator/protocol/state-tables.ts'
-import { isSameList } from '#engine/lib/lists.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
 import {
@@ -12,6 +11,7 @@ import {
   type ManualDeliveryChoices,
 } from '#visualizer/scene/network/delivery-choices.ts'
 import { markPagePartLoading } from '#visualizer/base/ui/browser/page-ready-marker.ts'
+import { createWeakCache } from '#engine/lib/memoize.ts'
 
 /** The state of manual delivery that the graph and the list share. */
 export const manualDeliveryStore = createStore(() => ({
@@ -49,24 +49,20 @@ export interface DeliveryChoicesWithHotkeys extends ManualDeliveryChoices {
   readonly keys: ReadonlyMap<string, string>
 }
 
-const cache = new WeakMap<
-  Player,
-  { readonly inputs: readonly unknown[]; readonly choices: DeliveryChoicesWithHotkeys }
->()
+const choicesCache = createWeakCache<DeliveryChoicesWithHotkeys>()
 
 /** Returns the user's choices at the playhead. The same object is returned until the next simulation step. */
 export function getDeliveryChoices(player: Player): DeliveryChoicesWithHotkeys {
   const { plan } = player.run()
   const inputs = [player.world(), plan, getDefinition(plan.protocol), getSpoilerHiddenNodes(player).nodes] as const
   const { allowedTimers } = manualDeliveryStore.getState()
-  const last = cache.get(player)
-  if (last && isSameList(last.inputs, [...inputs, allowedTimers])) return last.choices
-  const all = buildDeliveryChoices(...inputs)
-  const isAllowed = ({ move }: ManualDeliveryChoice) => 'timer' in move && (allowedTimers?.includes(move.timer) ?? true)
-  const built = { ...all, timers: all.timers.filter(isAllowed) }
-  const choices = { ...built, keys: assignHotkeys(built, last?.choices.keys ?? new Map()) }
-  cache.set(player, { inputs: [...inputs, allowedTimers], choices })
-  return choices
+  return choicesCache(player, [...inputs, allowedTimers], (previous) => {
+    const all = buildDeliveryChoices(...inputs)
+    const isAllowed = ({ move }: ManualDeliveryChoice) =>
+      'timer' in move && (allowedTimers?.includes(move.timer) ?? true)
+    const built = { ...all, timers: all.timers.filter(isAllowed) }
+    return { ...built, keys: assignHotkeys(built, previous?.keys ?? new Map()) }
+  })
 }
 
 /** Returns a choice's advice, unless it is a hint and the hints are off. */

@@ -1,8 +1,6 @@
 import { create } from 'zustand'
 import { letterShortcutsOffFlag } from '#visualizer/base/ui/browser/letter-shortcuts-flag.ts'
 import type { Micros, NodeId } from '#engine/simulator/protocol.ts'
-import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { StageClickTarget, FaultTool } from './stage-targets.ts'
 
@@ -104,10 +102,6 @@ interface UiState extends Appearance {
   /** The elements that the selected fault tool can act on, in the order of their number keys. */
   readonly toolTargets: readonly StageClickTarget[]
   readonly drawer: DrawerId | null
-  /** Whether a player shows the servers' diagnostic logs (sorted by `order`) or, if `order` is `null`, the stage. */
-  readonly logs: { readonly player: Player; readonly order: LogSortOrder | null } | null
-  /** The player for which the user has made the graph the main figure, in place of a diagram. */
-  readonly graphMainFor: Player | null
   readonly tab: InspectorTab
   /** Set while Explore is open, even behind another tab. `setting` is the rule or knob beside which it was opened. */
   readonly exploring: { readonly setting: string | undefined; readonly previousTab: InspectorTab } | null
@@ -156,7 +150,7 @@ const toSelectionState = (selection: UiSelection | null): Partial<UiState> =>
   selection?.kind === 'node' ? { selection, inspectedNode: selection.id } : { selection }
 
 /**
- * Store for UI state: selection, panels and settings. Never holds simulation state. Only `visualizer/player/ui/state` calls `setState`:
+ * Store for what outlasts a run: selection, panels and settings. What belongs to one run is in `open-run.ts`. Only `visualizer/player/ui/state` calls `setState`:
  * other code uses the store's actions, or those in `actions/`.
  */
 export const useUiStore = create<UiState>()((set) => ({
@@ -168,8 +162,6 @@ export const useUiStore = create<UiState>()((set) => ({
   tool: null,
   toolTargets: [],
   drawer: null,
-  logs: null,
-  graphMainFor: null,
   tab: 'evidence',
   exploring: null,
   timeView: 'lanes',

@@ -8,6 +8,8 @@ import type { PlayerState } from '#visualizer/player/core.ts'
 import type { Workspace } from './workspace.ts'
 import { runOffers } from './selectors/capabilities.ts'
 import { WorkspaceContext } from './workspace-context.ts'
+import { useStore } from 'zustand'
+import { getOpenRunStore, type OpenRun } from './open-run.ts'
 
 export function useWorkspace(): Workspace {
   const workspace = use(WorkspaceContext)
@@ -21,6 +23,10 @@ export function usePlayer(): Player {
   useSyncExternalStore(player.subscribe, () => player.run().plan)
   return player
 }
+
+/** Returns a field of the open run, and re-renders when it changes. */
+export const useOpenRun = <Name extends keyof OpenRun>(name: Name): OpenRun[Name] =>
+  useStore(getOpenRunStore(useWorkspace().player), (openRun) => openRun[name])
 
 /** Returns the slug of the algorithm whose sandbox is shown, or `undefined` in a scenario. */
 export const useSandboxSlug = (): string | undefined => usePlayer().run().plan.scenario.sandbox

@@ -3,12 +3,11 @@ import { create } from 'zustand'
 import { withCode } from '#protocols/catalog/changeable-registry.ts'
 import type { ChangeAnswer, ChangeToTry } from '#protocols/sandbox-kit/change-to-try.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
-import { useCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
-import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { tryApplyCode } from './apply.ts'
 import { answerLabels, makeChange } from './changes-to-try.ts'
 import { DifferenceDialog, loadDifference, type PartDifference } from './Difference.tsx'
 import { getCodeId } from './storage.ts'
+import { usePlayer, useWorkspace, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 interface Prediction {
   readonly change: ChangeToTry
@@ -33,7 +32,7 @@ export function ChangesToTry({ original, changes }: { original: string; changes:
   const close = () => setQuestion(undefined)
 
   // A user who has come for one function, or has made a change, needs the space for the code.
-  const startsOpen = useCodeEditor(({ functions }) => functions.length === 0) && !scenario.codeChange
+  const startsOpen = !useOpenRun('codeEditor')?.functions.length && !scenario.codeChange
 
   const ask = async (change: ChangeToTry) => {
     const text = makeChange(original, change)

@@ -9,7 +9,7 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
 import { openExplore } from '#visualizer/player/ui/state/actions/inspector.ts'
-import { closeCodeEditor, useCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
+import { closeCodeEditor } from '#visualizer/player/ui/state/code-editor.ts'
 import { isAbortError } from '#visualizer/player/ui/state/scheduling/long-task.ts'
 import { usePlayer, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { mountCodeMirror, type CodeEditorHandle } from '#visualizer/base/ui/code-editor/codemirror.ts'
@@ -21,6 +21,7 @@ import { toCodeProblem, useCheckError, useRejectedCode, useRunProblem, type Code
 import { searchExtension } from './search.ts'
 import { getCodeId, getDraftItem, getDraftKey, moveDraft } from './storage.ts'
 import './change.css'
+import { getOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 interface Code {
   readonly id: string
@@ -132,7 +133,7 @@ function Editor({ code }: { code: Code }) {
         {problem?.message ?? (!isDraft && checkError)}
       </p>
       <div className="code-panel-footer" data-panel-footer>
-        {running === original && <Button onClick={closeCodeEditor}>Show pseudocode</Button>}
+        {running === original && <Button onClick={() => closeCodeEditor(workspace.player)}>Show pseudocode</Button>}
         <Button onClick={() => editor.current?.run(openSearchPanel)}>Find</Button>
         {isDraft && <Button onClick={() => editor.current?.replace(running)}>Discard edits</Button>}
         {!isDraft && original === undefined && <Button onClick={() => openExplore()}>Explore</Button>}
@@ -157,6 +158,7 @@ interface CodeMirrorOptions {
 function useCodeMirror(options: CodeMirrorOptions) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<CodeEditorHandle>(undefined)
+  const { player } = useWorkspace()
   const { opened, original } = options
   const onChange = useStableCallback(options.onChange)
   const onApply = useStableCallback(({ state }: EditorView) => {
@@ -175,10 +177,11 @@ function useCodeMirror(options: CodeMirrorOptions) {
       Prec.high(EditorView.contentAttributes.of({ 'aria-label': 'Algorithm code' })),
     ]
     const mounted = mountCodeMirror(host.current, opened.text, { onChange, extensions })
-    if (original) mounted.dispatch(foldOtherFunctions(opened.text, original, useCodeEditor.getState().functions))
+    const { functions = [] } = getOpenRun(player).codeEditor ?? {}
+    if (original) mounted.dispatch(foldOtherFunctions(opened.text, original, functions))
     editor.current = mounted
     return mounted.destroy
-  }, [opened, original, onChange, onApply])
+  }, [player, opened, original, onChange, onApply])
 
   const { line, message = '' } = options.problem ?? {}
   useEffect(() => {

@@ -119,7 +119,7 @@ export async function restoreOriginal(workspace: Workspace): Promise<void> {
   const original = await loadCode({ protocol: player.run().plan.protocol.id })
   if (!(await tryApplyCode(workspace, original))) return
 
-  closeCodeEditor()
+  closeCodeEditor(player)
   const editCount = player.session().past.length
   useUiStore.getState().showToast({ text: 'The original code is restored.', undo: true, hasExtraInfo: true, editCount })
 }

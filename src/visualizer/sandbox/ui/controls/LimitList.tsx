@@ -6,20 +6,21 @@ import type { Limit } from '#protocols/sandbox-kit/tasks.ts'
 import { getLimits } from '#visualizer/sandbox/tasks/steps.ts'
 import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 import { openExplore } from '#visualizer/player/ui/state/actions/inspector.ts'
-import { setHighlightSources } from '#visualizer/player/ui/state/highlight.ts'
 import { usePlayer, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { findLimitResult } from './limit-result.ts'
-import { closeLimits, getFirstLimit, LIMITS_TITLE } from './limits.ts'
+import { closeLimits, LIMITS_TITLE } from './limits.ts'
 import { describeReset, getShownSetup } from './task-changes.ts'
 import { TaskControls } from './TaskControls.tsx'
 import { TaskRows, type TaskListProps } from './TaskRows.tsx'
 import { useAnswerFinder, useAnswers } from './useAnswers.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** The tasks that show where the algorithm breaks. */
 export function LimitList({ sandbox, isCompact }: TaskListProps) {
   const limits = getLimits(sandbox)
   const answers = useAnswers(sandbox, limits)
-  const [current, setCurrent] = useState(getFirstLimit)
+  const { player } = useWorkspace()
+  const [current, setCurrent] = useState(getOpenRun(player).limits?.first ?? 0)
 
   // The button that has opened the list is gone.
   const section = useRef<HTMLElement>(null)
@@ -49,7 +50,7 @@ export function LimitList({ sandbox, isCompact }: TaskListProps) {
         <button type="button" className="task-link" onClick={() => openExplore()}>
           Search this setup with Explore
         </button>
-        <button type="button" className="task-link" onClick={closeLimits}>
+        <button type="button" className="task-link" onClick={() => closeLimits(player)}>
           Close
         </button>
       </div>
@@ -61,8 +62,8 @@ export function LimitList({ sandbox, isCompact }: TaskListProps) {
 function useLimitResult(sandbox: AlgorithmSandbox, limit: Limit): void {
   const player = usePlayer()
   useEffect(() => {
-    setHighlightSources(player, { limit: () => findLimitResult(player, sandbox, limit) })
-    return () => setHighlightSources(player, { limit: undefined })
+    updateOpenRun(player, { findLimitResult: () => findLimitResult(player, sandbox, limit) })
+    return () => updateOpenRun(player, { findLimitResult: undefined })
   }, [player, sandbox, limit])
 }
 

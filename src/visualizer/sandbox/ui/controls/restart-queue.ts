@@ -1,9 +1,7 @@
 import type { Player } from '#visualizer/player/player.ts'
 import { deferActionsUntil, deferIfReplacing, showRefusal } from '#visualizer/player/ui/state/actions/replacement.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-
-/** For each player with a restart in progress, the workspace that is shown after its last queued restart. */
-const queues = new WeakMap<Player, Promise<Workspace>>()
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /**
  * Runs the restarts of a sandbox in the order in which the user chose them. Each has to load something while the old
@@ -16,18 +14,19 @@ export async function queueRestart(
 ): Promise<void> {
   const { player } = workspace
   const retry = (next: Player) => (next === player ? void queueRestart(workspace, restart) : showRefusal())
-  if (!queues.has(player) && deferIfReplacing(player, retry)) return
+  const earlier = getOpenRun(player).restarted
+  if (!earlier && deferIfReplacing(player, retry)) return
 
   const restartShown = (current: Workspace) =>
     current.player === player ? restart(current) : deferActions(current, restart(current))
-  const result = deferActions(workspace, queues.get(player)?.then(restartShown) ?? restart(workspace))
+  const result = deferActions(workspace, earlier?.then(restartShown) ?? restart(workspace))
   const queue = result.catch(() => workspace)
-  queues.set(player, queue)
+  updateOpenRun(player, { restarted: queue })
 
   try {
     await result
   } finally {
-    if (queues.get(player) === queue) queues.delete(player)
+    if (getOpenRun(player).restarted === queue) updateOpenRun(player, { restarted: undefined })
   }
 }
 

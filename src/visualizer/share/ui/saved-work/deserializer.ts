@@ -33,7 +33,7 @@ import {
 import { markWorkspaceSaved } from './unsaved-changes.ts'
 import { restorePausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
 import { autosaveSchema, type AutosaveRecord, type WorkEntry } from './records.ts'
-import { getWorkSignature, hasOwnText, listedRuns, type ListedRun } from './own-work.ts'
+import { getWorkSignature, hasOwnText } from './own-work.ts'
 import { closedRunId, unloadAutosave } from './reload-state.ts'
 import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
 import { getEntryTitle, getWorkSlot, isEntryOfSlot, loadWork } from './work-store.ts'
@@ -46,6 +46,8 @@ import { clusterFields } from '#engine/simulator/scenario/fields.ts'
 import type { LinkView } from '#visualizer/share/link/codec/view.ts'
 import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
 import { createUserWorkspace } from '#visualizer/player/ui/state/user-workspace.ts'
+import type { ListedRun } from '#visualizer/player/ui/state/open-run-types.ts'
+import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Opens the text of a saved workspace or scenario file. Throws `FileOpenError` if any part of it is invalid. */
 export async function openFileText(content: string, file: string): Promise<Workspace> {
@@ -183,7 +185,7 @@ export async function openAutosave(
 
   if (listed) {
     const signature = listed.isStored ? getWorkSignature(workspace) : undefined
-    listedRuns.set(workspace.player, { slot: listed.slot, signature, hasOwnText: hasOwnText(workspace) })
+    updateOpenRun(workspace.player, { listed: { slot: listed.slot, signature, hasOwnText: hasOwnText(workspace) } })
   }
   return { ...workspace, shareLinkHasCustomText: hasThirdPartyText, autosaveId: listed?.slot.id ?? '' }
 }

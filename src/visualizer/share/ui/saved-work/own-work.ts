@@ -6,12 +6,12 @@ import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import { canonicalJson } from '#engine/lib/json-equality.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { describeOpenDraft, getPausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
-import { createWorkSlot, type WorkSlot } from './work-store.ts'
+import { createWorkSlot } from './work-store.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** A user can quickly repeat this many faults and changes of settings. */
 const MAX_CASUAL_EDITS = 4
@@ -50,22 +50,11 @@ export function getWorkSignature({ player }: Workspace): string {
   return JSON.stringify([runSignatures, movedNodes, getPausePointDrafts(player)])
 }
 
-/** Ties a workspace to its entry in the list of the user's work. */
-export interface ListedRun {
-  readonly slot: WorkSlot
-  /** The signature of the entry's content. It is absent if the entry still has to be written. */
-  signature?: string | undefined
-  hasOwnText?: boolean
-  /** True if the entry was last written during a presentation. */
-  isImprovised?: boolean
-}
-
-export const listedRuns = new WeakMap<Player, ListedRun>()
-
 /** Gives a scenario that the user wrote an entry. It is that of `previous` if the scenario is a new version of its only run. */
 export function listWrittenScenario({ player, origin }: Workspace, previous: Workspace): void {
   const { runs } = previous.player.getState()
   const { title, protocol } = previous.player.run().plan.scenario
   const isNewVersion = runs.length === 1 && title === origin.title && protocol === origin.protocol
-  listedRuns.set(player, (isNewVersion && listedRuns.get(previous.player)) || { slot: createWorkSlot() })
+  const earlier = isNewVersion ? getOpenRun(previous.player).listed : undefined
+  updateOpenRun(player, { listed: earlier ?? { slot: createWorkSlot() } })
 }

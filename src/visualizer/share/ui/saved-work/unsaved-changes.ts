@@ -1,16 +1,13 @@
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-
-/** Each workspace's runs at the time it was last known to be stored elsewhere, such as in a file. */
-const savedRuns = new WeakMap<Player, readonly RunListEntry[]>()
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Records `runs` as saved. Pass `[]` to mark the whole workspace as unsaved. */
 export function markWorkspaceSaved(
   { player }: Workspace,
   runs: readonly RunListEntry[] = player.getState().runs,
 ): void {
-  savedRuns.set(player, runs)
+  updateOpenRun(player, { savedRuns: runs })
 }
 
 /** Returns true if the user changed the scenario that was opened. Viewing its fix is not a change. */
@@ -18,12 +15,12 @@ export function hasUserChanges({ player }: Workspace): boolean {
   const { runs, past } = player.session()
   const isFix = (entry?: RunListEntry) => entry?.kind === 'fix'
   const fixes = runs.filter((entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent))).length
-  return savedRuns.has(player) || runs.length > 1 + fixes || past.length > fixes
+  return getOpenRun(player).savedRuns !== undefined || runs.length > 1 + fixes || past.length > fixes
 }
 
 export function hasUnsavedChanges(workspace: Workspace): boolean {
   const { runs } = workspace.player.getState()
-  return hasUserChanges(workspace) && !areRunListsEqual(savedRuns.get(workspace.player) ?? [], runs)
+  return hasUserChanges(workspace) && !areRunListsEqual(getOpenRun(workspace.player).savedRuns ?? [], runs)
 }
 
 /** Compares two lists of runs, including names and hidden flags but not the playback position. */

@@ -10,11 +10,7 @@ import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { useWorkspaceOpener } from '#visualizer/player/ui/state/workspace-context.ts'
 import type { AutosaveRecord, WorkEntry } from './records.ts'
-import {
-  hasPausePointDrafts,
-  getPausePointDrafts,
-  subscribeToPausePointDrafts,
-} from '#visualizer/lessons/ui/pause-points/store.ts'
+import { hasPausePointDrafts, getPausePointDrafts } from '#visualizer/lessons/ui/pause-points/store.ts'
 import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { closedRunId, saveTabAutosaveSlot, unloadAutosave } from './reload-state.ts'
@@ -23,8 +19,10 @@ import { hasUserChanges, hasUnsavedChanges } from './unsaved-changes.ts'
 import { hasAnswers, withLearnerAnswers } from './workspace-file.ts'
 import { getSaveWarning, reportSave } from '#visualizer/player/ui/state/work-storage.ts'
 import { dismissAutosaveOffer, offerAutosave } from './restore-offer.ts'
-import { getWorkSignature, hasOwnText, hasOwnWork, listedRuns, type ListedRun } from './own-work.ts'
+import { getWorkSignature, hasOwnText, hasOwnWork } from './own-work.ts'
 import { createWorkSlot, getWorkSlot, loadWork, saveWork, useWorkStore } from './work-store.ts'
+import type { ListedRun } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getOpenRun, updateOpenRun, subscribeToOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Autosaves the open workspace, and offers to reopen it if a link or a file replaces it. */
 export function useAutosave(): void {
@@ -47,7 +45,7 @@ export function useAutosave(): void {
     const isPlainPage = workspace.pristine !== undefined && workspace.sharedScript === undefined
     if (useUiStore.getState().isPresenting || isPlainPage) return
 
-    const listed = listedRuns.get(replaced.player)
+    const { listed } = getOpenRun(replaced.player)
     const load = async () => (await import('./deserializer.ts')).openAutosave(record, listed && { slot: listed.slot })
     if (!workspace.isRerun) offerAutosave(opener, `Your work on “${record.title}” was replaced.`, 'Reopen', load)
     else if (countUserRuns(replaced) > 1)
@@ -107,15 +105,12 @@ function createAutosave(workspace: Workspace, loaded: Serializer): AutosaveRecor
 /** Returns the workspace's entry if it has to be written. It starts one when the workspace becomes the user's work. */
 function findOutdatedEntry(workspace: Workspace, isPresenting: boolean): ListedRun | undefined {
   const { player } = workspace
-  const listed = listedRuns.get(player)
+  const { listed } = getOpenRun(player)
   if (listed?.signature === getWorkSignature(workspace)) return undefined
 
   const next = chooseEntry(workspace, listed, isPresenting)
-  listedRuns.delete(player)
-  if (!next) return undefined
-
-  next.isImprovised = isPresenting
-  listedRuns.set(player, next)
+  if (next) next.isImprovised = isPresenting
+  updateOpenRun(player, { listed: next })
   return next
 }
 
@@ -165,7 +160,7 @@ export async function autosaveIfRecording(workspace: Workspace): Promise<Workspa
 
   const earlier = (await loadWork()).find((entry) => isEntryOfRecording(entry, workspace))
   const listed = { slot: earlier ? getWorkSlot(earlier) : createWorkSlot() }
-  listedRuns.set(workspace.player, listed)
+  updateOpenRun(workspace.player, { listed })
 
   // The regular autosave reports a failed download.
   const loaded = await loadSerializer().catch(() => undefined)
@@ -189,7 +184,7 @@ const leftRuns = new Set<ListedRun>()
 
 function continueLeftEntry({ player, isReceived }: Workspace, signature: string): void {
   const left = [...leftRuns].find((listed) => listed.signature === signature)
-  if (left && isReceived === false && !listedRuns.has(player)) listedRuns.set(player, left)
+  if (left && isReceived === false && !getOpenRun(player).listed) updateOpenRun(player, { listed: left })
 }
 
 /** The id of an autosave that has no entry, and so exists only in `unloadAutosave`. */
@@ -238,7 +233,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecor
   }
   function writeOnUnload(): void {
     void write()
-    const slot = listedRuns.get(player)?.slot
+    const slot = getOpenRun(player).listed?.slot
     const id = slot?.id ?? UNLISTED
     if (slot && hasUnsavedWork(workspace)) closedRunId.write(id)
 
@@ -267,7 +262,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecor
   document.addEventListener('visibilitychange', () => document.hidden && void write(), { signal })
   const subscriptions = [
     player.subscribe(onChange),
-    subscribeToPausePointDrafts(player, onChange),
+    subscribeToOpenRun(player, ['drafts'], onChange),
     // A pending change belongs to the mode in which it was made.
     useUiStore.subscribe((now, before) => now.isPresenting !== before.isPresenting && void write(before)),
   ]
@@ -281,7 +276,7 @@ function startAutosave(workspace: Workspace, onAbandoned: (record: AutosaveRecor
     for (const unsubscribe of subscriptions) unsubscribe()
     const finish = async () => {
       await write()
-      const listed = listedRuns.get(player)
+      const { listed } = getOpenRun(player)
       if (listed) leftRuns.add(listed)
       if (serializer && hasUnsavedWork(workspace)) onAbandoned(createAutosave(workspace, serializer))
     }

@@ -11,8 +11,8 @@ import {
   loadWork,
   removeWork,
   saveWork,
-  type WorkSlot,
 } from './work-store.ts'
+import type { WorkSlot } from '#visualizer/player/ui/state/open-run-types.ts'
 
 // Other test files leave entries that they could not store.
 beforeEach(async () => {

@@ -6,6 +6,7 @@ import { reportSave, type WorkKind } from '#visualizer/player/ui/state/work-stor
 import { workDb } from './database.ts'
 import { takeOverEarlierWork } from './earlier-versions.ts'
 import { generateId, parseWorkEntries, type EntryKind, type WorkEntry } from './records.ts'
+import type { WorkSlot } from '#visualizer/player/ui/state/open-run-types.ts'
 
 /**
  * The one list of what the user has made: runs, lectures, algorithms and rooms.
@@ -14,14 +15,6 @@ import { generateId, parseWorkEntries, type EntryKind, type WorkEntry } from './
  * seen. If another revision remains, another tab wrote it, and the writer continues in a copy. A write needs no reply
  * from the database for that, so it is safe even while the page unloads.
  */
-
-/** An editor's handle on one entry. Only this module changes it. */
-export interface WorkSlot {
-  id: string
-  /** The revisions that the next write replaces: the stored one, and those that are being written. */
-  revisions: readonly string[]
-  copyOf?: string | undefined
-}
 
 export type Work = Pick<WorkEntry, 'title' | 'summary' | 'content'> & { readonly kind: EntryKind }
 

@@ -8,22 +8,27 @@ import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
-import { useIsGoalHintOpen } from '../store.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { useHighlight } from '#visualizer/player/ui/state/useHighlight.ts'
-import { usePlayer, usePlayerState, usePlayerSelector, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { buildNarration } from '../result/headline.ts'
 import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
 import { findCaptionEdit } from '../result/caption-edit.ts'
 import { ReachedCaption, ResultCaption, type CaptionProps } from '../result/ResultCaption.tsx'
 import { SkipButton } from '../result/StepButtons.tsx'
 import { ShowFixButton } from '../ShowFixButton.tsx'
+import {
+  usePlayer,
+  usePlayerState,
+  usePlayerSelector,
+  useWorkspace,
+  useOpenRun,
+} from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
 export function Caption(props: CaptionProps) {
   const workspace = useWorkspace()
   const explained = usePlayerSelector(() => findCaptionEdit(workspace))
-  const isHintOpen = useIsGoalHintOpen()
+  const isHintOpen = useOpenRun('isHintOpen')
   const hasGoal = useLearnerGoalText() !== undefined
   const { status, isPreview } = usePlayerState()
   const isSolved = usePlayerSelector(() => hasGoal && !isPreview && solvesGoal(workspace))

@@ -1,7 +1,6 @@
 import { use, useEffect, useLayoutEffect } from 'react'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { usePlayer, usePlayerSelector, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { awaitOpeningCrash, isAtOpeningCrash } from '../opening-crash.ts'
 import type { CaptionProps } from '../result/ResultCaption.tsx'
@@ -11,8 +10,9 @@ import { Caption } from './Caption.tsx'
 import { LessonCaption } from '../LessonCaption.tsx'
 import { FaultToolPrompt } from './FaultToolPrompt.tsx'
 import { StepCaption } from '../why/StepCaption.tsx'
-import { getShownStep, useWhyStore } from '#visualizer/player/ui/state/why.ts'
+import { getShownStep } from '#visualizer/player/ui/state/why.ts'
 import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
+import { usePlayer, usePlayerSelector, usePlayerState, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 /** The text area below the simulation. Shows a fault tool's instructions, a lesson question or the caption. */
 export function CaptionBand({ afterResult }: CaptionProps) {
@@ -23,7 +23,8 @@ export function CaptionBand({ afterResult }: CaptionProps) {
   const sideQuestion = useAdHocQuestion()
   const awaitsCrash = useOpeningCrash()
   useStepSource()
-  const { why, counterexampleStep } = useWhyStore()
+  const why = useOpenRun('why')
+  const counterexampleStep = useOpenRun('counterexampleStep')
   const step = why && getShownStep(why)
 
   if (tool && !isPreview) return <FaultToolPrompt tool={tool} />

@@ -13,13 +13,15 @@ import {
 } from './attempt.ts'
 import { revealInspectorTab } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { switchToRun } from '../result/original-run.ts'
-import { updateLessonState, useIsInExercise, useIsLearnerGoalShown } from '../store.ts'
-import { getCurrentGoal, needsStudentId, type GoalWithScenario } from './current-goal.ts'
+import { useIsInExercise, useIsLearnerGoalShown } from '../store.ts'
+import { getCurrentGoal, needsStudentId } from './current-goal.ts'
 import { countLearnerEdits } from '#engine/checkers/learner-edits.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { useGoalStatus } from './useGoalStatus.ts'
 import { describeGoalLimits } from '#visualizer/captions/goal-limits.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import type { GoalWithScenario } from '#visualizer/player/ui/state/open-run-types.ts'
+import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Returns the text of the learner's goal, or `undefined` if the goal is not being shown. */
 export function useLearnerGoalText(): string | undefined {
@@ -53,7 +55,7 @@ function StudentIdPrompt() {
 }
 
 function closeGoal(workspace: Workspace): void {
-  updateLessonState(workspace, { isGoalOpen: false })
+  updateOpenRun(workspace.player, { isGoalOpen: false })
   workspace.player.reveal(undefined)
 }
 
@@ -61,12 +63,12 @@ function closeGoal(workspace: Workspace): void {
 function showHint(workspace: Workspace): void {
   const { player } = workspace
   const run = player.run()
-  updateLessonState(workspace, { isHintOpen: true })
+  updateOpenRun(workspace.player, { isHintOpen: true })
 
   const unsubscribe = player.subscribe(() => {
     if (player.run() === run) return
     unsubscribe()
-    updateLessonState(workspace, { isHintOpen: false })
+    updateOpenRun(workspace.player, { isHintOpen: false })
   })
 }
 
@@ -76,7 +78,7 @@ function showGoalPanel(): void {
 }
 
 function playWithNarration(workspace: Workspace): void {
-  updateLessonState(workspace, { wantsNarration: true })
+  updateOpenRun(workspace.player, { wantsNarration: true })
   workspace.player.reveal(undefined)
   workspace.player.seek(0)
 }
@@ -172,7 +174,7 @@ export function GoalHint() {
       heading="Hint"
       text={getCurrentGoal(workspace)?.hint ?? ''}
       action={
-        <Button variant="outline" onClick={() => updateLessonState(workspace, { isHintOpen: false })}>
+        <Button variant="outline" onClick={() => updateOpenRun(workspace.player, { isHintOpen: false })}>
           Back
         </Button>
       }

@@ -9,8 +9,8 @@ import { getShownRunEntry, type RunListEntry } from '#visualizer/player/run-list
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { Run } from '#engine/run/run.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { isLearnerGoalShown, updateLessonState } from '../store.ts'
-import { getCurrentGoal, isGoalAttemptRun, type GoalWithScenario } from './current-goal.ts'
+import { isLearnerGoalShown } from '../store.ts'
+import { getCurrentGoal, isGoalAttemptRun } from './current-goal.ts'
 import { explainMissedGoal } from '#visualizer/captions/missed-goal.ts'
 import { provideEditRules } from '#visualizer/player/edit-rules.ts'
 import { createGoalEditRules } from '#visualizer/lessons/exercise/goal-edits.ts'
@@ -19,6 +19,8 @@ import { simulateToTime } from '#visualizer/player/session.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import type { GoalWithScenario } from '#visualizer/player/ui/state/open-run-types.ts'
+import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 export type GoalAttemptStatus =
   /** The displayed run is not an attempt at the goal, e.g. it uses another variant or seed. */
@@ -132,7 +134,7 @@ function openGoalRun(workspace: Workspace, kind: 'attempt' | 'solution', script:
   if (!task) return
   const { player, origin, isPreset } = workspace
   const { authored, variant } = task
-  updateLessonState(workspace, { isGoalOpen: true, isHintOpen: false })
+  updateOpenRun(workspace.player, { isGoalOpen: true, isHintOpen: false })
   useUiStore.getState().openTab('evidence')
   player.compare(null)
   player.seek(0)

@@ -1,35 +1,11 @@
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { withoutCaptions } from '#engine/simulator/scenario/parser.ts'
-import type { Micros } from '#engine/simulator/protocol.ts'
-import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
-import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-
-/** A goal for the learner (its text `say` and its conditions `reached`) and the scenario it applies to. */
-export interface GoalWithScenario {
-  readonly say: string
-  readonly reached: LearnerGoalSpec
-  readonly authored: Scenario
-  readonly variant: string | undefined
-  readonly hint?: string | undefined
-  /** Why an attempt that reaches the goal works. An exercise has none, because the student must explain that. */
-  readonly because?: string | undefined
-  readonly solution?: Scenario['script'] | undefined
-  /** Whether a lecturer assigned the task and expects a submission. */
-  readonly isExercise: boolean
-  /** The lecture part that sets the exercise. */
-  readonly part?: LecturePart
-  /** The id that this variant was derived from. Absent in the exercise's original run. */
-  readonly studentId?: string | undefined
-  /** The time at which a variant's events start. Until then, the caption shows the goal. */
-  readonly startsAt?: Micros
-}
+import type { GoalWithScenario } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getOpenRun, updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 type Exercise = Pick<GoalWithScenario, 'say' | 'reached' | 'hint' | 'part' | 'studentId' | 'startsAt'>
-
-const exercises = new WeakMap<Player, GoalWithScenario>()
 
 /** Assigns a lecturer's exercise to a workspace. The scenario and hint are taken from `source`. */
 export function assignExercise({ player }: Workspace, exercise: Exercise, source: Workspace): void {
@@ -41,13 +17,8 @@ export function assignExercise({ player }: Workspace, exercise: Exercise, source
   const authored = isUneditedRun(plan) ? plan.scenario : { ...withoutCaptions(plan.scenario), stops: [] }
 
   const { goal, hint } = source.origin.lesson ?? {}
-  exercises.set(player, {
-    hint: goal === exercise.say ? hint : undefined,
-    ...exercise,
-    authored,
-    variant,
-    isExercise: true,
-  })
+  const ownHint = goal === exercise.say ? hint : undefined
+  updateOpenRun(player, { exercise: { hint: ownHint, ...exercise, authored, variant, isExercise: true } })
 }
 
 /** Returns true if the student must enter their id before they can work on the exercise. */
@@ -60,7 +31,7 @@ export const isGoalAttemptRun = (entry: RunListEntry | undefined): boolean =>
 
 /** Returns the lecturer's exercise if one is set, otherwise the scenario's own goal. */
 export function getCurrentGoal({ player, origin }: Workspace): GoalWithScenario | undefined {
-  const exercise = exercises.get(player)
+  const { exercise } = getOpenRun(player)
   if (exercise) return exercise
 
   const { goal: say, reached, hint, because, solution } = origin.lesson ?? {}

@@ -29,7 +29,7 @@ export function QuestionPrompt() {
   if (!stop) return null
 
   const ask = () => {
-    dismissWhy()
+    dismissWhy(player)
     askAdHocQuestion(player, {
       question: stop.ask ?? '',
       subtitle: 'In the original run, without your change',

@@ -2,12 +2,10 @@ import type { ComponentProps, ReactNode } from 'react'
 import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { isUneditedRun, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
-import { usePlayerSelector, usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { interventionIcons } from '#visualizer/timeline/ui/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#visualizer/timeline/ui/transport/BigPlayButton.tsx'
 import { findExplainedEdit, type ExplainedEdit } from '#visualizer/results/explained-edit.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#visualizer/results/result.ts'
-import { useAdHocFeedback } from '../ad-hoc-question.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
@@ -21,6 +19,7 @@ import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from '
 import { ReplayButton, SkipButton } from './StepButtons.tsx'
 import { useFaultAnswer } from './useFaultAnswer.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
+import { usePlayerSelector, usePlayerState, useWorkspace, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -47,7 +46,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const wasBroken = headline?.result.isAnyway
   const nextStep = tone === 'plain' && !hasGoal && isSafe(result?.kind) && !wasBroken && afterResult
 
-  const feedback = [usePredictionFeedback(), useAdHocFeedback()]
+  const feedback = [usePredictionFeedback(), useOpenRun('sideFeedback')]
   const detail = [...(isSandbox ? [] : feedback), model.detail].filter(Boolean).join(' ')
   const offersPrediction = isEditedScenario && !hasGoal && !detail && !headline
 

@@ -4,7 +4,7 @@ import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { Prose } from '#visualizer/base/ui/components/Prose.tsx'
 import { useReturnFocus } from '#visualizer/base/ui/hooks/useReturnFocus.ts'
 import { usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
-import { chooseStep, closeWhy, getShownStep, type Why } from '#visualizer/player/ui/state/why.ts'
+import { chooseStep, closeWhy, getShownStep } from '#visualizer/player/ui/state/why.ts'
 import { formatSteps } from '#visualizer/results/counterexample/format.ts'
 import { getResultTime, isSpoiler, UNSAFE_KINDS, type Remark, type Result } from '#visualizer/results/result.ts'
 import { findListedViolation } from '#visualizer/results/why/listed-violation.ts'
@@ -14,6 +14,7 @@ import { QuestionPrompt } from '../result/Prompts.tsx'
 import { useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
 import { CopyStepsButton, StepList } from './StepList.tsx'
 import './why.css'
+import type { Why } from '#visualizer/player/ui/state/open-run-types.ts'
 
 /** The events that led to a result, and the result's remarks. It holds still while the playhead moves. */
 export function WhyPanel({ why }: { why: Why }) {

@@ -3,22 +3,23 @@ import { getShownRunEntry } from '#visualizer/player/run-list.ts'
 import { hasSameEvents } from '#visualizer/player/pacer.ts'
 import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { usePlayer } from '#visualizer/player/ui/state/usePlayer.ts'
-import { dismissWhy, useWhyStore, type Why } from '#visualizer/player/ui/state/why.ts'
+import { dismissWhy } from '#visualizer/player/ui/state/why.ts'
+import type { Why } from '#visualizer/player/ui/state/open-run-types.ts'
+import { usePlayer, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
 
 const WhyPanel = lazyComponent<'WhyPanel', { why: Why }>(() => import('./WhyPanel.tsx'), 'WhyPanel')
 
 /** Shows Why? while it is open. It closes when its run changes, or when the user asks for something else in its place. */
 export function WhySlot() {
   const player = usePlayer()
-  const { why } = useWhyStore()
-  const isOfRun = why?.player === player && hasSameEvents(getShownRunEntry(why.origin).run.plan, player.run().plan)
-  useEffect(() => (isOfRun ? undefined : dismissWhy()), [why, isOfRun])
+  const why = useOpenRun('why')
+  const isOfRun = why !== undefined && hasSameEvents(getShownRunEntry(why.origin).run.plan, player.run().plan)
+  useEffect(() => (why && !isOfRun ? dismissWhy(player) : undefined), [player, why, isOfRun])
 
   const inspectorKey = useUiStore((ui) => JSON.stringify([ui.tab, ui.isInspectorOpen]))
   // Show state makes a new selection, even if the Node tab behind Why? already has that node.
   const nodeTabSelection = useUiStore((ui) => ui.tab === 'node' && ui.selection)
-  useEffect(() => dismissWhy, [inspectorKey, nodeTabSelection])
+  useEffect(() => () => dismissWhy(player), [player, inspectorKey, nodeTabSelection])
 
   return isOfRun && <WhyPanel why={why} />
 }

@@ -7,18 +7,14 @@ import { isPausedAtQuestion } from '#visualizer/player/ui/state/selectors/open-q
 /** How long a new request stays hidden, in playback time rather than simulated time. */
 const DEBOUNCE_SECONDS = 0.25
 
-/** The playhead position at which each player was last paused. */
-const lastPausedAt = new WeakMap<Player, Micros>()
-
 /**
  * Returns true if playback is running and a request is so new that showing it in a list could flicker. A request that
- * was already visible at the last pause never counts as new.
+ * was already made when playback began never counts as new.
  */
 export function isRequestTooNewToShow(calledAt: Micros, player: Player): boolean {
   const { status, at: now } = player.getState()
-  if (status !== 'playing') lastPausedAt.set(player, now)
   const isNew =
-    calledAt > (lastPausedAt.get(player) ?? 0) && now - calledAt < msToMicros(player.run().plan.pace * DEBOUNCE_SECONDS)
+    calledAt > player.playback().start.at && now - calledAt < msToMicros(player.run().plan.pace * DEBOUNCE_SECONDS)
   return status === 'playing' && isNew
 }
 

@@ -1,16 +1,12 @@
-import type { LogSortOrder } from '#engine/simulator/scenario/schema.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore, type PredictionResultCallout } from '../ui-store.ts'
+import { updateOpenRun } from '../open-run.ts'
 
 /** Actions for what the figure, the state table and the timeline show. */
 
-export const showGraphAsMain = (player: Player): void => useUiStore.setState({ graphMainFor: player })
+export const showGraphAsMain = (player: Player): void => updateOpenRun(player, { isGraphMain: true })
 
-export const showDiagramAsMain = (): void => useUiStore.setState({ graphMainFor: null })
-
-/** Shows the servers' diagnostic logs in `order`, or the graph if `order` is `null`. */
-export const showDiagnosticLog = (player: Player, order: LogSortOrder | null): void =>
-  useUiStore.setState({ logs: { player, order } })
+export const showDiagramAsMain = (player: Player): void => updateOpenRun(player, { isGraphMain: false })
 
 export const setCallout = (callout: PredictionResultCallout | null): void => useUiStore.setState({ callout })
 

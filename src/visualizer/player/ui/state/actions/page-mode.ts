@@ -34,6 +34,5 @@ export const resetForWorkspace = ({ isWelcome }: { readonly isWelcome?: boolean 
     pseudocodeNode: undefined,
     menu: null,
     notice: null,
-    graphMainFor: null,
     onboardingStep: isWelcome ? 'stage' : null,
   }))

@@ -1,16 +1,14 @@
 import type { Player } from '#visualizer/player/player.ts'
 import { useUiStore } from '../ui-store.ts'
+import { getOpenRun, updateOpenRun } from '../open-run.ts'
 
 /** A run's controls stay on screen while its replacement loads. What the user does with them is meant for the new run. */
 
 type UserAction = (player: Player) => void
 
-/** The actions that wait for each replacement in progress, from the first to start to the last. */
-const waitingActions = new WeakMap<Player, UserAction[][]>()
-
 /** Returns true if the run is being replaced. `action` then waits, and gets the player of the new run. */
 export function deferIfReplacing(player: Player, action: UserAction): boolean {
-  const actions = waitingActions.get(player)?.at(-1)
+  const actions = getOpenRun(player).waitingActions?.at(-1)
   actions?.push(action)
   return actions !== undefined
 }
@@ -37,9 +35,9 @@ function hasSameAlgorithm(player: Player, next: Player): boolean {
  */
 export async function deferActionsUntil(player: Player, replacement: Promise<Player | undefined>): Promise<void> {
   const actions: UserAction[] = []
-  const pending = waitingActions.get(player) ?? []
+  const pending = getOpenRun(player).waitingActions ?? []
   pending.push(actions)
-  waitingActions.set(player, pending)
+  updateOpenRun(player, { waitingActions: pending })
 
   let shown: Player | undefined = player
   try {
