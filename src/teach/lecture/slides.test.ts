@@ -8,7 +8,7 @@ import {
   type Slide,
   type SlideNavigationState,
   type SlideAction,
-  goToSlide,
+  locateSlide,
   locateSlideStops,
 } from './slides.ts'
 import { createTestRun } from '#visualizer/player/testing/test-player.ts'
@@ -77,7 +77,7 @@ describe('getSlideAction', () => {
   })
 })
 
-test('getSlidePosition finds every slide after goToSlide, forwards and backwards', () => {
+test('getSlidePosition finds every slide after a jump to it, forwards and backwards', () => {
   const slides = getSlides(located, undefined, {})
   const player = createPlayer({ run, at: 0 })
   const currentPosition = () => {
@@ -93,7 +93,8 @@ test('getSlidePosition finds every slide after goToSlide, forwards and backwards
   const indices = [...slides.keys()]
   for (const i of [...indices, ...indices.toReversed()]) {
     const slide = slides[i]
-    if (slide) player.setSession(goToSlide(player.session(), slide, 0), false)
+    const place = slide && locateSlide(player.session(), slide, 0)
+    if (place) player.jumpToPlace(place)
     expect(currentPosition()).toBe(i)
     expect(player.getState().status === 'asking').toBe('stopIndex' in (slide ?? {}))
   }

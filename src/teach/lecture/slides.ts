@@ -11,10 +11,11 @@ import {
 import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.ts'
 import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#visualizer/player/question-verdicts.ts'
-import { getShownRunEntry, replaceRunListEntry, type RunListEntry } from '#visualizer/player/run-list.ts'
-import { setPlayhead, showPausePoint, simulateToTime, type PlayerSession } from '#visualizer/player/session.ts'
+import type { RunListEntry } from '#visualizer/player/run-list.ts'
+import { simulateToTime, type PlayerSession } from '#visualizer/player/session.ts'
 import type { Run } from '#engine/run/run.ts'
 import type { Micros } from '#engine/simulator/protocol.ts'
+import type { LessonPlace } from '#visualizer/player/commands/questions.ts'
 
 /** One position in a lecture part at which pressing "next" pauses. */
 export type Slide = {
@@ -160,41 +161,33 @@ export function locateSlideStops({ timeline, plan }: Run, verdictTimes: DemoVerd
   return getReachedPointsWithVerdicts(timeline, verdictTimes)
 }
 
-/** Makes playback pause at a slide of the shown run, even if its stop was answered before a rewind. */
-export function reopenSlideStop(session: PlayerSession, slide: Slide | undefined): PlayerSession {
-  const answers = new Map(session.answers)
-  const { run } = getShownRunEntry(session)
-  const located = slide && 'stopIndex' in slide && locateSlideStops(run, session.verdictTimes)[slide.stopIndex]
-  if (located) answers.delete(getPausePointAnswerKey(located.stop))
-  return { ...session, answers, narration: 'each' }
-}
-
 /**
- * Moves the player to a slide. Earlier questions count as answered or skipped, and later answers are cleared.
+ * Returns the place of a slide. Earlier questions count as answered or skipped, and later answers are cleared.
  * `authoredIndex` and `fixedIndex` locate the original run and the run with the fix in the run list.
  */
-export function goToSlide(session: PlayerSession, slide: Slide, authoredIndex: number, fixedIndex = -1): PlayerSession {
-  const authored = session.runs[authoredIndex]
+export function locateSlide(
+  { runs, answers: given, verdictTimes }: Pick<PlayerSession, 'runs' | 'answers' | 'verdictTimes'>,
+  slide: Slide,
+  authoredIndex: number,
+  fixedIndex = -1,
+): LessonPlace | undefined {
+  const authored = runs[authoredIndex]
   const shown = slide.isFixed ? fixedIndex : authoredIndex
-  const entry = session.runs[shown]
-  if (!authored || !entry) return session
+  const entry = runs[shown]
+  if (!authored || !entry) return undefined
 
   const run = 'at' in slide && isEndlessRun(entry.run.plan) ? entry.run.extendPast(slide.at) : entry.run
-  const stops = locateSlideStops(run, session.verdictTimes)
+  const stops = locateSlideStops(run, verdictTimes)
   const until = countStopsBefore(slide, stops)
-  const authoredStops = slide.isFixed ? locateSlideStops(authored.run, session.verdictTimes) : []
-  const answers = keepAnswers(session, [...authoredStops, ...stops.slice(0, until)], stops.slice(until))
+  const authoredStops = slide.isFixed ? locateSlideStops(authored.run, verdictTimes) : []
+  const answers = keepAnswers(given, [...authoredStops, ...stops.slice(0, until)], stops.slice(until))
 
-  const extended = run === entry.run ? session : replaceRunListEntry(session, { ...entry, run }, shown)
-  const beside = slide.isFixed ? authored.id : null
-  const reset: PlayerSession = { ...extended, shown, beside, loop: null, stop: null, narration: 'each', answers }
-
-  const target = 'stopIndex' in slide ? stops[until] : undefined
-  if (target) return showPausePoint(reset, target)
-  return setPlayhead({ ...reset, placed: null }, simulateToTime(run.timeline, getSlideTime(slide, run.plan)))
+  const point = 'stopIndex' in slide ? stops[until] : undefined
+  const moment = point?.moment ?? simulateToTime(run.timeline, getSlideTime(slide, run.plan))
+  return { shown, run, beside: slide.isFixed ? authored.id : null, narration: 'each', answers, point, moment }
 }
 
-function keepAnswers({ answers }: PlayerSession, passed: Stops, ahead: Stops): PlayerSession['answers'] {
+function keepAnswers(answers: PlayerSession['answers'], passed: Stops, ahead: Stops): PlayerSession['answers'] {
   const toKey = ({ stop }: LocatedPausePoint) => getPausePointAnswerKey(stop)
   const kept = new Map(passed.map(toKey).map((key) => [key, answers.get(key) ?? 'skip']))
   for (const point of ahead) kept.delete(toKey(point))

@@ -20,7 +20,15 @@ import {
   type RunListEntryMetadata,
 } from './run-list.ts'
 import { isMomentAfter } from './stepping.ts'
-import { simulateToTime, updatePausePointAfterSeek, seekToTime, type UndoEntry, type PlayerSession } from './session.ts'
+import {
+  simulateToTime,
+  updatePausePointAfterSeek,
+  seekToResult,
+  seekToTime,
+  type PlacedFault,
+  type UndoEntry,
+  type PlayerSession,
+} from './session.ts'
 import { getUserPausePoints } from './pause-points.ts'
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'
@@ -128,21 +136,23 @@ export function showRunAfterScriptEdit(session: PlayerSession, run: Run): Player
   return seekToTime({ ...forked, stop: null }, session.exactAt)
 }
 
-/**
- * Shows `run`, in which a fault was placed or moved, at the time of its first change. With `keepsOriginal`, the shown
- * run stays in the list.
- */
-export function showRunWithPlacedFault(
-  session: PlayerSession,
-  run: Run,
-  changedAt: Micros,
-  keepsOriginal: boolean,
-): PlayerSession {
-  const parent = session.runs.find(({ id }) => id === getShownRunEntry(session).parent)
+/** A run in which a fault was placed or moved. */
+export interface FaultPlacement extends PlacedFault {
+  readonly run: Run
+  /** The time of the run's first change. */
+  readonly changedAt: Micros
+  /** True if the shown run stays in the list. */
+  readonly keepsOriginal: boolean
+}
+
+/** Returns the session one undo step after `start`, with the playhead at the result of the placed fault. */
+export function showRunWithPlacedFault(start: PlayerSession, placement: FaultPlacement): PlayerSession {
+  const { run, changedAt, keepsOriginal } = placement
+  const parent = start.runs.find(({ id }) => id === getShownRunEntry(start).parent)
   const overrides = parent ? { forkedAt: findFirstDifference(parent.run.plan, run.plan) ?? changedAt } : {}
 
-  const forked = showFork(session, run, changedAt, !keepsOriginal, overrides)
-  return { ...forked, stop: null }
+  const forked = showFork(start, run, changedAt, !keepsOriginal, overrides)
+  return seekToResult({ ...forked, stop: null }, placement)
 }
 
 /** Returns the time from which two runs differ, or undefined if they are the same. */

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { Run } from '#engine/run/run.ts'
 import type { RunListEntry } from './run-list.ts'
-import { jumpToPausePoint, locateAllPausePoints, applyPlayerPosition, getPlayerPosition } from './position.ts'
+import { locateAllPausePoints, getPlayerPosition } from './position.ts'
 import { createPlayer, type Player } from './player.ts'
 import { createTestRun } from './testing/test-player.ts'
 
@@ -37,8 +37,7 @@ function createPlayers(): void {
   follower = createTestPlayer()
 }
 function sync(): void {
-  const session = applyPlayerPosition(follower.session(), getPlayerPosition(leader.session()))
-  follower.setSession(session, leader.getState().status === 'playing')
+  follower.setPosition(getPlayerPosition(leader.session()), leader.getState().status === 'playing')
 }
 
 const moves = [
@@ -138,7 +137,7 @@ describe('syncing two players', () => {
   })
 })
 
-describe('jumpToPausePoint', () => {
+describe('jumpToStop', () => {
   test('numbers stops in chronological order, not in script order', () => {
     const player = createTestPlayer()
     expect(locateAllPausePoints(player.run()).map(({ stop }) => stop.say)).toEqual(['One.', 'Two.', 'Three.'])
@@ -146,17 +145,16 @@ describe('jumpToPausePoint', () => {
 
   test('leaves the skipped questions unanswered', () => {
     const player = createTestPlayer()
-    const session = jumpToPausePoint(player.session(), 3)
-    if (session) player.setSession(session, false)
+    expect(player.jumpToStop(3)).toBe(true)
     expect(player.getState()).toMatchObject({ at: 300_000, stop: { index: 1 } })
     player.stepStop(-1)
     player.stepStop(-1)
     expect(player.getState()).toMatchObject({ status: 'asking', at: 200_000 })
   })
 
-  test('returns undefined for a number out of range', () => {
+  test('returns false for a number out of range', () => {
     const player = createTestPlayer()
-    expect(jumpToPausePoint(player.session(), 4)).toBeUndefined()
-    expect(jumpToPausePoint(player.session(), 0)).toBeUndefined()
+    expect(player.jumpToStop(4)).toBe(false)
+    expect(player.jumpToStop(0)).toBe(false)
   })
 })

@@ -1,6 +1,6 @@
 import type { Run } from '#engine/run/run.ts'
 import { getShownRunEntry } from './run-list.ts'
-import { setPlayhead, showPausePoint, simulateToTime, type PausePointAnswer, type PlayerSession } from './session.ts'
+import { setPlayhead, simulateToTime, type PausePointAnswer, type PlayerSession } from './session.ts'
 import { getReachedPausePoints, type LocatedPausePoint } from './pause-points.ts'
 
 /** A serializable player position, used to keep another player with the same runs in sync. */
@@ -29,10 +29,4 @@ export function applyPlayerPosition(session: PlayerSession, { answers, ...positi
 export function locateAllPausePoints({ timeline }: Run): readonly LocatedPausePoint[] {
   timeline.advanceTo(timeline.plan.endsAt)
   return getReachedPausePoints(timeline)
-}
-
-/** Jumps to the nth stop (counted from 1), skipping any in between. Returns `undefined` if there is none. */
-export function jumpToPausePoint(session: PlayerSession, number: number): PlayerSession | undefined {
-  const located = locateAllPausePoints(getShownRunEntry(session).run)[number - 1]
-  return located && showPausePoint({ ...session, stop: null }, located)
 }

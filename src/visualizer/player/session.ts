@@ -146,9 +146,7 @@ export const getPlacedFault = ({ placed, exactAt }: PlayerSession): PlacedFault 
 
 /** Moves the playhead to the time `resultAt`, where the fault at `at` shows its result. Extends a sandbox if needed. */
 export function seekToResult(session: PlayerSession, { at, resultAt }: PlacedFault): PlayerSession {
-  const entry = getShownRunEntry(session)
-  const run = isEndlessRun(entry.run.plan) ? entry.run.extendPast(resultAt) : entry.run
-  const moved = seekToTime(replaceRunListEntry(session, { ...entry, run }), resultAt)
+  const moved = seekToTime(extendSandboxPast(session, resultAt), resultAt)
   return { ...moved, placed: { at, resultAt: moved.exactAt } }
 }
 
@@ -415,16 +413,18 @@ function askAgain(session: PlayerSession, { index, stop, at }: ShownPausePoint):
 /** Prepares to play on from the end of the shown run. A recording cannot continue, so it starts again. */
 export function continueAfterRunEnd(session: PlayerSession): PlayerSession {
   const { tape } = getShownRunEntry(session).run.plan.protocol
-  return tape ? seekToTime(session, 0) : extendShownRun(session)
+  return tape ? seekToTime(session, 0) : updateShownRun(session, (run) => run.extend())
 }
 
-export function extendShownRun(session: PlayerSession): PlayerSession {
-  const entry = getShownRunEntry(session)
-  return replaceRunListEntry(session, { ...entry, run: entry.run.extend() })
-}
+export const extendSandboxPast = (session: PlayerSession, at: Micros): PlayerSession =>
+  updateShownRun(session, (run) => (isEndlessRun(run.plan) ? run.extendPast(at) : run))
 
-export function extendShownRunPastScript(session: PlayerSession): PlayerSession {
+export const extendShownRunPastScript = (session: PlayerSession): PlayerSession =>
+  updateShownRun(session, extendPastScript)
+
+/** Replaces the shown run without an undo step. */
+export function updateShownRun(session: PlayerSession, update: (run: Run) => Run): PlayerSession {
   const entry = getShownRunEntry(session)
-  const run = extendPastScript(entry.run)
+  const run = update(entry.run)
   return run === entry.run ? session : replaceRunListEntry(session, { ...entry, run })
 }

@@ -1,19 +1,12 @@
 /** Moves the playhead along the steps from an action or a request to its result. */
 import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Player } from './player.ts'
-import { seekToResult } from './session.ts'
 
 /** Returns the times at which the sentences on the way to a result begin, with that of the action and of the result. */
 export function listStepTimes(player: Player): readonly Micros[] {
   const told = player.steps().filter(({ resultAt, text }) => resultAt !== undefined && text !== '')
   const times = told.flatMap(({ at, resultAt = at }) => [Math.min(at, resultAt), resultAt])
   return [...new Set(times)].toSorted((a, b) => a - b)
-}
-
-/** Moves the playhead to a time, which may be beyond the end of a sandbox's timeline. */
-export function jumpToTime(player: Player, at: Micros, isPlaying: boolean): void {
-  const session = seekToResult(player.session(), { at, resultAt: at })
-  player.setSession({ ...session, placed: null }, isPlaying)
 }
 
 /** Pauses at the next or previous step. Returns false if the playhead is not among the steps. */
@@ -23,7 +16,7 @@ export function goToAdjacentStep(player: Player, direction: 1 | -1): boolean {
   const target = direction === 1 ? times.find((time) => time > at) : times.findLast((time) => time < at)
   if (target === undefined || (!player.currentStep() && !times.includes(at))) return false
 
-  jumpToTime(player, target, false)
+  player.jumpTo(target)
   return true
 }
 
@@ -35,7 +28,7 @@ export function findResultAhead(player: Player): Micros | undefined {
 
 export function skipToResult(player: Player): void {
   const resultAt = findResultAhead(player)
-  if (resultAt !== undefined) jumpToTime(player, resultAt, player.getState().status === 'playing')
+  if (resultAt !== undefined) player.jumpTo(resultAt, player.getState().status === 'playing')
 }
 
 /** Returns the time of the user's action, if its steps have led to a later result and are over. */

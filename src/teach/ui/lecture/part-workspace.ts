@@ -3,7 +3,7 @@ import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Run } from '#engine/run/run.ts'
 import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
 import { addResultSlides } from '#teach/lecture/demo-slides.ts'
-import { getSlides, locateSlideStops, type Slide, goToSlide } from '#teach/lecture/slides.ts'
+import { getSlides, locateSlideStops, type Slide, locateSlide } from '#teach/lecture/slides.ts'
 import { getReachedPointsWithVerdicts, type DemoVerdictTimes } from '#visualizer/player/question-verdicts.ts'
 import {
   getApplicablePausePoints,
@@ -186,10 +186,15 @@ function seekToSlide(workspace: Workspace, slide: Slide, answers?: LecturePositi
   const { player } = workspace
   const authoredIndex = () => findPreparedRunIndex(workspace)
   if (authoredIndex() < 0) addOriginalRun(player, getPreparedRun(workspace))
-  const session = () => ({ ...player.session(), ...(answers && { answers: new Map(answers) }) })
-  if (!slide.isFixed) return player.setSession(goToSlide(session(), slide, authoredIndex()), false)
-  player.show(authoredIndex())
-  if (findFixRunIndex(workspace) < 0) addFixRun(workspace)
-  player.show(authoredIndex())
-  player.setSession(goToSlide(session(), slide, authoredIndex(), findFixRunIndex(workspace)), false)
+  if (slide.isFixed) {
+    player.show(authoredIndex())
+    if (findFixRunIndex(workspace) < 0) addFixRun(workspace)
+    player.show(authoredIndex())
+  }
+
+  const { runs, verdictTimes, answers: given } = player.session()
+  const lesson = { runs, verdictTimes, answers: new Map(answers ?? given) }
+  const place = locateSlide(lesson, slide, authoredIndex(), slide.isFixed ? findFixRunIndex(workspace) : undefined)
+  if (place) player.jumpToPlace(place)
+  else player.pause()
 }

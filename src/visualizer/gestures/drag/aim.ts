@@ -2,11 +2,10 @@ import { msToMicros, type Micros, type NodeId } from '#engine/simulator/protocol
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
-import { getShownRunEntry, replaceRunListEntry } from '#visualizer/player/run-list.ts'
-import { seekToTime, type PlayerSession } from '#visualizer/player/session.ts'
 import type { SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
 import { createFault, getMovableFaults, type MovableFault } from './faults.ts'
 import { Ruler, type DrawnRun } from './ruler.ts'
+import type { Player } from '#visualizer/player/player.ts'
 
 /** The fault that a tool would cause at a point of the diagram. */
 export interface Aim {
@@ -63,11 +62,8 @@ function findSilence(run: DrawnRun, x: number, at: Micros): Micros | undefined {
  * Moves the playhead to a point after the last step, where a fault then happens as it does at any playhead. Columns do
  * not show how long a silence lasts, so there the playhead moves only if it is before the silence.
  */
-export function seekToSilence(session: PlayerSession, aim: Aim, { columns }: SpaceTimeCoordinates): PlayerSession {
+export function seekToSilence(player: Player, aim: Aim, { columns }: SpaceTimeCoordinates): void {
   const since = aim.silentSince ?? aim.at
-  const moved = seekToTime(session, columns ? Math.max(since, session.exactAt) : aim.at)
-  if (moved.exactAt >= session.exactAt) return moved
-
   // The user has seen nothing after this point, so no second run is needed to keep it.
-  return replaceRunListEntry(moved, { ...getShownRunEntry(moved), frontier: moved.moment })
+  player.seekForEdit(columns ? Math.max(since, player.session().exactAt) : aim.at)
 }

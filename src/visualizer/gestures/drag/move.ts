@@ -3,11 +3,10 @@ import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts
 import { microsToMs, msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getAddedInterventions, hasSameJsonText, isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
-import { showRunWithPlacedFault } from '#visualizer/player/edits.ts'
 import { getUnansweredQuestions } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getShownRunEntry } from '#visualizer/player/run-list.ts'
-import { seekToResult, type PlayerSession } from '#visualizer/player/session.ts'
+import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import { hasQuestionAhead } from '#visualizer/player/spoilers.ts'
 import type { Run } from '#engine/run/run.ts'
 import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
@@ -34,7 +33,7 @@ interface Attempt {
 export class FaultMove {
   readonly fault: MovableFault
   /** The session before the drag. */
-  readonly start: PlayerSession
+  readonly start: Checkpoint
   private readonly player: Player
   private readonly run: Run
   /** The requests that were added to show the fault's effect. They keep their distance from it. */
@@ -43,18 +42,19 @@ export class FaultMove {
   private readonly hasOpenQuestion: boolean
   private readonly rules: EditRules | undefined
   private withoutFault: Run | undefined
-  private last: (Attempt & { readonly key: string; session?: PlayerSession }) | undefined
+  private last: (Attempt & { readonly key: string; session?: Checkpoint }) | undefined
 
   constructor(player: Player, fault: MovableFault) {
     const log = getTrafficLog(player)
     this.player = player
     this.fault = fault
-    this.start = player.session()
+    this.start = player.checkpoint()
     this.run = player.run()
     this.rules = getEditRules(player)
     this.requests = this.run.plan.script.filter((request) => fault.entries.some((entry) => log.follows(request, entry)))
     // An edited run no longer stops at the lesson's questions, but its caption still offers them.
-    const isOffered = !isUneditedRun(this.run.plan) && getUnansweredQuestions(this.run.plan, this.start).length > 0
+    const isOffered =
+      !isUneditedRun(this.run.plan) && getUnansweredQuestions(this.run.plan, player.session()).length > 0
     this.hasOpenQuestion = isOffered || hasQuestionAhead(player)
   }
 
@@ -66,12 +66,12 @@ export class FaultMove {
     const inView = coords.columns ? resultAt + 2 * getMedianServerDelay(run.plan) : coords.right / coords.scale
     const latest = Math.floor(Math.max(inView, resultAt))
     const end = isEndlessRun(run.plan) ? Infinity : run.plan.endsAt
-    const until = Math.min(latest, this.hasOpenQuestion ? getShownRunEntry(this.start).frontier.at : end)
+    const until = Math.min(latest, this.hasOpenQuestion ? getShownRunEntry(this.start.session).frontier.at : end)
     return new Ruler(drawRun(run.timeline, until, coords), this.fault.track)
   }
 
   /** Returns the session with the fault at `place`, and the playhead at its result. Throws `ScenarioError`. */
-  getSession(place: Placement): PlayerSession {
+  getSession(place: Placement): Checkpoint {
     const key = JSON.stringify([place.at, place.reaching, place.pin])
     if (key !== this.last?.key) this.last = { key, ...this.attempt(place) }
     return (this.last.session ??= this.showAttempt(this.last))
@@ -82,11 +82,11 @@ export class FaultMove {
     const session = this.getSession(place)
     const { entries = [], requests = [] } = (session !== this.start && this.last) || {}
     getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
-    this.player.setSession(session, false)
+    session.restore()
     return entries
   }
 
-  private showAttempt({ place, run, entries, requests }: Attempt): PlayerSession {
+  private showAttempt({ place, run, entries, requests }: Attempt): Checkpoint {
     const { fault, start } = this
     if (hasSameJsonText(entries, fault.entries)) return start
 
@@ -95,10 +95,16 @@ export class FaultMove {
     const isOwn = fault.entries.length > 0 && fault.entries.every((entry) => own.includes(entry))
     const removed = this.run.plan.script.filter((entry) => !run.plan.script.includes(entry))
     const changedAt = Math.min(...[...removed, ...entries].map(({ atMs }) => msToMicros(atMs)))
-    const edited = showRunWithPlacedFault(start, run, changedAt, !isEndlessRun(run.plan) && !isOwn)
+    const keepsOriginal = !isEndlessRun(run.plan) && !isOwn
 
     const lastAt = Math.max(place.at, ...requests.map(({ atMs }) => msToMicros(atMs)))
-    return seekToResult(edited, { at: place.at, resultAt: this.getResultTime(run, lastAt) })
+    return start.withFault({
+      run,
+      changedAt,
+      keepsOriginal,
+      at: place.at,
+      resultAt: this.getResultTime(run, lastAt),
+    })
   }
 
   private getRunWithoutFault(): Run {
@@ -109,7 +115,7 @@ export class FaultMove {
 
   /** The playhead never moves back, so that nothing that the user has seen disappears. */
   private getResultTime(run: Run, faultAt: Micros): Micros {
-    const earliest = Math.max(Math.floor(this.start.exactAt), faultAt)
+    const earliest = Math.max(Math.floor(this.start.session.exactAt), faultAt)
     // Under manual delivery, nothing happens without the user.
     if (this.hasOpenQuestion || usesManualDelivery(run.plan.scenario)) return earliest
     return Math.max(earliest, findSettledTime(run, faultAt))

@@ -4,6 +4,7 @@ import { microsToMs, type Micros } from '#engine/simulator/protocol.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import type { DraggedNodePosition } from '#engine/simulator/scenario/node-position.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
+import { omit } from '#engine/lib/omit.ts'
 import type { Run } from '#engine/run/run.ts'
 import type { PlayerCore } from '../core.ts'
 import {
@@ -13,12 +14,15 @@ import {
   showRunAfterScriptEdit,
   showRunWithIntervention,
   showRunWithNewSetup,
+  showRunWithPlacedFault,
+  switchShownRun,
   undoEdit,
+  type FaultPlacement,
 } from '../edits.ts'
 import { extendRunForManualDelivery, withoutStaleDeliveries } from '../manual-delivery.ts'
 import { endOpening } from '../opening.ts'
-import { getShownRunEntry, replaceRunListEntry } from '../run-list.ts'
-import { extendShownRunPastScript, simulateToTime, type PlayerSession } from '../session.ts'
+import { getShownRunEntry, replaceRunListEntry, type RunSourceScenario } from '../run-list.ts'
+import { extendShownRunPastScript, seekToTime, simulateToTime, updateShownRun, type PlayerSession } from '../session.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -33,6 +37,27 @@ interface AmendOptions {
   readonly isPlaying?: boolean
 }
 
+interface RestartOptions {
+  /** The time at which the new run is shown. */
+  readonly at: Micros
+  readonly isPlaying?: boolean
+  /** The id of the run to restart, if that is not the shown run. */
+  readonly runId?: string | undefined
+  /** The new run's scenario, or `null` for that of the workspace. By default, it stays the same. */
+  readonly source?: RunSourceScenario | null
+}
+
+/** A session that the player can return to. */
+export interface Checkpoint {
+  readonly session: PlayerSession
+  /** Makes this the player's session. Pauses unless `isPlaying`. */
+  restore(isPlaying?: boolean): void
+  /** Shows this session as one step of a drag. Like playback, this calls only the frame listeners. */
+  preview(): void
+  /** Returns the checkpoint one undo step later, at the result of a placed fault. The player does not change yet. */
+  withFault(placement: FaultPlacement): Checkpoint
+}
+
 /** Changes the shown run. */
 export interface Editing {
   /**
@@ -44,23 +69,28 @@ export interface Editing {
   editScript(interventions: readonly Intervention[]): void
   /** Restarts the shown run with a changed scenario of the same protocol. Throws `ScenarioError`. */
   editSetup(scenario: Scenario): void
+  /** Like `editSetup`, but for a run that the caller has created. */
+  restartWith(run: Run, options: RestartOptions): void
   /** Changes the shown run's title and stops, but not its events. Throws `ScenarioError` if a stop is invalid. */
   annotate(annotations: RunAnnotations): void
   undo(): void
   redo(): void
   /** Replaces the shown run without a new undo step. Up to the playhead, `run` must have the same events. */
   amend(run: Run, options?: AmendOptions): void
+  /** Pauses and extends the shown run if it ends at or before `at`. */
+  extendPast(at: Micros): void
+  /** Pauses, and extends the shown run so that it shows the effects of its last intervention. */
+  extendPastScript(): void
   /** Sets the nodes that the user has moved in the graph. This is not an edit of the run, so it is not undone. */
   moveNodes(movedNodes: readonly DraggedNodePosition[]): void
   /** Draws a run to its end, so that the user can edit all of it without playing it. `undefined` ends this. */
   reveal(run: Run | undefined): void
-  setSession(session: PlayerSession, isPlaying: boolean): void
-  /** Shows a session as one step of a drag. Like playback, this calls only the frame listeners. */
-  preview(session: PlayerSession): void
+  /** Remembers the current session, with its runs, its playhead and its undo history. */
+  checkpoint(): Checkpoint
 }
 
 export function createEditing(core: PlayerCore): Editing {
-  const { queue, change, move } = core
+  const { view, change, move, moveNow } = core
   return {
     intervene: (...interventions) => intervene(core, interventions),
     editScript: (interventions) => {
@@ -68,6 +98,7 @@ export function createEditing(core: PlayerCore): Editing {
       move((session) => extendShownRunPastScript(showRunAfterScriptEdit(session, run)))
     },
     editSetup: (scenario) => editSetup(core, scenario),
+    restartWith: (run, options) => moveNow((session) => restartWith(session, run, options), options.isPlaying),
     annotate: (annotations) => {
       const run = getRunForEdit(core).annotate(annotations)
       move((session) => applyTitleOrStopsEdit(session, run))
@@ -75,15 +106,25 @@ export function createEditing(core: PlayerCore): Editing {
     undo: () => move(undoEdit),
     redo: () => move(redoEdit),
     amend: (run, options = {}) =>
-      core.moveNow((session) => amendShownRun(session, run, options), options.isPlaying ?? isPlaying(core)),
+      moveNow((session) => amendShownRun(session, run, options), options.isPlaying ?? isPlayingNow(core)),
+    extendPast: (at) => {
+      if (view.run().plan.endsAt <= at) moveNow((session) => updateShownRun(session, (run) => run.extendPast(at)))
+    },
+    extendPastScript: () => moveNow(extendShownRunPastScript),
     moveNodes: (movedNodes) => change((session) => ({ ...session, movedNodes })),
     reveal: (run) => change((session) => reveal(session, run)),
-    setSession: (session, plays) => move(() => session, plays),
-    preview: (session) => queue.send({ type: 'move', change: () => session, isPlaying: false, isPreview: true }),
+    checkpoint: () => createCheckpoint(core, view.session()),
   }
 }
 
-const isPlaying = ({ view }: PlayerCore): boolean => view.getState().status === 'playing'
+const createCheckpoint = (core: PlayerCore, session: PlayerSession): Checkpoint => ({
+  session,
+  restore: (isPlaying) => core.move(() => session, isPlaying),
+  preview: () => core.queue.send({ type: 'move', change: () => session, isPlaying: false, isPreview: true }),
+  withFault: (placement) => createCheckpoint(core, showRunWithPlacedFault(session, placement)),
+})
+
+const isPlayingNow = ({ view }: PlayerCore): boolean => view.getState().status === 'playing'
 
 /** Returns the shown run and drops pending commands, so that an edit applies to the visible playhead. */
 function getRunForEdit({ view, queue }: PlayerCore): Run {
@@ -111,13 +152,22 @@ function editSetup(core: PlayerCore, scenario: Scenario): void {
   const before = getRunForEdit(core)
   const run = before.derive({ ...scenario, endMs: getRerunEndMs(before.plan, scenario) }, before.plan.authored)
 
-  const keepsPlaying = isEndlessRun(before.plan) && isPlaying(core)
+  const keepsPlaying = isEndlessRun(before.plan) && isPlayingNow(core)
   core.move((session) => extendShownRunPastScript(showRunWithNewSetup(session, run)), keepsPlaying)
 }
 
 /** Returns the end of a run that restarts with `scenario`. A sandbox's timeline has grown, and can start short again. */
 export const getRerunEndMs = (before: RunPlan, scenario: Scenario): number =>
   isEndlessRun(before) ? Math.max(before.authored.endMs, scenario.script.at(-1)?.atMs ?? 0) : scenario.endMs
+
+function restartWith(session: PlayerSession, run: Run, { at, runId, source }: RestartOptions): PlayerSession {
+  const index = session.runs.findIndex(({ id }) => id === runId)
+  const restarted = showRunWithNewSetup(switchShownRun(session, index), run)
+  if (source === undefined) return seekToTime(restarted, at)
+
+  const entry = omit(getShownRunEntry(restarted), 'source')
+  return seekToTime(replaceRunListEntry(restarted, source ? { ...entry, source, variant: source.variant } : entry), at)
+}
 
 function amendShownRun(session: PlayerSession, run: Run, { rewindTo, mergesUndoSteps }: AmendOptions): PlayerSession {
   const entry = { ...getShownRunEntry(session), run }

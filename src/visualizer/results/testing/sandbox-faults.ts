@@ -11,7 +11,7 @@ import { createWeakCache } from '#engine/lib/memoize.ts'
 import { getFirstSkew } from '#visualizer/player/first-skew.ts'
 import { createPlayer, type Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
-import { extendShownRun, getPlacedFault } from '#visualizer/player/session.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
 import { Run } from '#engine/run/run.ts'
 import { followAction, prepareDrop } from '#visualizer/sandbox/traffic/follow.ts'
 import type { TrafficSource } from '#visualizer/sandbox/traffic/requests.ts'
@@ -80,7 +80,7 @@ export class SandboxUser {
   wait(seconds: number): this {
     const { player } = this
     const at = player.getState().at + this.toMicros(seconds)
-    while (player.run().plan.endsAt <= at) player.setSession(extendShownRun(player.session()), false)
+    player.extendPast(at)
     player.seek(at)
     return this
   }

@@ -4,12 +4,7 @@ import { getCurrentVoteChoice } from '#teach/classroom/student.ts'
 import { locateAllPausePoints } from '#visualizer/player/position.ts'
 import { isMomentAfter } from '#visualizer/player/stepping.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import {
-  setPlayhead,
-  showPausePoint,
-  simulateToTimeAndStep,
-  type PausePointAnswer,
-} from '#visualizer/player/session.ts'
+import { simulateToTimeAndStep, type PausePointAnswer } from '#visualizer/player/session.ts'
 import { getPausePointAnswerKey, type LocatedPausePoint } from '#visualizer/player/pause-points.ts'
 import { getVerdictKey, toVerdictStop } from '#visualizer/player/question-verdicts.ts'
 import { decodePollQuestionLink } from '#teach/classroom/poll-links.ts'
@@ -63,9 +58,8 @@ function seekToLecturer(
     if (located.stop.options) answers.set(getVerdictKey(located.stop), 'skip')
   }
 
-  const session = { ...player.session(), stop: null, loop: null, answers, speed: moment.speed }
   const point = shown && (findVerdict(shown, question, target) ?? shown)
-  player.setSession(setPlayhead(point ? showPausePoint(session, point) : session, target), isPlaying)
+  player.jumpToPlace({ moment: target, point, answers, speed: moment.speed }, isPlaying)
 }
 
 /** Returns the verdict on the question `shown`, if the lecturer has sent its answer. */

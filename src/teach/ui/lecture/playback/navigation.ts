@@ -1,6 +1,6 @@
 import type { Player } from '#visualizer/player/player.ts'
 import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
-import { getSlideAction, reopenSlideStop, type Slide } from '#teach/lecture/slides.ts'
+import { getSlideAction, locateSlideStops, type Slide } from '#teach/lecture/slides.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import type { WorkspaceOpener, Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { stepLogOrder } from '#visualizer/panels/ui/logs/view-state.ts'
@@ -150,8 +150,12 @@ async function stepThroughPart(press: ClickerPress, slide: number, position: num
 
 const isInOriginalRun = ({ kind, isFixed }: Slide) => !isFixed && kind !== 'exercise'
 
+/** Plays to a slide of the shown run, and pauses there even if its stop was answered before a rewind. */
 function playToSlide(player: Player, slide: Slide | undefined): void {
-  player.setSession(reopenSlideStop(player.session(), slide), false)
+  const { verdictTimes } = player.session()
+  const located = slide && 'stopIndex' in slide && locateSlideStops(player.run(), verdictTimes)[slide.stopIndex]
+  player.setNarration('each')
+  player.reopenStops(located ? [located.stop] : [])
   player.continueFromStop()
 }
 

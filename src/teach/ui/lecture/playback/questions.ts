@@ -1,7 +1,7 @@
 /** Leads from a question to its verdict, on every kind of page. */
 import { isDemoQuestion } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { answerPausePoint, type PausePointAnswer } from '#visualizer/player/session.ts'
+import type { PausePointAnswer } from '#visualizer/player/session.ts'
 import type { Run } from '#engine/run/run.ts'
 import { getLecturePosition, getRunningLecture } from '#visualizer/player/ui/state/lecture-position.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
@@ -24,10 +24,9 @@ export async function answerQuestion(workspace: Workspace, answer: PausePointAns
 /** Closes the vote on the shown question and stays there. Returns false if no vote is open. */
 export function closeVote(player: Player): boolean {
   const { status, stop } = player.getState()
-  const session = player.session()
-  if (!session.hasVoting || status !== 'asking' || !stop?.stop.options) return false
+  if (!player.session().hasVoting || status !== 'asking' || !stop?.stop.options) return false
 
-  player.setSession(answerPausePoint(session, 'skip'), false)
+  player.closeQuestion()
   return true
 }
 

@@ -5,7 +5,7 @@ import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getEditTime, getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getPlacedFault, seekToResult } from '#visualizer/player/session.ts'
+import { getPlacedFault } from '#visualizer/player/session.ts'
 import { getQuietPeriodUs } from '#visualizer/player/stepping.ts'
 import { findExplainedEdit, getExplainedPlan } from '#visualizer/results/explained-edit.ts'
 import { enqueueResultJob, getRunKey, requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
@@ -60,7 +60,7 @@ export async function advanceToResult(player: Player): Promise<boolean> {
 
 /** Plays a sandbox or, during playback, jumps to the time `at`. */
 export function advanceTo(player: Player, at: Micros): void {
-  if (player.getState().status === 'playing') jumpTo(player, at)
+  if (player.getState().status === 'playing') player.jumpTo(at)
   else player.play()
 }
 
@@ -92,7 +92,7 @@ async function advanceSandbox(player: Player): Promise<boolean> {
     if (at >= resultAt) return false
 
     if (status === 'playing') {
-      jumpTo(player, resultAt)
+      player.jumpTo(resultAt)
       return true
     }
   }
@@ -127,11 +127,6 @@ async function findResultTime(player: Player): Promise<Micros> {
   return Math.min(Math.max(found ?? scriptEndsAt, earliest), timeline.limitAt)
 }
 
-function jumpTo(player: Player, resultAt: Micros): void {
-  const session = seekToResult(player.session(), { at: resultAt, resultAt })
-  player.setSession({ ...session, placed: null }, false)
-}
-
 /** Pauses when playback reaches the result, unless the user has paused or changed the run by then. */
 async function pauseAtResult(player: Player): Promise<void> {
   const resultAt = await findResultTime(player)
@@ -143,7 +138,7 @@ async function pauseAtResult(player: Player): Promise<void> {
     if (isSamePlayback && at < resultAt) return
 
     unsubscribe()
-    if (isSamePlayback) jumpTo(player, resultAt)
+    if (isSamePlayback) player.jumpTo(resultAt)
   }
   // A listener must not change the player while it is still notifying the others.
   const unsubscribe = player.onFrame(() => queueMicrotask(check))

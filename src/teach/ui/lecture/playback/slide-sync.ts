@@ -100,8 +100,7 @@ function isOwnDemo(workspace: Workspace): boolean {
 export function presentFromStart(workspace: Workspace): void {
   const { player } = workspace
   player.pause()
-  player.seek(0)
-  player.setSession({ ...player.session(), answers: new Map(), stop: null, isPreparedDemo: true }, false)
+  player.restartAsDemo()
 
   if (isPresentedAlone(workspace)) presentOpenRun(workspace)
   presentSlides()

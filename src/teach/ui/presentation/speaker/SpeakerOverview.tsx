@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
-import { locateAllPausePoints, jumpToPausePoint } from '#visualizer/player/position.ts'
+import { locateAllPausePoints } from '#visualizer/player/position.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { findAdjacentPausePoint, isSamePausePoint, type LocatedPausePoint } from '#visualizer/player/pause-points.ts'
 import type { Run } from '#engine/run/run.ts'
@@ -159,8 +159,7 @@ function StopPreview({ run, number }: { run: Run; number: number }) {
   const { movedNodes } = usePlayer().session()
   const player = useMemo(() => {
     const preview = createPlayer({ run, at: 0, movedNodes })
-    const session = jumpToPausePoint(preview.session(), number)
-    if (session) preview.setSession(session, false)
+    preview.jumpToStop(number)
     return preview
   }, [run, number, movedNodes])
   return <Stage player={player} />

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
-import { applyPlayerPosition, getPlayerPosition } from '#visualizer/player/position.ts'
+import { getPlayerPosition } from '#visualizer/player/position.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { type PresentationState, presentationStore } from '../store.ts'
 import { FileOpenError } from '#visualizer/share/ui/saved-work/file-open-error.ts'
@@ -213,10 +213,7 @@ export class WindowSync {
     this.options.store.setState({ isBlackedOut: state.isDark })
     if (this.workspace && state.lecturePosition) this.options.positionSync.apply(this.workspace, state.lecturePosition)
     if (this.workspace && !isInSync(this.workspace.player, state)) {
-      this.workspace.player.setSession(
-        applyPlayerPosition(this.workspace.player.session(), state.standing),
-        state.isPlaying,
-      )
+      this.workspace.player.setPosition(state.standing, state.isPlaying)
     }
     this.isApplying = false
   }

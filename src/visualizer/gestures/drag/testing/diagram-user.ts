@@ -76,7 +76,7 @@ export class DiagramUser {
     const move = new FaultMove(this.player, fault)
     const ruler = move.createRuler(this.coords)
     const places = xs.flatMap((x) => ruler.placeAt(x) ?? [])
-    for (const place of places) this.player.preview(move.getSession(place))
+    for (const place of places) move.getSession(place).preview()
 
     const last = places.at(-1)
     if (last) move.commit(last)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyPlayerPosition, getPlayerPosition } from '#visualizer/player/position.ts'
+import { getPlayerPosition } from '#visualizer/player/position.ts'
 import { createPlayer, type Player } from '#visualizer/player/player.ts'
 import { runDefaultScenario } from '#visualizer/captions/testing/default-run.ts'
 import { momentAtMs, loadLibraryRunForTest, runLibraryScenario } from '#visualizer/captions/testing/sample-runs.ts'
@@ -104,7 +104,7 @@ describe('the answer callout', () => {
   test('is the same in a window that synced later', async () => {
     const player = await playToReveal(2)
     const other = createPlayer({ run: player.run(), at: 0 })
-    other.setSession(applyPlayerPosition(other.session(), getPlayerPosition(player.session())), false)
+    other.setPosition(getPlayerPosition(player.session()), false)
     expect(calloutOf(other)).toEqual(calloutOf(player))
   })
 

@@ -37,9 +37,9 @@ export function awaitOpeningCrash(player: Player): (() => void) | undefined {
   if (!isAtOpeningCrash(player)) return undefined
 
   updateOpenRun(player, { awaitsOpeningCrash: true })
-  const waiting = player.session()
+  const waiting = player.checkpoint()
   const resumeLesson = () => {
-    player.setSession(waiting, true)
+    waiting.restore(true)
     cancelInteraction()
     useUiStore.getState().dismissToast()
   }

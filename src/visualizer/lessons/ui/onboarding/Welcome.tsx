@@ -147,8 +147,7 @@ export function WelcomeCaption() {
       </output>
       <div className="welcome-actions">
         {buttons[step] ?? (!isPlaying && renderButton('Continue', 'filled', () => player.play()))}
-        {step !== 'invite' &&
-          renderButton('Start over', buttons[step] ? 'link' : 'outline', () => player.setSession(start, true))}
+        {step !== 'invite' && renderButton('Start over', buttons[step] ? 'link' : 'outline', () => start.restore(true))}
       </div>
     </section>
   )

@@ -1,7 +1,7 @@
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import type { PlayerSession } from '#visualizer/player/session.ts'
+import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import { endOnboarding, clearMissedGestures, setOnboardingStep } from '#visualizer/player/ui/state/actions/page-mode.ts'
 import { clearSelection } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
@@ -14,8 +14,8 @@ const IDLE_RESTART_TIME = msToMicros(15_000)
 const MAX_UNATTENDED_TIME = msToMicros(120_000)
 
 /** Returns the session with which onboarding began, which may be earlier than the app's first render. */
-export function getFirstSession(player: Player): PlayerSession {
-  const { welcomeSession = player.session() } = getOpenRun(player)
+export function getFirstSession(player: Player): Checkpoint {
+  const { welcomeSession = player.checkpoint() } = getOpenRun(player)
   updateOpenRun(player, { welcomeSession })
   return welcomeSession
 }
@@ -33,7 +33,7 @@ export function startOnboarding(player: Player): () => void {
   player.play()
   const unsubscribes = [
     player.onFrame((at) => {
-      if (at >= IDLE_RESTART_TIME && isIdle(player)) player.setSession(start, true)
+      if (at >= IDLE_RESTART_TIME && isIdle(player)) start.restore(true)
     }),
     player.subscribe(onPlayerChange),
     useUiStore.subscribe((ui, previous) => followUi(player, ui, previous)),

@@ -2,7 +2,6 @@ import { isFault } from '#engine/simulator/faults/interventions.ts'
 import { microsToMs } from '#engine/simulator/protocol.ts'
 import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { extendShownRunPastScript } from '#visualizer/player/session.ts'
 import { addPendingTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
 import { toDraft } from './draft.ts'
@@ -14,7 +13,7 @@ import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/tim
 export function prepareDemo(player: Player): void {
   player.pause()
   addPendingTraffic(player)
-  runOrRetryAsLongTask(() => player.setSession(extendShownRunPastScript(player.session()), false))
+  runOrRetryAsLongTask(() => player.extendPastScript())
 
   const isStarted = hasPausePointDrafts(player) || getUserPausePoints(player.run().plan).length > 0
   if (!isStarted) setPausePointDraft(player, createQuestionDraft(player))

@@ -5,10 +5,8 @@ import { scenariosProduceSameRun } from '#engine/simulator/scenario/user-edits.t
 import type { RunMoment } from '#engine/simulator/timeline.ts'
 import type { Counterexample } from '#engine/explore/report/guarantee-report.ts'
 import { STEP_PLAYBACK_SECONDS, type Witness } from '#engine/explore/report/witness.ts'
-import { addRunToSession, showRunWithNewSetup } from '#visualizer/player/edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getShownRunEntry, WITNESS_TITLE, type RunListEntry } from '#visualizer/player/run-list.ts'
-import { seekToTime } from '#visualizer/player/session.ts'
 import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector.ts'
 import { cancelInteraction } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
@@ -90,11 +88,10 @@ function showWitness(player: Player, witness: Witness, getTime: (plan: RunPlan) 
     scenario: run.plan.scenario,
     isCounterexample: 'verdict' in witness,
   })
-  const session = replaces
-    ? showRunWithNewSetup(player.session(), run)
-    : addRunToSession(player.session(), run, { title: WITNESS_TITLE })
+  const at = getTime(run.plan)
   cancelInteraction()
-  player.setSession(seekToTime({ ...session, loop: null }, getTime(run.plan)), false)
+  if (replaces) player.restartWith(run, { at })
+  else player.addRunAt(at, run, { title: WITNESS_TITLE })
 }
 
 /** After this much playback, the messages of a step have left their sender, and the caption is still about the step. */

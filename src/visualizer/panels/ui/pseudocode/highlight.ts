@@ -6,8 +6,6 @@ import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { isNarratedByEvents } from '#visualizer/player/caption-pacing.ts'
-import { getShownRunEntry } from '#visualizer/player/run-list.ts'
-import { extendShownRun, seekToMoment } from '#visualizer/player/session.ts'
 import { getSpoilerHiddenNodes, hasQuestionAhead } from '#visualizer/player/spoilers.ts'
 import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import type { Run } from '#engine/run/run.ts'
@@ -217,11 +215,4 @@ export function runToLine(
 }
 
 /** Pauses right after a handler has run. Extends the timeline of a sandbox if the firing is beyond its end. */
-export function seekToExecution(player: Player, { at, step }: ExecutedLines): void {
-  let session = player.session()
-  const { plan } = player.run()
-  while (isEndlessRun(plan) && getShownRunEntry(session).run.plan.endsAt <= at) session = extendShownRun(session)
-  const { timeline } = getShownRunEntry(session).run
-  timeline.advanceTo(at)
-  player.setSession(seekToMoment(session, at > timeline.limitAt ? timeline.frontier : { at, step }), false)
-}
+export const seekToExecution = (player: Player, { at, step }: ExecutedLines): void => player.seekToMoment({ at, step })

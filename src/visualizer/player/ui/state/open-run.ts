@@ -13,7 +13,7 @@ import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { PausePointDraft } from '#visualizer/lessons/pause-point-draft.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
-import type { PlayerSession } from '#visualizer/player/session.ts'
+import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import type { Result } from '#visualizer/results/result.ts'
 import type { GoalWithScenario, LecturePosition, ListedRun, ListedStep, SideQuestion, Why } from './open-run-types.ts'
 import type { Workspace } from './workspace.ts'
@@ -61,7 +61,7 @@ interface Fields {
   /** True once the course's first step has paused for the student's crash. */
   awaitsOpeningCrash: boolean
   /** The session with which the home page's introduction began, and to which it returns. */
-  welcomeSession: PlayerSession
+  welcomeSession: Checkpoint
 
   // Saved work.
   /** The open forms for pause points. The autosave keeps them. */

@@ -1,6 +1,5 @@
 /** The state of Why?, which lists the events that led to a result. */
 import type { Player } from '#visualizer/player/player.ts'
-import { seekToMoment } from '#visualizer/player/session.ts'
 import type { Step } from '#visualizer/results/why/steps.ts'
 import type { ListedStep, Why } from './open-run-types.ts'
 import { updateOpenRun } from './open-run.ts'
@@ -38,10 +37,7 @@ export const dismissWhy = (player: Player): void => updateOpenRun(player, { why:
 /** Closes the list, and returns from a step to the result. */
 export function closeWhy(why: Why): void {
   const { player, origin } = why
-  if (getShownStep(why)) {
-    const session = seekToMoment(player.session(), origin.moment, origin.exactAt)
-    player.setSession({ ...session, placed: origin.placed, stop: origin.stop }, false)
-  }
+  if (getShownStep(why)) player.returnToPlayhead(origin)
   dismissWhy(player)
 }
 

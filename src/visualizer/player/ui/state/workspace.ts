@@ -156,7 +156,7 @@ async function addComparedRun(shown: Workspace, other: Workspace, comparison: Li
 
   const { player } = shown
   const isOnLeft = runs[0].run === player.run()
-  player.setSession({ ...player.session(), runs, shown: isOnLeft ? 0 : 1 }, false)
+  player.replaceRuns(runs)
   player.compare(isOnLeft ? 1 : 0)
 
   const { origin, isPreset, protocol } = isOnLeft ? shown : other

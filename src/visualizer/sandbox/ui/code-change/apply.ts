@@ -5,10 +5,8 @@ import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import type { Scenario, ScenarioCode } from '#engine/simulator/scenario/schema.ts'
 import { omit } from '#engine/lib/omit.ts'
-import { showRunWithNewSetup, switchShownRun } from '#visualizer/player/edits.ts'
 import { getRerunEndMs } from '#visualizer/player/commands/editing.ts'
-import { getShownRunEntry, replaceRunListEntry } from '#visualizer/player/run-list.ts'
-import { extendShownRunPastScript, seekToTime } from '#visualizer/player/session.ts'
+import { extendPastScript } from '#visualizer/player/settled-time.ts'
 import type { Run } from '#engine/run/run.ts'
 import { matchesPage } from '#visualizer/base/ui/browser/page-scale.ts'
 import {
@@ -68,21 +66,12 @@ async function rerunWithCode({ player, origin }: Workspace, text: string): Promi
   const { scenario, authored, protocol } = run.plan
   if (offers(protocol, 'ownCode')) await rememberAppliedCode(scenario, plan.scenario)
 
-  const session = player.session()
-  const ownSession = switchShownRun(
-    session,
-    session.runs.findIndex(({ id }) => id === own?.id),
-  )
-  const rerun = extendShownRunPastScript(showRunWithNewSetup(ownSession, run))
-
   // Links and saved work store a run as edits of a scenario with the same code.
-  const source = { origin: authored, isPreset: false, variant: undefined }
-  const entry = omit(getShownRunEntry(rerun), 'source')
   const hasOriginCode = getCodeId(origin) === getCodeId(scenario)
-  const next = replaceRunListEntry(rerun, hasOriginCode ? entry : { ...entry, source, variant: undefined })
+  const source = hasOriginCode ? null : { origin: authored, isPreset: false, variant: undefined }
 
   closeExplore()
-  player.setSession(seekToTime(next, getOpeningTime(scenario)), true)
+  player.restartWith(extendPastScript(run), { at: getOpeningTime(scenario), isPlaying: true, runId: own?.id, source })
 
   const hadRuleOff = Boolean(plan.scenario.rulesOff?.length) || plan.script.some(isRuleSwitch)
   if (hadRuleOff) useUiStore.getState().showToast({ text: 'All safety rules are on again.' })

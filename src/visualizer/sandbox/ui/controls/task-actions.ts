@@ -9,7 +9,6 @@ import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
-import { extendShownRun } from '#visualizer/player/session.ts'
 import { attributeEntries, recordRestart } from '#visualizer/sandbox/tasks/attribution.ts'
 import { demonstrateTask } from '#visualizer/sandbox/tasks/demonstration.ts'
 import { countServers } from '#visualizer/sandbox/tasks/steps.ts'
@@ -47,7 +46,7 @@ function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Mi
   attributeEntries(player.run().plan.script, { performedFor: task })
   getTrafficLog(player).adoptShownRun()
 
-  while (player.run().plan.endsAt <= at) player.setSession(extendShownRun(player.session()), false)
+  player.extendPast(at)
   player.seek(at)
 }
 

@@ -12,7 +12,6 @@ import { createTaskForecaster } from '#visualizer/sandbox/tasks/forecast.ts'
 import { getLimits } from '#visualizer/sandbox/tasks/steps.ts'
 import { changeProtocolSetting } from '#visualizer/player/ui/state/actions/settings.ts'
 import { getOverallGuaranteeStatus } from '#visualizer/player/ui/state/selectors/guarantee-status.ts'
-import { extendShownRun } from '#visualizer/player/session.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { sendSandboxRequest } from './requests.ts'
 import { setUpTask, showTask } from './task-actions.ts'
@@ -301,7 +300,7 @@ describe('the status of a task', () => {
 it('an election after a later crash does not complete a partition that was healed too soon', async () => {
   const { sandbox, player, click } = await openTask('primary-backup', 2)
   const at = (ms: number) => {
-    while (player.run().plan.endsAt <= msToMicros(ms)) player.setSession(extendShownRun(player.session()), false)
+    player.extendPast(msToMicros(ms))
     player.seek(msToMicros(ms))
     return player
   }

@@ -131,8 +131,11 @@ describe('a run that is too long to follow the pointer', () => {
 
 test('a move of the pointer that keeps the fault in place does not show the run again', async () => {
   const { player } = await grabCrash(10)
-  const preview = vi.spyOn(player, 'preview')
-  moveTo(400, 400, 400)
+  moveTo(400)
+  const shown = player.getState()
+  expect(shown.isPreview).toBe(true)
+
+  moveTo(400, 400)
+  expect(player.getState()).toBe(shown)
   release()
-  expect(preview).toHaveBeenCalledOnce()
 })

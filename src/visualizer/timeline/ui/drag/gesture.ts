@@ -3,7 +3,7 @@ import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getShownRunEntry } from '#visualizer/player/run-list.ts'
-import type { PlayerSession } from '#visualizer/player/session.ts'
+import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import type { MovableFault } from '#visualizer/gestures/drag/faults.ts'
 import { FaultMove } from '#visualizer/gestures/drag/move.ts'
 import type { Placement, Ruler } from '#visualizer/gestures/drag/ruler.ts'
@@ -49,7 +49,7 @@ export class DragGesture {
   private move: FaultMove | undefined
   private ruler: Ruler | undefined
   private x: number
-  private shown: PlayerSession | undefined
+  private shown: Checkpoint | undefined
   /** True until the page shows the run for `x`. */
   private isPending = true
   private slowSteps = 0
@@ -135,7 +135,7 @@ export class DragGesture {
     if (!move) return
     const startedAt = performance.now()
 
-    let session: PlayerSession | undefined
+    let session: Checkpoint | undefined
     const isDone = tryWithin(MAX_STEP_MS, () => {
       // The release reports an error.
       session = ignoreScenarioError(() => {
@@ -155,9 +155,9 @@ export class DragGesture {
     if (!isDone) this.scheduleStep()
   }
 
-  private show(session: PlayerSession): void {
+  private show(session: Checkpoint): void {
     this.shown = session
-    flushSync(() => this.options.player.preview(session))
+    flushSync(() => session.preview())
   }
 
   private findPlace(move: FaultMove): Placement | undefined {
@@ -178,11 +178,11 @@ export class DragGesture {
     const { player } = this.options
     const finish = () => {
       const place = ignoreScenarioError(() => this.findPlace(move))
-      if (!place || !commitMove(player, move, place)) player.setSession(move.start, false)
+      if (!place || !commitMove(player, move, place)) move.start.restore()
     }
     // If the simulation takes long, the user can cancel it and is back at the start.
     if (!tryWithin(MAX_STEP_MS, finish)) {
-      player.setSession(move.start, false)
+      move.start.restore()
       runOrRetryAsLongTask(finish)
     }
     useDragStore.setState({ drag: undefined })
@@ -190,7 +190,7 @@ export class DragGesture {
 
   private cancel(): void {
     this.stop()
-    if (this.move) this.options.player.setSession(this.move.start, this.wasPlaying)
+    this.move?.start.restore(this.wasPlaying)
     useDragStore.setState({ drag: undefined })
   }
 
@@ -212,10 +212,10 @@ export function startMove(player: Player, fault: MovableFault): FaultMove {
 export function commitMove(player: Player, move: FaultMove, place: Placement): boolean {
   if (refuseIfReplacing(player)) return false
 
-  const { run } = getShownRunEntry(move.start)
+  const { run } = getShownRunEntry(move.start.session)
   const isDone = tryEdit(() => {
     const entries = move.commit(place)
-    if (entries.length > 0) announceEdit(player, run, move.start.runs.length, entries)
+    if (entries.length > 0) announceEdit(player, run, move.start.session.runs.length, entries)
   })
 
   clearTool()

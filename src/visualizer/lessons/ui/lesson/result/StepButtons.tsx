@@ -1,4 +1,4 @@
-import { findReplayTime, findResultAhead, jumpToTime, skipToResult } from '#visualizer/player/step-navigation.ts'
+import { findReplayTime, findResultAhead, skipToResult } from '#visualizer/player/step-navigation.ts'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { usePlayer, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
 
@@ -20,7 +20,7 @@ export function ReplayButton() {
   const actionAt = usePlayerSelector(findReplayTime)
   return (
     actionAt !== undefined && (
-      <Button variant="link" className="caption-link" onClick={() => jumpToTime(player, actionAt, true)}>
+      <Button variant="link" className="caption-link" onClick={() => player.jumpTo(actionAt, true)}>
         Replay
       </Button>
     )

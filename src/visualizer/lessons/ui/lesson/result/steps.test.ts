@@ -2,7 +2,7 @@
 import { assert, describe, expect, test } from 'vitest'
 import { toMessageRef } from '#engine/simulator/network/message-id.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
-import { findReplayTime, goToAdjacentStep, jumpToTime, skipToResult } from '#visualizer/player/step-navigation.ts'
+import { findReplayTime, goToAdjacentStep, skipToResult } from '#visualizer/player/step-navigation.ts'
 import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
 import { createStepSource } from '#visualizer/captions/steps/source.ts'
@@ -79,7 +79,7 @@ describe('the steps after a fault', () => {
     const texts = getTexts(watchAction(user))
     const resultAt = user.answer.results.at(-1)?.at
 
-    jumpToTime(player, findReplayTime(player) ?? 0, false)
+    player.jumpTo(findReplayTime(player) ?? 0, false)
     const stepped = [player.currentStep()?.text]
     while (player.getState().at !== resultAt && goToAdjacentStep(player, 1)) stepped.push(player.currentStep()?.text)
     expect(stepped.slice(0, -1)).toEqual(texts)

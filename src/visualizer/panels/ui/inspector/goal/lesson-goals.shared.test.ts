@@ -137,11 +137,11 @@ function listRefusedOffers(user: GoalUser): readonly string[] {
   const offers = targets.flatMap((target) => getOfferedActions(target, player))
   const oneOfEachKind = new Map(offers.map((offer) => [offer.intervention.do, offer]))
 
-  const before = player.session()
+  const before = player.checkpoint()
   return [...oneOfEachKind.values()].flatMap((offer) => {
     user.press(buildInterventionFromForm(offer, {}))
     const status = getGoalAttemptStatus(workspace)
-    player.setSession(before, false)
+    before.restore()
     return status.kind === 'attempt' && status.state === 'disallowed' ? offer.label : []
   })
 }

@@ -163,7 +163,7 @@ function usePlacement({ drawn, surface }: ToolTargetsProps) {
     if (!element || !aim) return
 
     const applyAfterEnd = () => {
-      player.setSession(seekToSilence(player.session(), aim, coords), false)
+      seekToSilence(player, aim, coords)
       applyNow()
     }
     const { fault } = aim
