@@ -4,9 +4,9 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { CaptionFocus } from '#engine/simulator/scenario/schema.ts'
-import type { FastForwardInterval } from './fast-forward.ts'
-import { getEventSlowMotion, type SlowMotionInterval } from './slow-motion.ts'
-import { findStepAt, getReadingMs, NO_STEPS, type PlaybackStep, type Stretch } from './steps.ts'
+import { getAdvanceUs } from './pace.ts'
+import { getEventSlowMotion } from './slow-motion.ts'
+import { getDurationMs, getReadingMs, NO_STEPS, type PlaybackStep, type Stretch } from './steps.ts'
 
 interface Cue {
   readonly at: Micros
@@ -85,7 +85,7 @@ function listStretches(plan: RunPlan): readonly Stretch[] {
 
     const extraMs = next ? 0 : BRIEF_MS
     const holds = getEventSlowMotion(plan).filter(({ from }) => from >= at && from < to)
-    const heldMs = holds.reduce((sum, { minDurationMs }) => sum + minDurationMs, 0)
+    const heldMs = getDurationMs(holds)
     const movingMs = Math.max(durationMs - (heldMs - extraMs), durationMs * MIN_MOVING_FRACTION)
     const stretch = { from: at, to, durationMs: movingMs }
 
@@ -108,77 +108,9 @@ export const getAuthoredSteps = memoizeWeak((plan: RunPlan): readonly PlaybackSt
   })
 })
 
-export interface PlaybackPacing {
-  readonly speed?: number
-  /** If steps overlap, the first one applies. */
-  readonly steps?: readonly PlaybackStep[]
-  /** A `speed` above 1 shortens these intervals, but a speed below 1 does not lengthen them. */
-  readonly slowIntervals?: readonly SlowMotionInterval[]
-  /** They apply only between steps. Where they overlap, the first one applies. */
-  readonly fastIntervals?: readonly FastForwardInterval[]
-}
-
-/** A speed in simulated µs per real ms, and the simulated time until which it applies. */
-interface Pace {
-  readonly usPerMs: number
-  readonly until: number
-}
-
-interface Interval {
-  readonly from: number
-  readonly to: number
-}
-
-const contains = ({ from, to }: Interval, at: number): boolean => from <= at && at < to
-
-/** Returns the next time after `at` at which one of the intervals begins or ends. */
-function findNextEdge(intervals: readonly Interval[], at: number): number {
-  let edge = Infinity
-  for (const { from, to } of intervals) {
-    if (to > at) edge = Math.min(edge, from > at ? from : to)
-  }
-  return edge
-}
-
-export const findStretchAt = (steps: readonly PlaybackStep[], at: number): Stretch | undefined =>
-  findStepAt(steps, at)?.stretches.find((stretch) => contains(stretch, at))
-
-function findPace(plan: RunPlan, at: number, pacing: Required<PlaybackPacing>): Pace {
-  const { speed, steps, slowIntervals, fastIntervals } = pacing
-  const stretch = findStretchAt(steps, at)
-  const fast = stretch ? undefined : fastIntervals.find((interval) => contains(interval, at))
-
-  const nextStepAt = Math.min(...steps.map((step) => (step.at > at ? step.at : Infinity)))
-  const changesAt = stretch?.to ?? findNextEdge(fastIntervals, at)
-  const until = Math.min(nextStepAt, changesAt, findNextEdge(slowIntervals, at))
-  if (fast) return { usPerMs: plan.pace * fast.factor * speed, until }
-
-  const usPerMs = stretch ? (stretch.to - stretch.from) / stretch.durationMs : plan.pace
-  const limits = slowIntervals
-    .filter((interval) => contains(interval, at))
-    .map(({ from, to, minDurationMs }) => ((to - from) / minDurationMs) * Math.max(speed, 1))
-  return { usPerMs: Math.min(usPerMs * speed, ...limits), until }
-}
-
-/** Returns how many simulated µs playback advances from `at` during `elapsedMs` of real time. */
-export function getPlayheadAdvanceUs(
-  plan: RunPlan,
-  at: number,
-  elapsedMs: number,
-  {
-    speed = 1,
-    steps = getAuthoredSteps(plan),
-    slowIntervals = getEventSlowMotion(plan),
-    fastIntervals = [],
-  }: PlaybackPacing = {},
-): number {
-  let now = at
-  for (let remainingMs = elapsedMs; remainingMs > 0;) {
-    const { usPerMs, until } = findPace(plan, now, { speed, steps, slowIntervals, fastIntervals })
-    const target = Math.min(until, now + remainingMs * usPerMs)
-    remainingMs -= (target - now) / usPerMs
-    if (target === now) break
-    now = target
-  }
-  return now - at
+/** Returns how many simulated µs a run advances from `at` in `elapsedMs`, paced only by its own captions and faults. */
+export function getPlayheadAdvanceUs(plan: RunPlan, at: number, elapsedMs: number): number {
+  const steps = getAuthoredSteps(plan)
+  const slowMotion = getEventSlowMotion(plan)
+  return getAdvanceUs({ usPerMs: plan.pace, speed: 1, steps, waits: [], slowMotion, holds: [] }, at, elapsedMs)
 }

@@ -134,8 +134,7 @@ export function createPlayerCore(initial: PlayerSession): PlayerCore {
 
     if (isNewFrame) frameListeners.forEach(notify)
     if (!isMotion) {
-      pacer.hold(0)
-      pacer.pauseAt = undefined
+      pacer.release()
       listeners.forEach(notify)
     }
 

@@ -4,15 +4,9 @@ import type { Timeline } from '#engine/simulator/timeline.ts'
 import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
 import { partitionPoint } from '#engine/lib/lists.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
+import type { Stretch } from './steps.ts'
 
 // All durations in ms are real time at normal speed.
-
-/** An interval of simulated time that plays `factor` times as fast as normal, and without slow motion. */
-export interface FastForwardInterval {
-  readonly from: Micros
-  readonly to: Micros
-  readonly factor: number
-}
 
 /** A stretch of a run in which there is something to watch. */
 interface Activity {
@@ -100,23 +94,19 @@ export function findActivitiesAround(timeline: Timeline, at: Micros) {
   return { last: before.at(-1), next, isWaiting }
 }
 
-/** Returns the interval that plays from `from` to `to` in `durationMs`, or at the normal pace if that is faster. */
-export const fitInterval = ({ pace }: RunPlan, from: Micros, to: Micros, durationMs: number): FastForwardInterval => ({
+/** Returns the wait that plays from `from` to `to` in `durationMs`, or at the normal pace if that is faster. */
+export const fitWait = ({ pace }: RunPlan, from: Micros, to: Micros, durationMs: number): Stretch => ({
   from,
   to,
-  factor: Math.max(1, (to - from) / pace / durationMs),
+  durationMs: Math.min(durationMs, (to - from) / pace),
+  isWait: true,
 })
 
 /** If not everything fits at the normal pace, the stretches without activity play this many times as fast as the rest. */
 const QUIET_SPEEDUP = 6
 
-/** Returns intervals that play from `from` to `to` in at most `durationMs`. They speed up the quiet stretches first. */
-export function fitIntervals(
-  timeline: Timeline,
-  from: Micros,
-  to: Micros,
-  durationMs: number,
-): readonly FastForwardInterval[] {
+/** Returns waits that play from `from` to `to` in at most `durationMs`. They speed up the quiet stretches first. */
+export function fitWaits(timeline: Timeline, from: Micros, to: Micros, durationMs: number): readonly Stretch[] {
   const { pace } = timeline.plan
   const busy = getActivities(timeline)
     .filter((activity) => activity.to > from && activity.from < to)
@@ -128,6 +118,7 @@ export function fitIntervals(
   const timeLeftForQuietMs = Math.max(durationMs - busyMs / busyFactor, 1)
   const quietFactor = Math.max(1, quietMs / timeLeftForQuietMs)
 
-  const busyIntervals = busy.map((activity) => ({ ...activity, factor: busyFactor }))
-  return [...busyIntervals, { from, to, factor: quietFactor }]
+  const speedUp = (span: Pick<Stretch, 'from' | 'to'>, factor: number) =>
+    fitWait(timeline.plan, span.from, span.to, (span.to - span.from) / pace / factor)
+  return [...busy.map((activity) => speedUp(activity, busyFactor)), speedUp({ from, to }, quietFactor)]
 }

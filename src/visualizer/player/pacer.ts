@@ -2,12 +2,13 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import type { RunMoment } from '#engine/simulator/timeline.ts'
 import { partitionPoint } from '#engine/lib/lists.ts'
-import { findStretchAt, getAuthoredSteps, getPlayheadAdvanceUs } from './caption-pacing.ts'
-import { fitInterval, LEAD_IN_MS, type FastForwardInterval } from './fast-forward.ts'
+import { getAuthoredSteps } from './caption-pacing.ts'
+import { fitWait, LEAD_IN_MS } from './fast-forward.ts'
+import { contains, findPace, getAdvanceUs } from './pace.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
-import { getEventSlowMotion, getMessageSlowMotion, SPEED_DURING_ANIMATION } from './slow-motion.ts'
-import { findStepAt, NO_STEPS, type PlaybackStep } from './steps.ts'
+import { getEventSlowMotion, getMessageSlowMotion, holdAt } from './slow-motion.ts'
+import { findStepAt, NO_STEPS, type PlaybackStep, type Stretch } from './steps.ts'
 import { findWaits } from './waits.ts'
 
 /** Playback since it last started or jumped, or since the run was last edited. */
@@ -57,15 +58,21 @@ export class Pacer {
   private sourceSteps = NO_STEPS
   private told = NOTHING_TOLD
   private pendingMs = 0
-  private holdMs = 0
-  private expected: FastForwardInterval | undefined
+  private holds: readonly Stretch[] = []
+  private expected: Stretch | undefined
 
   constructor(session: PlayerSession) {
     this.playback = startPlayback(session)
   }
 
-  hold(durationMs: number): void {
-    this.holdMs = durationMs
+  hold({ exactAt }: PlayerSession, durationMs: number): void {
+    this.holds = [holdAt(exactAt, durationMs)]
+  }
+
+  /** Ends a hold and a pending pause. */
+  release(): void {
+    this.holds = []
+    this.pauseAt = undefined
   }
 
   setSource(source: StepSource | undefined): void {
@@ -80,7 +87,7 @@ export class Pacer {
   expect(session: PlayerSession, at: Micros | undefined): void {
     const { plan } = getShownRunEntry(session).run
     const to = (at ?? 0) - LEAD_IN_MS * plan.pace
-    this.expected = to > session.exactAt ? fitInterval(plan, session.exactAt, to, EXPECTED_WAIT_MS) : undefined
+    this.expected = to > session.exactAt ? fitWait(plan, session.exactAt, to, EXPECTED_WAIT_MS) : undefined
   }
 
   /** Returns the motion in the next `elapsedMs` of real time. It may be interrupted, and is then called again. */
@@ -89,29 +96,24 @@ export class Pacer {
     const { plan, timeline } = getShownRunEntry(session).run
     this.updateSteps(session)
 
-    const { steps } = this
+    const { steps, holds } = this
     const step = findStepAt(steps, exactAt)
-    const isHeld = this.holdMs > 0
-    const fastIntervals = step || isHeld ? [] : this.findFastIntervals(session)
+    const isHeld = holds.some((hold) => contains(hold, exactAt))
+    const waits = step || isHeld ? [] : this.findWaits(session)
+    const fastest = { usPerMs: plan.pace, speed, steps, waits, holds, slowMotion: [] }
 
-    // Simulate ahead first: a message sent during this frame may add a slow interval and shorten the advance.
-    const maxUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals: [], fastIntervals })
-    timeline.advanceTo(Math.min(Math.floor(exactAt + maxUs), plan.endsAt))
+    // Simulate ahead first: a message sent during this frame may add slow motion and shorten the advance.
+    timeline.advanceTo(Math.min(Math.floor(exactAt + getAdvanceUs(fastest, exactAt, elapsedMs)), plan.endsAt))
 
     // An action's own step leaves time for its animation.
-    const slowIntervals =
-      step?.kind === 'action' ? [] : [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
-    const wantedUs = getPlayheadAdvanceUs(plan, exactAt, elapsedMs, { speed, steps, slowIntervals, fastIntervals })
-    const us = isHeld ? Math.min(wantedUs, elapsedMs * SPEED_DURING_ANIMATION) : wantedUs
-    const end = Math.min(exactAt + us, this.findLimit(plan, exactAt, step))
-
-    const factor = fastIntervals.find(({ from, to }) => from <= end && end < to)?.factor
-    return { us: end - exactAt, elapsedMs, fastForward: isHeld ? 1 : (factor ?? getWaitFactor(steps, end, plan)) }
+    const slowMotion = step?.kind === 'action' ? [] : [...getEventSlowMotion(plan), ...getMessageSlowMotion(timeline)]
+    const sources = { ...fastest, slowMotion }
+    const end = Math.min(exactAt + getAdvanceUs(sources, exactAt, elapsedMs), this.findLimit(plan, exactAt, step))
+    return { us: end - exactAt, elapsedMs, fastForward: findPace(sources, end).fastForward }
   }
 
   /** Records that a frame is played. */
   countFrame({ elapsedMs, fastForward }: FrameAdvance): void {
-    this.holdMs -= elapsedMs
     this.pendingMs += elapsedMs
     this.playback = { ...this.playback, fastForward }
   }
@@ -123,6 +125,7 @@ export class Pacer {
 
     if (!isSameRun) this.setSteps(NOTHING_TOLD, NO_STEPS)
     if (!isOnCourse || session.exactAt >= (this.expected?.to ?? 0)) this.expected = undefined
+    if (session.exactAt < previous.exactAt) this.holds = []
     if (!isOnCourse || !isContinuous) this.playback = startPlayback(session)
   }
 
@@ -144,7 +147,7 @@ export class Pacer {
     this.steps = [...told.steps, ...others]
   }
 
-  private findFastIntervals(session: PlayerSession): readonly FastForwardInterval[] {
+  private findWaits(session: PlayerSession): readonly Stretch[] {
     return this.expected ? [this.expected] : findWaits(session, this.playback.start.at)
   }
 
@@ -160,11 +163,6 @@ export class Pacer {
 }
 
 const startPlayback = ({ moment }: PlayerSession): Playback => ({ start: { ...moment }, fastForward: 1 })
-
-function getWaitFactor(steps: readonly PlaybackStep[], at: number, { pace }: RunPlan): number {
-  const stretch = findStretchAt(steps, at)
-  return stretch?.isWait ? Math.max(1, (stretch.to - stretch.from) / pace / stretch.durationMs) : 1
-}
 
 /** Returns true if two plans differ at most in their end or their annotations. */
 export function hasSameEvents(a: RunPlan, b: RunPlan): boolean {

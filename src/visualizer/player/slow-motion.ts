@@ -1,17 +1,11 @@
 import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
-import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import type { TraceEventOf } from '#engine/simulator/trace.ts'
-
-/** An interval of simulated time that must take at least `minDurationMs` of real time to play. */
-export interface SlowMotionInterval {
-  readonly from: Micros
-  readonly to: Micros
-  readonly minDurationMs: number
-}
+import type { Stretch } from './steps.ts'
 
 /** Durations of the stage's animations for instantaneous events, in real-time ms. */
 export const FAULT_ANIMATION_MS = { crack: 250, cut: 400, crash: 300, conflict: 850, strike: 700 }
@@ -29,27 +23,28 @@ const MAX_HOLDS_PER_KIND = 3
 const FLIGHT_MS = 500
 
 /** Playback speed during an animation, in simulated µs per real ms. It is above 0 so that views keep updating. */
-export const SPEED_DURING_ANIMATION = 0.1
+const SPEED_DURING_ANIMATION = 0.1
 
-const holdAt = (at: Micros, minDurationMs: number): SlowMotionInterval => ({
+/** Returns a stretch in which playback almost stands still. */
+export const holdAt = (at: number, durationMs: number): Stretch => ({
   from: at,
-  to: at + Math.ceil(minDurationMs * SPEED_DURING_ANIMATION),
-  minDurationMs,
+  to: at + Math.ceil(durationMs * SPEED_DURING_ANIMATION),
+  durationMs,
 })
 
-function getFaultHolds({ script }: RunPlan): readonly SlowMotionInterval[] {
+function getFaultHolds({ script }: RunPlan): readonly Stretch[] {
   const counts = new Map<InterventionKind, number>()
   return script.flatMap(({ atMs, do: kind }) => {
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
 
-    const minDurationMs = HOLD_MS_BY_KIND[kind]
-    if (minDurationMs === undefined || count > MAX_HOLDS_PER_KIND) return []
-    return holdAt(msToMicros(atMs), minDurationMs)
+    const durationMs = HOLD_MS_BY_KIND[kind]
+    if (durationMs === undefined || count > MAX_HOLDS_PER_KIND) return []
+    return holdAt(msToMicros(atMs), durationMs)
   })
 }
 
-function getViolationHolds(plan: RunPlan): readonly SlowMotionInterval[] {
+function getViolationHolds(plan: RunPlan): readonly Stretch[] {
   if (!isUneditedRun(plan)) return []
 
   const violations = (plan.scenario.beats ?? []).filter(({ isBroken }) => isBroken)
@@ -57,7 +52,7 @@ function getViolationHolds(plan: RunPlan): readonly SlowMotionInterval[] {
 }
 
 /** Returns when playback slows down for scripted faults and for captions about violations. */
-export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMotionInterval[] => [
+export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly Stretch[] => [
   ...getFaultHolds(plan),
   ...getViolationHolds(plan),
 ])
@@ -65,18 +60,18 @@ export const getEventSlowMotion = memoizeWeak((plan: RunPlan): readonly SlowMoti
 const getMessageCache = memoizeWeak((_timeline: Timeline) => ({
   scannedCount: 0,
   seenTypes: new Set<string>(),
-  intervals: [] as SlowMotionInterval[],
+  stretches: [] as Stretch[],
 }))
 
-const NO_INTERVALS: readonly SlowMotionInterval[] = []
+const NO_STRETCHES: readonly Stretch[] = []
 
 /**
  * Returns when playback slows down to show a message: the first of each type, and any that arrives as a caption
  * appears. Applies only to an unedited run with captions.
  */
-export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInterval[] {
+export function getMessageSlowMotion(timeline: Timeline): readonly Stretch[] {
   const { trace, plan } = timeline
-  if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_INTERVALS
+  if (!isUneditedRun(plan) || !plan.scenario.beats) return NO_STRETCHES
 
   const cache = getMessageCache(timeline)
   for (; cache.scannedCount < trace.length; cache.scannedCount++) {
@@ -87,10 +82,10 @@ export function getMessageSlowMotion(timeline: Timeline): readonly SlowMotionInt
     if (cache.seenTypes.has(type) && !arrivesAtCue(event, plan)) continue
 
     cache.seenTypes.add(type)
-    cache.intervals.push({ from: sentAt, to: event.arrivesAt, minDurationMs: FLIGHT_MS })
+    cache.stretches.push({ from: sentAt, to: event.arrivesAt, durationMs: FLIGHT_MS })
   }
 
-  return cache.intervals
+  return cache.stretches
 }
 
 const CUE_TOLERANCE_US = 1000

@@ -14,7 +14,7 @@ export interface Stretch {
   readonly from: number
   readonly to: number
   readonly durationMs: number
-  /** True if nothing happens in it that its step is about. */
+  /** True if the user would only wait in it. In a step, nothing happens in it that the step is about. */
   readonly isWait?: boolean
 }
 

@@ -4,18 +4,14 @@ import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getFirstEditTime } from '#engine/simulator/scenario/user-edits.ts'
 import type { Run } from '#engine/run/run.ts'
 import { getCaptionCues } from './caption-pacing.ts'
-import {
-  findActivitiesAround,
-  fitInterval,
-  LEAD_IN_MS,
-  type FastForwardInterval,
-  fitIntervals,
-} from './fast-forward.ts'
+import { findActivitiesAround, fitWait, LEAD_IN_MS, fitWaits } from './fast-forward.ts'
 import { simulateBatch } from './lookahead.ts'
 import { findLastNotableTime } from './notable-moments.ts'
+import { getSpeedup } from './pace.ts'
 import { getApplicablePausePoints, getReachedPausePoints } from './pause-points.ts'
 import { getShownRunEntry } from './run-list.ts'
 import type { PlayerSession } from './session.ts'
+import type { Stretch } from './steps.ts'
 
 // All durations in ms are real time at normal speed.
 
@@ -34,10 +30,10 @@ const DEMO_GAP_MS = 5000
 const MIN_FACTOR = 2
 
 /**
- * Returns the intervals near the playhead in which the user would only wait, for playback that began at `startedAt`.
+ * Returns the stretches near the playhead in which the user would only wait, for playback that began at `startedAt`.
  * Each call simulates a little further, so call it in every frame.
  */
-export function findWaits(session: PlayerSession, startedAt: Micros): readonly FastForwardInterval[] {
+export function findWaits(session: PlayerSession, startedAt: Micros): readonly Stretch[] {
   const { run } = getShownRunEntry(session)
   const { plan } = run
   // A user who has slowed playback, loops it or delivers the messages wants to see every moment.
@@ -48,16 +44,13 @@ export function findWaits(session: PlayerSession, startedAt: Micros): readonly F
   const gap = findGapInDemo(run, session.exactAt, earliest)
   if (gap) return gap
 
-  const waits = findWaitsInRun(run, session, earliest)
-  return waits.flatMap((wait) => (wait && wait.factor >= MIN_FACTOR ? wait : []))
+  return findWaitsInRun(run, session, earliest)
+    .flatMap((wait) => (wait && getSpeedup(wait, plan.pace) >= MIN_FACTOR ? wait : []))
+    .toSorted((a, b) => getSpeedup(b, plan.pace) - getSpeedup(a, plan.pace))
 }
 
 /** Shortens the way to the next action or pause point of a demo in a sandbox, which may have run for minutes. */
-function findGapInDemo(
-  { plan, timeline }: Run,
-  at: Micros,
-  earliest: Micros,
-): readonly FastForwardInterval[] | undefined {
+function findGapInDemo({ plan, timeline }: Run, at: Micros, earliest: Micros): readonly Stretch[] | undefined {
   if (!isEndlessRun(plan) || getApplicablePausePoints(plan).length === 0) return undefined
 
   const stopTimes = getReachedPausePoints(timeline).map(({ moment }) => moment.at)
@@ -68,7 +61,7 @@ function findGapInDemo(
   const from = Math.max(previous + TIME_TO_ACT_MS * plan.pace, earliest)
   const to = next - LEAD_IN_MS * plan.pace
   const isLong = to - from >= MIN_FACTOR * DEMO_GAP_MS * plan.pace
-  return isLong ? fitIntervals(timeline, from, to, DEMO_GAP_MS) : undefined
+  return isLong ? fitWaits(timeline, from, to, DEMO_GAP_MS) : undefined
 }
 
 function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, earliest: Micros) {
@@ -83,12 +76,11 @@ function findWaitsInRun(run: Run, { exactAt, isPreparedDemo }: PlayerSession, ea
   if (isGuidedDemo) return [findUneventfulTail(run, 0, DEMO_TAIL)]
   if (exactAt < getFirstEditTime(plan)) return []
 
-  const waits = [findUneventfulTail(run, earliest, EDITED_TAIL), findQuietStretch(run, exactAt, earliest)]
-  return waits.toSorted((a, b) => (b?.factor ?? 0) - (a?.factor ?? 0))
+  return [findUneventfulTail(run, earliest, EDITED_TAIL), findQuietStretch(run, exactAt, earliest)]
 }
 
 /** Returns the wait for a sandbox's next activity, if that is a timeout. Looks beyond the end of the timeline. */
-function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
+function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): Stretch | undefined {
   const { plan, timeline } = run
   const { last, next, isWaiting } = findActivitiesAround(timeline, at)
   if (next) return isWaiting ? findQuietStretch(run, at, earliest) : undefined
@@ -104,20 +96,20 @@ function findWaitForTimeout(run: Run, at: Micros, earliest: Micros): FastForward
 }
 
 /** Returns the stretch from the activity before `at` to the next one, or to the end of the run. */
-function findQuietStretch({ plan, timeline }: Run, at: Micros, earliest: Micros): FastForwardInterval | undefined {
+function findQuietStretch({ plan, timeline }: Run, at: Micros, earliest: Micros): Stretch | undefined {
   const { last, next } = findActivitiesAround(timeline, at)
   const from = Math.max((last?.to ?? 0) + TIME_TO_ACT_MS * plan.pace, earliest)
 
   const isSimulatedToEnd = timeline.frontier.at >= plan.endsAt
   const until = next?.from ?? (isSimulatedToEnd ? plan.endsAt : from)
-  return fitInterval(plan, from, until - LEAD_IN_MS * plan.pace, WAIT_MS)
+  return fitWait(plan, from, until - LEAD_IN_MS * plan.pace, WAIT_MS)
 }
 
 /** Returns the rest of a run after its last intervention, stop or new kind of notable event. */
-function findUneventfulTail(run: Run, earliest: Micros, tail: typeof DEMO_TAIL): FastForwardInterval | undefined {
+function findUneventfulTail(run: Run, earliest: Micros, tail: typeof DEMO_TAIL): Stretch | undefined {
   if (!simulateBatch(run)) return undefined
 
   const { plan } = run
   const from = Math.max(findLastNotableTime(run) + tail.afterMs * plan.pace, earliest)
-  return fitInterval(plan, from, plan.endsAt, tail.durationMs)
+  return fitWait(plan, from, plan.endsAt, tail.durationMs)
 }

@@ -37,7 +37,7 @@ export function createPacing(core: PlayerCore): Pacing {
   const { pacer, view } = core
   return {
     tick: (elapsedMs) => tick(core, elapsedMs),
-    holdPlayback: (durationMs) => pacer.hold(durationMs),
+    holdPlayback: (durationMs) => pacer.hold(view.session(), durationMs),
     setStepSource: (source) => pacer.setSource(source),
     tell: (told) => tell(core, told),
     expect: (at) => expect(core, at),
