@@ -19,7 +19,6 @@ import {
   isOwnChallengeAttempt,
   getProgramText,
   updateStoredProgram,
-  type EditingContext,
 } from './programs/editing-context.ts'
 import { lintProgram, type ProgramDiagnostic } from '#visualizer/base/ui/code-editor/lint.ts'
 import { RESERVED_TYPE_WARNING } from '#visualizer/base/ui/code-editor/message-lint.ts'
@@ -36,6 +35,7 @@ import { GradingVerdict, VerdictLayout } from './grading/GradingVerdict.tsx'
 import { replayWithProgram } from './programs/workspace.ts'
 import './challenge-editor.css'
 import type { ProgramsPanelProps } from './programs/ProgramsPanel.tsx'
+import type { EditingContext } from './open-run.ts'
 
 interface ChallengeEditorProps extends Pick<ProgramsPanelProps, 'onGrade'> {
   readonly setWorkspace: (workspace: Workspace) => void

@@ -28,9 +28,9 @@ import { type LongTaskContext } from '#visualizer/player/ui/state/scheduling/lon
 import { toShareLinkError } from '#visualizer/share/link/error.ts'
 import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
 import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import { getPresentedPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
 import type { LecturePosition } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getTeachState, type Demo } from '#teach/ui/open-run.ts'
 
 /** Opens one of a lecture's scenarios, paused at its first slide. Throws a user-facing `ShareLinkError`. */
 export async function openLecturePart(part: LecturePart): Promise<Workspace> {
@@ -101,29 +101,20 @@ const hasOwnFaults = ({ plan }: Run, workspace: Workspace): boolean =>
 const getSlidesRun = (workspace: Workspace): Run =>
   workspace.player.getState().runs[findPreparedRunIndex(workspace)]?.run ?? getPreparedRun(workspace)
 
-interface Demo {
-  readonly prepared: Run
-  /** Identifies what can change about the prepared run while it is presented. */
-  readonly key: string
-  slides: readonly Slide[] | undefined
-  loading?: Promise<void> | undefined
-}
-
-const demos = new WeakMap<Player, Demo>()
-
 /** Finds the slides of a user's demo, which depend on its results. Returns `undefined` if there is nothing to wait for. */
 export function loadDemoSlides(workspace: Workspace, part: LecturePart): Promise<void> | undefined {
   const { player } = workspace
+  const state = getTeachState(player)
   const run = getSlidesRun(workspace)
   const { plan } = run
   const isPrepared = isEndlessRun(plan) ? !part.goal : hasOwnFaults(run, workspace)
   const isDemo = isPrepared || getUserPausePoints(plan).length > 0
-  if (!isDemo || isFreeSandbox(workspace, part)) return void demos.delete(player)
+  if (!isDemo || isFreeSandbox(workspace, part)) return (state.demo = undefined)
 
   const endsAt = isEndlessRun(plan) ? undefined : plan.endsAt
   const key = JSON.stringify([part.from, part.to, part.goal, plan.script, plan.scenario.stops, endsAt])
   const prepared = getPreparedRun(workspace)
-  const known = demos.get(player)
+  const known = state.demo
   if (known?.key === key && known.prepared === prepared) return known.loading
 
   const demo: Demo = { prepared, key, slides: known?.prepared === prepared ? known.slides : undefined }
@@ -134,7 +125,7 @@ export function loadDemoSlides(workspace: Workspace, part: LecturePart): Promise
     const stops = locateStops(isEndlessRun(plan) ? run.extendPast(lastVerdictAt) : run, verdictTimes)
 
     demo.slides = addResultSlides(getStopSlides(workspace, part, stops), stops, resultTimes)
-    if (demos.get(player) === demo) player.configureQuestions({ verdictTimes })
+    if (state.demo === demo) player.configureQuestions({ verdictTimes })
   }
   // The document reports a failed download, and the demo keeps the slides of its stops.
   demo.loading = load()
@@ -143,13 +134,13 @@ export function loadDemoSlides(workspace: Workspace, part: LecturePart): Promise
       reportError(error)
     })
     .then(() => (demo.loading = undefined))
-  demos.set(player, demo)
+  state.demo = demo
   return demo.loading
 }
 
 export function getPartSlides(workspace: Workspace, part: LecturePart): readonly Slide[] {
   const { player } = workspace
-  const demoSlides = demos.get(player)?.slides
+  const demoSlides = getTeachState(player).demo?.slides
   if (demoSlides) return demoSlides
 
   if (isFreeSandbox(workspace, part)) return [{ kind: 'begin', isFixed: false }]

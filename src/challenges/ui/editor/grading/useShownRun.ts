@@ -19,33 +19,30 @@ import {
   isOwnChallengeAttempt,
   getProgramText,
   attachEditingContext,
-  type EditingContext,
 } from '../programs/editing-context.ts'
 import { getFirstActivityTime, openProgramScenario, createProgramWorkspace } from '../programs/workspace.ts'
 import { showPane } from '../ui-state.ts'
 import { hasProgramPassedSoFar, type GradingState, type Counterexample } from './useGrading.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
+import { getChallengeState, type EditingContext } from '../open-run.ts'
 
-/** Players whose run includes faults that the user added before the last change to the program. */
-const userEdited = new WeakSet<Player>()
+const markInspected = (player: Player): void => void (getChallengeState(player).isInspected = true)
 
-/** The players whose run the user has selected, or whose playhead the user has moved. */
-const inspected = new WeakSet<Player>()
-
-const isUserEdited = (workspace: Workspace): boolean => userEdited.has(workspace.player) || hasUserChanges(workspace)
+const isUserEdited = (workspace: Workspace): boolean =>
+  getChallengeState(workspace.player).hasEarlierEdits || hasUserChanges(workspace)
 
 /** Returns true unless the displayed run is playing, came from a share link, or was explored or edited by the user. */
 function canAutoReplace(workspace: Workspace): boolean {
   const isShared =
     workspace.sharedScript !== undefined && !isLectureWorkspace(workspace) && !hasNoWorkloadOrScript(workspace.origin)
   const isPlaying = workspace.player.getState().status === 'playing'
-  return !isShared && !isPlaying && !inspected.has(workspace.player) && !isUserEdited(workspace)
+  return !isShared && !isPlaying && !getChallengeState(workspace.player).isInspected && !isUserEdited(workspace)
 }
 
 function markInspectedOnSeek({ player }: Workspace): () => void {
   const { at } = player.getState()
   return player.onFrame((now) => {
-    if (now !== at) inspected.add(player)
+    if (now !== at) markInspected(player)
   })
 }
 
@@ -73,7 +70,7 @@ export function useShownRun(
     )
   })
   const stageChosen = useStableCallback((chosen: Workspace) => {
-    inspected.add(chosen.player)
+    markInspected(chosen.player)
     // The program may have changed while this run was loading.
     if (getProgramText(chosen) === getProgramText(workspace)) stage(chosen)
   })
@@ -108,12 +105,12 @@ export function useShownRun(
   return {
     /** Displays `next`, which is the current scenario rerun with a newer version of the program. */
     replay: (next: Workspace) => {
-      if (isUserEdited(workspace)) userEdited.add(next.player)
+      if (isUserEdited(workspace)) getChallengeState(next.player).hasEarlierEdits = true
       stage({ ...next, isRerun: true })
     },
     show: (scenario: Scenario, at?: Micros) => {
       showPane('run')
-      inspected.add(workspace.player)
+      markInspected(workspace.player)
       if (scenario === workspace.origin && !isUserEdited(workspace))
         workspace.player.seek(at ?? getFirstActivityTime(workspace.player.run()))
       else if (scenario === failure?.scenario)

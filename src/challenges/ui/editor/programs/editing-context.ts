@@ -3,7 +3,6 @@ import { parseScenario } from '#engine/simulator/scenario/parser.ts'
 import { ignoreScenarioError } from '#engine/simulator/scenario/errors.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
-import type { Player } from '#visualizer/player/player.ts'
 import { findChallengeForScenario, buildChallengeScenario } from '#challenges/program-tests/base-scenario.ts'
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { isLectureWorkspace } from '#visualizer/player/ui/state/lecture-position.ts'
@@ -18,14 +17,7 @@ import {
   type StoredProgram,
 } from './storage.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-
-/** Identifies the program being edited and where it is saved. Persists when the run is replaced. */
-export interface EditingContext {
-  /** Key of the `StoredProgram`, which is created on the first keystroke. */
-  readonly key: string
-  readonly challenge: CodingChallenge | undefined
-  readonly initialText: string
-}
+import { getChallengeState, type EditingContext } from '../open-run.ts'
 
 export const getProgramText = ({ origin }: Workspace): string => origin.program?.text ?? ''
 
@@ -53,19 +45,14 @@ export const differsFromStoredChallenge = (challenge: CodingChallenge): boolean 
 export const hasNoWorkloadOrScript = ({ script, workload = [] }: Scenario): boolean =>
   script.length + workload.length === 0
 
-const contexts = new WeakMap<Player, EditingContext>()
-
 export function attachEditingContext(workspace: Workspace, context: EditingContext): Workspace {
-  contexts.set(workspace.player, context)
+  getChallengeState(workspace.player).context = context
   return workspace
 }
 
 /** Returns which stored program and challenge a workspace edits. An unknown program gets a new storage key. */
-export function getEditingContext(workspace: Workspace): EditingContext {
-  const context = contexts.get(workspace.player) ?? inferContext(workspace)
-  contexts.set(workspace.player, context)
-  return context
-}
+export const getEditingContext = (workspace: Workspace): EditingContext =>
+  (getChallengeState(workspace.player).context ??= inferContext(workspace))
 
 /** Key of the program that was open before a page reload. Its stored text may be newer than the link's. */
 let keyAtReload = wasReloaded() ? challengeUrlParam.read() : null

@@ -1,7 +1,6 @@
 import { useEffect } from 'react'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
-import type { Run } from '#engine/run/run.ts'
 import { decodeLectureLink, encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { tryParseJson } from '#visualizer/base/ui/browser/web-storage.ts'
 import { getLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
@@ -16,6 +15,7 @@ import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore, type ReceivedRoomExercise } from './phone-store.ts'
 import { workStorageItem } from '#visualizer/player/ui/state/work-storage.ts'
 import { getWorkspaceTitle } from '#visualizer/player/ui/state/shared-workspace.ts'
+import { getTeachState } from '#teach/ui/open-run.ts'
 
 /** Opens the room's exercises on a phone, and keeps the student's work on each while something else is shown. */
 
@@ -37,9 +37,7 @@ function readStoredWork(): Record<string, unknown> {
   return isRecord(stored) && stored['room'] === useStudentViewStore.getState().room ? stored : {}
 }
 
-/** The run that a reload restored from the tab's autosave. The autosave is delayed, so the stored work may be newer. */
-const restoredRuns = new WeakMap<Workspace, Run>()
-const mayBeOutdated = (workspace: Workspace): boolean => restoredRuns.get(workspace) === workspace.player.run()
+const mayBeOutdated = ({ player }: Workspace): boolean => getTeachState(player).restoredRun === player.run()
 
 export function usePersistExerciseWork(): void {
   const workspace = useWorkspace()
@@ -47,7 +45,7 @@ export function usePersistExerciseWork(): void {
     const exercise = findRoomExercise(workspace)
     if (!exercise) return undefined
     if (!workspaces.has(exercise.id) && readStoredWork()[exercise.id] !== undefined)
-      restoredRuns.set(workspace, workspace.player.run())
+      getTeachState(workspace.player).restoredRun = workspace.player.run()
     workspaces.set(exercise.id, workspace)
     const { room } = useStudentViewStore.getState()
     const save = () => {

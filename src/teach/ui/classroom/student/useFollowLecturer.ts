@@ -16,11 +16,11 @@ import { leaveLecture } from '#visualizer/player/ui/state/lecture-position.ts'
 import { showOpenError } from '#visualizer/share/ui/link/link-checks.ts'
 import { usePhoneStore, useStudentViewStore } from './phone-store.ts'
 import { decodeRunLink } from '#visualizer/share/link/run-link.ts'
+import { getTeachState } from '#teach/ui/open-run.ts'
 
 /** Controls the student's simulator, which replays the lecturer's run locally or shows the student's own. */
 
-/** For each player that still shows the lecturer's run unmodified, the share link that it was opened from. */
-const followedLinks = new WeakMap<Player, string>()
+const getFollowedLink = (player: Player): string | undefined => getTeachState(player).followedLink
 
 /**
  * Moves the student's playback to the lecturer's position. `choice` is the student's answer. `isTakingOver` means that
@@ -94,13 +94,13 @@ export function useFollowLecturer(): void {
   const isSyncing = lab === 'following' || lab === 'taking'
 
   useEffect(() => {
-    if (!isSyncing || part === undefined || followedLinks.get(workspace.player) === part) return undefined
+    if (!isSyncing || part === undefined || getFollowedLink(workspace.player) === part) return undefined
     const controller = new AbortController()
     const open = async () => {
       await askAboutCode(part, controller.signal)
       const next = await openLinkedWorkspace(part)
       if (controller.signal.aborted) return
-      followedLinks.set(next.player, part)
+      getTeachState(next.player).followedLink = part
       leaveLecture(next)
       await opener.workspace(() => Promise.resolve(next))
     }
@@ -110,7 +110,7 @@ export function useFollowLecturer(): void {
 
   useEffect(() => {
     const { phone } = usePhoneStore.getState()
-    if (!isSyncing || !phone?.broadcast || part === undefined || followedLinks.get(workspace.player) !== part) return
+    if (!isSyncing || !phone?.broadcast || part === undefined || getFollowedLink(workspace.player) !== part) return
     seekToLecturer(workspace, phone.broadcast, getCurrentVoteChoice(phone), lab === 'taking')
     if (lab === 'taking') useStudentViewStore.setState({ lab: 'own' })
     if (isGivingWay) useStudentViewStore.setState({ isInFront: false, isGivingWay: false })
@@ -128,11 +128,13 @@ function stopFollowing(): void {
 function useDetectTakeover({ player }: Workspace): void {
   const previous = useRef(player)
   useEffect(() => {
-    if (followedLinks.has(previous.current) && !followedLinks.has(player)) stopFollowing()
+    if (getFollowedLink(previous.current) !== undefined && getFollowedLink(player) === undefined) stopFollowing()
     previous.current = player
     const run = player.run()
     return player.subscribe(() => {
-      if (player.run() !== run && followedLinks.delete(player)) stopFollowing()
+      if (player.run() === run || getFollowedLink(player) === undefined) return
+      getTeachState(player).followedLink = undefined
+      stopFollowing()
     })
   }, [player])
 }

@@ -7,6 +7,7 @@ import { getLecturePosition, getRunningLecture } from '#visualizer/player/ui/sta
 import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { getPresentedPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
 import { loadDemoSlides } from '../part-workspace.ts'
+import { getTeachState } from '#teach/ui/open-run.ts'
 
 /** Records an answer and plays on. Under live voting, it closes the vote instead. */
 export async function answerQuestion(workspace: Workspace, answer: PausePointAnswer): Promise<void> {
@@ -38,15 +39,13 @@ export function loadVerdictTimes(workspace: Workspace): Promise<void> | undefine
   const run = workspace.player.run()
   if (stop?.at !== at || !isDemoQuestion(run.plan, stop.stop)) return undefined
 
-  const last = lastRequests.get(workspace.player)
-  if (last?.run === run) return last.loading
+  const state = getTeachState(workspace.player)
+  if (state.verdictRequest?.run === run) return state.verdictRequest.loading
 
   const loading = requestVerdictTimes(workspace, run).catch((error: unknown) => reportError(error))
-  lastRequests.set(workspace.player, { run, loading })
+  state.verdictRequest = { run, loading }
   return loading
 }
-
-const lastRequests = new WeakMap<Player, { readonly run: Run; readonly loading: Promise<void> }>()
 
 async function requestVerdictTimes(workspace: Workspace, run: Run): Promise<void> {
   const { findDemoTimes } = await import('./result-playback.ts')

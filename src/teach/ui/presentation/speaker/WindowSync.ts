@@ -1,5 +1,4 @@
 import type { StoreApi } from 'zustand'
-import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import { getPlayerPosition } from '#visualizer/player/position.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { type PresentationState, presentationStore } from '../store.ts'
@@ -20,6 +19,7 @@ import { generateId } from '#visualizer/share/ui/saved-work/records.ts'
 import { useEffect, useMemo } from 'react'
 import { lecturePositionSync, type LecturePositionSync } from '#teach/ui/lecture/playback/position-sync.ts'
 import { useStableCallback } from '#visualizer/base/ui/hooks/useStableCallback.ts'
+import { getTeachState } from '#teach/ui/open-run.ts'
 
 interface SyncOptions {
   readonly role: WindowRole
@@ -27,11 +27,6 @@ interface SyncOptions {
   readonly positionSync: LecturePositionSync
   /** Switches this window to another workspace. The caller then passes it to `attach`. */
   readonly showWorkspace: (workspace: Workspace) => void
-}
-
-interface RunsIdEntry {
-  readonly runsId: string
-  readonly runs: readonly RunListEntry[]
 }
 
 const BROADCAST_INTERVAL_MS = 500
@@ -54,7 +49,6 @@ export class WindowSync {
   private workspace: Workspace | undefined
   private isApplying = false
   private isJoining = false
-  private readonly runsIds = new WeakMap<Player, RunsIdEntry>()
   /** The id of the runs that were last sent to or received from the other windows. */
   private sharedRunsId: string | undefined
   /** The newest received state whose runs have not been loaded yet. */
@@ -94,7 +88,7 @@ export class WindowSync {
     const isReplacement = this.workspace !== undefined && this.workspace !== workspace
     this.workspace = workspace
     const unsubscribe = workspace.player.subscribe(() => this.onLocalChange())
-    if (this.pendingState?.piece === this.getRunsId(workspace)) this.applyState(this.pendingState)
+    if (this.pendingState?.piece === getRunsId(workspace)) this.applyState(this.pendingState)
     else if (isReplacement) this.onLocalChange()
     return unsubscribe
   }
@@ -111,19 +105,6 @@ export class WindowSync {
 
   private header() {
     return { v: 3, from: this.id, role: this.options.role } as const
-  }
-
-  /** Returns the id of the workspace's runs. Adding, changing or renaming a run gives a new id. */
-  private getRunsId({ player }: Workspace): string {
-    const { runs } = player.getState()
-    const cached = this.runsIds.get(player)
-    if (cached && areRunListsEqual(cached.runs, runs)) return cached.runsId
-    return this.setRunsId(player, generateId())
-  }
-
-  private setRunsId(player: Player, runsId: string): string {
-    this.runsIds.set(player, { runsId, runs: player.getState().runs })
-    return runsId
   }
 
   private onLocalChange(): void {
@@ -143,10 +124,10 @@ export class WindowSync {
   private async broadcast(isRequested = false): Promise<void> {
     const { workspace } = this
     if (!workspace) return
-    const runsId = this.getRunsId(workspace)
+    const runsId = getRunsId(workspace)
     const packed = isRequested || this.sharedRunsId !== runsId ? await pack(workspace) : undefined
     // If the runs changed during the await, that change triggers its own broadcast.
-    if (this.workspace !== workspace || this.getRunsId(workspace) !== runsId) return
+    if (this.workspace !== workspace || getRunsId(workspace) !== runsId) return
     this.sharedRunsId = runsId
     const { timestamp, author } = this
     const lecturePosition = this.options.positionSync.read(workspace)
@@ -190,14 +171,14 @@ export class WindowSync {
 
   private async handleState(state: StateMessage): Promise<void> {
     const { work: workspace, piece: runsId } = state
-    if (this.workspace && this.getRunsId(this.workspace) === runsId) return this.applyState(state)
+    if (this.workspace && getRunsId(this.workspace) === runsId) return this.applyState(state)
     this.pendingState = state
     if (workspace === undefined || this.loadingRunsId === runsId) return
     this.loadingRunsId = runsId
     const restored = await unpack(workspace, this.workspace)
     if (this.loadingRunsId === runsId) this.loadingRunsId = undefined
     if (!restored || this.pendingState?.piece !== runsId) return
-    this.setRunsId(restored.player, runsId)
+    setRunsId(restored.player, runsId)
     if (state.lecturePosition) this.options.positionSync.apply(restored, state.lecturePosition)
     if (restored === this.workspace) this.applyState(this.pendingState)
     else this.options.showWorkspace(restored)
@@ -217,6 +198,18 @@ export class WindowSync {
     }
     this.isApplying = false
   }
+}
+
+/** Returns the id of the workspace's runs. Adding, changing or renaming a run gives a new id. */
+function getRunsId({ player }: Workspace): string {
+  const { syncedRuns } = getTeachState(player)
+  const isCurrent = syncedRuns && areRunListsEqual(syncedRuns.runs, player.getState().runs)
+  return isCurrent ? syncedRuns.id : setRunsId(player, generateId())
+}
+
+function setRunsId(player: Player, id: string): string {
+  getTeachState(player).syncedRuns = { id, runs: player.getState().runs }
+  return id
 }
 
 /** Returns true if the player is at the given position. During playback, a small drift is tolerated. */
