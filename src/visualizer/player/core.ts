@@ -40,7 +40,7 @@ export interface PlayerState {
   readonly version: number
 }
 
-/** What a player shows, and when that changes. */
+/** The read-only part of a player: its state, and subscriptions to its changes. */
 export interface PlayerView {
   getState(): PlayerState
   /** Subscribes to discrete state changes. The listener is not called on every frame. */

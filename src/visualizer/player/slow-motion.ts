@@ -25,7 +25,7 @@ const FLIGHT_MS = 500
 /** Playback speed during an animation, in simulated µs per real ms. It is above 0 so that views keep updating. */
 const SPEED_DURING_ANIMATION = 0.1
 
-/** Returns a stretch in which playback almost stands still. */
+/** Returns a stretch in which playback is almost paused. */
 export const holdAt = (at: number, durationMs: number): Stretch => ({
   from: at,
   to: at + Math.ceil(durationMs * SPEED_DURING_ANIMATION),
