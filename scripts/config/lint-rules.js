@@ -52,6 +52,39 @@ const oneVariable = {
   },
 }
 
+const TABLES = new Set(['Map', 'ReadonlyMap', 'Set', 'WeakMap', 'WeakSet'])
+const OWNERS = new Set(['Player', 'Workspace'])
+
+/** @param {Node | undefined} type @returns {boolean} */
+const isOwnerType = (type) =>
+  OWNERS.has(type?.['typeName']?.name) || (type?.['type'] === 'TSUnionType' && type['types'].some(isOwnerType))
+
+/** Rejects a table whose key is a player or a workspace. `createWeakCache` is for what can be computed again. */
+const noPlayerTable = {
+  /** @param {Context} context */
+  create(context) {
+    /** @param {Node} node @param {Node | undefined} keyType */
+    const check = (node, keyType) => {
+      if (isOwnerType(keyType))
+        context.report({ node, message: 'Keep the state of a run in a field of player/ui/state/open-run.ts.' })
+    }
+    /** @param {Node} node @param {Node} name */
+    const checkTable = (node, name) => TABLES.has(name['name']) && check(node, node['typeArguments']?.params[0])
+    return {
+      /** @param {Node} node */
+      NewExpression: (node) => checkTable(node, node['callee']),
+      /** @param {Node} node */
+      TSTypeReference: (node) => checkTable(node, node['typeName']),
+      /** @param {Node} node */
+      CallExpression(node) {
+        if (node['callee'].name !== 'memoizeWeak') return
+        const key = node['arguments'][0]?.params?.[0]
+        check(node, node['typeArguments']?.params[0] ?? key?.typeAnnotation?.typeAnnotation)
+      },
+    }
+  },
+}
+
 /** The `Math` functions that ECMAScript specifies exactly. The others, and `**`, may differ between engines. */
 const exactMathFunctions = new Set([
   'abs',
@@ -105,6 +138,7 @@ export default {
     'subpath-imports': subpathImports,
     'no-reexport': noReexport,
     'no-glob': noGlob,
+    'no-player-table': noPlayerTable,
     'one-variable': oneVariable,
     'exact-arithmetic': exactArithmetic,
   },

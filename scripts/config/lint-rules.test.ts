@@ -15,6 +15,7 @@ const folderCycle = 'faultline(no-folder-cycle)'
 const exactArithmetic = 'faultline(exact-arithmetic)'
 const dynamicCycle = 'faultline(no-dynamic-cycle)'
 const subpathImports = 'faultline(subpath-imports)'
+const playerTable = 'faultline(no-player-table)'
 const globals = 'eslint(no-restricted-globals)'
 const properties = 'eslint(no-restricted-properties)'
 const packages = 'eslint(no-restricted-imports)'
@@ -159,6 +160,20 @@ const cases: readonly Case[] = [
   ['src/visualizer/base/ui/state/j.ts', `import { a } from './i.ts'; export const b = () => a()`, 'import(no-cycle)'],
   ['src/visualizer/base/ui/components/k.ts', 'export const a = [\n' + '1,\n'.repeat(400) + ']', 'eslint(max-lines)'],
   ['src/visualizer/base/ui/components/l.ts', 'export const a = [\n' + '// One.\n1,\n\n'.repeat(200) + ']', 'fine'],
+
+  // The state of an open run has one owner.
+  ['src/teach/lecture/table.ts', `interface Player {}; export const a = new WeakMap<Player, number>()`, playerTable],
+  [
+    'src/teach/lecture/set.ts',
+    `interface Workspace {}; export const a: WeakSet<Workspace> = new WeakSet()`,
+    playerTable,
+  ],
+  [
+    'src/teach/lecture/memoized.ts',
+    `interface Player {}; declare const memoizeWeak: <T>(a: T) => T; export const a = memoizeWeak((_player: Player) => [])`,
+    playerTable,
+  ],
+  ['src/teach/lecture/by-run.ts', `interface Run {}; export const a = new WeakMap<Run, number>()`, 'fine'],
 
   // Statements.
   ['src/engine/lib/pair.ts', `export const [a, b] = [1, 2]`, 'faultline(one-variable)'],

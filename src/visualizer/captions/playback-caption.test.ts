@@ -4,7 +4,7 @@ import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { Run } from '#engine/run/run.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { getPlayerCaption } from './playback-caption.ts'
-import { watch } from './testing/watch-captions.ts'
+import { watch, tellSteps } from './testing/watch-captions.ts'
 
 test('an earlier OK gives way to the first request that fails after it', async () => {
   const opening = await loadScenario('two-phase-commit-3')
@@ -15,6 +15,7 @@ test('an earlier OK gives way to the first request that fails after it', async (
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
   player.intervene({ ...transfer, do: 'op', value: 1 })
 
+  tellSteps(player)
   const { captions } = watch(player, () => player.getState().at > 6_000_000)
   expect(captions.slice(-2).map(({ text }) => text)).toEqual([
     'Ana gets an OK for “transfer 1”.',

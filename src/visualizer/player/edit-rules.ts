@@ -2,8 +2,8 @@ import type { Intervention, InterventionKind } from '#engine/simulator/faults/in
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { SettingChange } from '#engine/simulator/scenario/setting-change.ts'
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
-import type { Player } from './player.ts'
 import type { UntimedIntervention } from './commands/editing.ts'
+import type { PlayerCore } from './core.ts'
 
 type Script = readonly Intervention[]
 
@@ -27,16 +27,23 @@ export interface EditRules {
   toToolWorld(world: WorldSnapshot): WorldSnapshot
 }
 
-const sources = new WeakMap<Player, () => EditRules | undefined>()
-
-/** Sets the function that returns the rules of the shown run. Returns a function that removes it. */
-export function provideEditRules(player: Player, getRules: () => EditRules | undefined): () => void {
-  sources.set(player, getRules)
-  return () => void sources.delete(player)
+/** Limits what the user's tools do while a goal is open. */
+export interface GoalRules {
+  editRules(): EditRules | undefined
+  /** Sets the function that returns the rules of the shown run. Returns a function that removes it. */
+  provideEditRules(getRules: () => EditRules | undefined): () => void
+  /** Returns the world from which a fault tool decides what to do. By default, that is the world at the playhead. */
+  toolWorld(world?: WorldSnapshot): WorldSnapshot
 }
 
-export const getEditRules = (player: Player): EditRules | undefined => sources.get(player)?.()
-
-/** Returns the world from which a fault tool decides what to do. */
-export const getToolWorld = (player: Player, world = player.world()): WorldSnapshot =>
-  getEditRules(player)?.toToolWorld(world) ?? world
+export function createGoalRules({ view }: PlayerCore): GoalRules {
+  let source: (() => EditRules | undefined) | undefined
+  return {
+    editRules: () => source?.(),
+    provideEditRules(getRules) {
+      source = getRules
+      return () => void (source = undefined)
+    },
+    toolWorld: (world = view.world()) => source?.()?.toToolWorld(world) ?? world,
+  }
+}

@@ -40,7 +40,7 @@ export function getRunLetter(index: number): string {
   return getRunLetter(Math.floor(index / LETTERS.length) - 1) + last
 }
 
-function toUndoEntry({ runs, shown, exactAt, moment, stop }: PlayerSession): UndoEntry {
+function toUndoEntry({ runs, shown, exactAt, moment, stop }: UndoEntry): UndoEntry {
   return { runs, shown, exactAt, moment, stop }
 }
 
@@ -265,11 +265,12 @@ function restoreUndoEntry(
   to: UndoEntry,
   history: Pick<PlayerSession, 'past' | 'future'>,
 ): PlayerSession {
-  const restored = { ...session, ...to, ...history, placed: null }
+  const { run, frontier } = getShownRunEntry(to)
+  run.timeline.advanceTo(frontier.at)
+  const restored = { ...session, ...toUndoEntry(to), ...history, placed: null }
 
   const before = getShownRunEntry(session).run
-  const now = getShownRunEntry(restored).run
-  const isAnnotationChange = before !== now && before.plan.script === now.plan.script
+  const isAnnotationChange = before !== run && before.plan.script === run.plan.script
   if (isAnnotationChange) return { ...restored, stop: null }
 
   const wasAnswered = to.stop?.answer !== undefined

@@ -4,6 +4,7 @@ import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { Run } from '#engine/run/run.ts'
 import { createPlayer, type Player } from './player.ts'
+import { awaitTime } from './testing/test-player.ts'
 
 const FRAME_MS = 20
 
@@ -80,8 +81,7 @@ describe('an expected consequence', () => {
     const player = await play('raft-5', 20)
     player.intervene({ do: 'crash', node: 'n1' })
     const at = inSeconds(player, seconds)
-    player.expect(at)
-    return { player, at }
+    return { player, at, setTime: awaitTime(player, at) }
   }
 
   test.each([12, 200])('is reached in 4 s instead of %d s, and its last second plays at normal pace', async (wait) => {
@@ -91,15 +91,15 @@ describe('an expected consequence', () => {
     expect(Math.max(...speeds.slice(-45), ...playFor(player, 2))).toBeCloseTo(1)
   })
 
-  test.each<[string, (player: Player) => void]>([
+  test.each<[string, (player: Player, setTime: (at: undefined) => void) => void]>([
     ['an edit', (player) => player.intervene({ do: 'restart', node: 'n1' })],
     ['a rewind', (player) => player.seek(player.getState().at - 1)],
-    ['undefined', (player) => player.expect(undefined)],
+    ['undefined', (_, setTime) => setTime(undefined)],
   ])('is canceled by %s', async (_, cancel) => {
-    const { player } = await crashAndExpect(200)
+    const { player, setTime } = await crashAndExpect(200)
     playFor(player, 1)
     expect(player.playback().fastForward).toBeGreaterThan(2)
-    cancel(player)
+    cancel(player, setTime)
     player.play()
     expect(Math.max(...playFor(player, 2))).toBeCloseTo(1)
   })

@@ -8,11 +8,11 @@ import { withAutomaticDelivery, withoutSeedSpecificDeliveries } from '#engine/si
 import { omit } from '#engine/lib/omit.ts'
 import { getStageCaption } from '#visualizer/captions/caption.ts'
 import { getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
-import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { assignHotkeys, buildDeliveryChoices } from '#visualizer/scene/network/delivery-choices.ts'
 import { Run } from '#engine/run/run.ts'
 import { createShareLink, openShareLink } from '#visualizer/share/link/share-link.ts'
 import { createPlayer, type Player } from './player.ts'
+import { tellSteps } from '../captions/testing/watch-captions.ts'
 
 function playUntilPaused(player: Player): Player {
   for (let frame = 0; frame < 100 && player.getState().status === 'playing'; frame++) player.tick(100)
@@ -108,7 +108,7 @@ describe('playback under manual delivery', () => {
     const vote = getCaption(player)
     playUntilPaused(deliver(player, 'requestVoteReply', 'n3'))
 
-    player.setStepSource(createStepSource(player))
+    tellSteps(player)
     player.seek(0)
     player.play()
     const captions = Array.from({ length: 100 }, () => {

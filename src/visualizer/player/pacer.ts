@@ -38,7 +38,7 @@ export interface ToldSteps {
   readonly isPending: boolean
 }
 
-const NOTHING_TOLD: ToldSteps = { steps: NO_STEPS, isPending: false }
+export const NOTHING_TOLD: ToldSteps = { steps: NO_STEPS, isPending: false }
 
 // All durations in ms are real time.
 
@@ -56,7 +56,7 @@ export class Pacer {
   pauseAt: Micros | undefined
   private source: StepSource | undefined
   private sourceSteps = NO_STEPS
-  private told = NOTHING_TOLD
+  told = NOTHING_TOLD
   private pendingMs = 0
   private holds: readonly Stretch[] = []
   private expected: Stretch | undefined

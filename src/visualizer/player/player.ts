@@ -5,17 +5,26 @@ import { createRunList, type RunList } from './commands/runs.ts'
 import { createTransport, type Transport } from './commands/transport.ts'
 import { createPlayerCore, type PlayerView } from './core.ts'
 import { createPlayerSession, type PlayerOptions } from './session.ts'
+import { TrafficLog } from './traffic-log.ts'
+import { createGoalRules, type GoalRules } from './edit-rules.ts'
 
 /** The interface through which the UI plays and edits runs. */
-export interface Player extends PlayerView, Transport, Pacing, Editing, RunList, Questions {}
+export interface Player extends PlayerView, Transport, Pacing, Editing, GoalRules, RunList, Questions {
+  readonly traffic: TrafficLog
+}
 
 export function createPlayer(options: PlayerOptions): Player {
   const core = createPlayerCore(createPlayerSession(options))
+  const traffic = new TrafficLog()
+  traffic.addOpened(core.view.getState().runs)
+
   return {
+    traffic,
     ...core.view,
     ...createTransport(core),
     ...createPacing(core),
     ...createEditing(core),
+    ...createGoalRules(core),
     ...createRunList(core),
     ...createQuestions(core),
   }

@@ -44,7 +44,11 @@ export interface ShownPausePoint {
 }
 
 /** An entry of the undo history: the runs, the playhead and the stop that was shown. */
-export type UndoEntry = UndoablePlayerState & Pick<PlayerSession, 'stop'>
+export interface UndoEntry extends UndoablePlayerState {
+  readonly stop: ShownPausePoint | null
+  /** True for a step from before a reload or Back, whose edit is not new. */
+  readonly isRestored?: boolean
+}
 
 /** The player's complete state. Immutable, except that the timelines of its runs are simulated lazily. */
 export interface PlayerSession extends UndoablePlayerState {

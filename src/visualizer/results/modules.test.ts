@@ -10,7 +10,6 @@ import { toOperationRequests } from '#visualizer/sandbox/traffic/operation-reque
 import { runScenarioHeadless } from '#engine/run/verdicts.ts'
 import { readClassModule, readStarter } from '#testing/module-texts.ts'
 import { explainCounterexample } from './counterexample/explanation.ts'
-import { watch } from '#visualizer/captions/testing/watch-captions.ts'
 import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { findFalseClaims } from './testing/claim-checks.ts'
 import { formatMarks, getFirstMarks } from './testing/format-marks.ts'
@@ -19,6 +18,7 @@ import { SandboxUser } from './testing/sandbox-faults.ts'
 import { findViolationResult } from './violation-result.ts'
 import { explainResult } from './why/explain.ts'
 import { listSteps } from './why/steps.ts'
+import { watch, tellSteps } from '../captions/testing/watch-captions.ts'
 
 const SEEDS = Number(process.env['SEEDS'] ?? 1)
 const starters = ['token-ring', 'ricart-agrawala', 'chang-roberts', 'reliable-broadcast', 'primary-backup']
@@ -169,6 +169,7 @@ test('Why? has Explore’s list for a violation without a fault', async () => {
 
 test('playback tells the key steps of a violation without a fault', async () => {
   const { player } = await open('ricart-agrawala', (text) => text.replace(/.*context.self < event.from\n/, ''))
+  tellSteps(player)
   const { captions } = watch(player, () => player.getState().at > 25_000)
 
   expect(captions.map(({ text }) => text).slice(-3)).toEqual([

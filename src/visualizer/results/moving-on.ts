@@ -1,14 +1,48 @@
+/** Says which result of an answer is shown at the playhead, and when the run or the user has moved on from it. */
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
+import { getPlacedFault, isPlayheadAtEnd } from '../player/session.ts'
+import type { PlaybackStep } from '../player/steps.ts'
+import { getCaptionStep, getPlayerCaption, isSteppedTo } from '../captions/playback-caption.ts'
+import { isEndlessRun } from '#engine/simulator/run/extension.ts'
+import type { FaultAnswer, Result } from './result.ts'
+
+/** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
+export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
+  const result = findLatestResult(player, answer)
+  if (findStepToResult(player)) return result ?? null
+
+  const isNarrated = !result || hasMovedOn(player, result, answer)
+  return isNarrated && getPlayerCaption(player).check ? undefined : (result ?? null)
+}
+
+export const findLatestResult = (player: Player, answer: FaultAnswer | undefined): Result | undefined =>
+  answer?.results.findLast(({ at }) => at <= player.getState().at)
+
+/** Returns the step at the playhead, if it is on the way to a result. A placed fault shows its result at once. */
+export function findStepToResult(player: Player): PlaybackStep | undefined {
+  const step = getCaptionStep(player)
+  if (!step?.followsAction || step.kind === 'result' || getPlacedFault(player.session())) return undefined
+  return player.getState().at < (step.resultAt ?? Infinity) ? step : undefined
+}
+
+/** Returns true if a later event takes the caption from a result. */
+export function hasMovedOn(player: Player, result: Result, answer: FaultAnswer | undefined): boolean {
+  if (isPlayheadAtEnd(player.session())) return false
+  if (isSteppedTo(player, result.at)) return true
+  if (result === answer?.results.at(-1) && hasActedSince(player, result.at, result.subject.request)) return true
+
+  const { at, status } = player.getState()
+  if (at <= result.until || player.currentStep()?.kind === 'result') return false
+  return isEndlessRun(player.run().plan) ? getPlayerCaption(player).tone === 'broken' : status === 'playing'
+}
 
 /**
  * Returns true if the user has sent a request or changed a setting after the time `since`. A request that is queued behind the
  * request `blockedId` has not been sent yet.
  */
 export function hasActedSince(player: Player, since: Micros, blockedId?: string): boolean {
-  const log = getTrafficLog(player)
   const blocked = player
     .world()
     .operations.find(({ op, returnedAt }) => op.id === blockedId && returnedAt === undefined)
@@ -17,6 +51,6 @@ export function hasActedSince(player: Player, since: Micros, blockedId?: string)
     if (blocked && entry.do === 'op' && entry.client === blocked.client) return false
 
     const at = msToMicros(entry.atMs)
-    return at > since && at <= player.getState().at && log.getOrigin(entry) === undefined
+    return at > since && at <= player.getState().at && player.traffic.getOrigin(entry) === undefined
   })
 }

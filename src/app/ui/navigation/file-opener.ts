@@ -14,8 +14,8 @@ import {
   isRoomFile,
   isWorkspaceOrScenario,
 } from '#visualizer/share/ui/saved-work/workspace-file.ts'
-import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/useAutosave.ts'
 import { isRecordingFile, pendingRecording } from '#real-systems/ui/recordings/handover.ts'
+import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/run-entry.ts'
 
 /** Opens files by type: submissions, saved work, scenario, lecture, challenge, room, chapter, module or else history. */
 export async function openFiles(files: readonly File[], opener: WorkspaceOpener): Promise<void> {

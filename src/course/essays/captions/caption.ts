@@ -30,6 +30,12 @@ export function getFigureCaption(
   return describeResult(run, moment, getAnswer) ?? { lead: getStageCaption(run, moment).text, rest: '' }
 }
 
+/** Returns the reader's edit that a figure's caption explains, if there is one. */
+export function findFigureEdit({ figure, setting, run, moment }: FigureRunAtMoment): ExplainedEdit | undefined {
+  const explained = findExplainedEdit(run, getCaptionMoment(figure, run, moment).at)
+  return explained && !getAuthoredCaption(figure, setting, run, moment) ? explained : undefined
+}
+
 function describeResult(run: Run, { at }: RunMoment, getAnswer: AnswerSource): FigureCaption | undefined {
   const { plan } = run
   const explained = findExplainedEdit(run, at)

@@ -2,7 +2,7 @@ import { navigate } from '#visualizer/player/ui/state/navigation.ts'
 import { openDefaultScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { openFileText } from '#visualizer/share/ui/saved-work/deserializer.ts'
 import { pendingRecording } from './handover.ts'
-import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/useAutosave.ts'
+import { autosaveIfRecording } from '#visualizer/share/ui/saved-work/run-entry.ts'
 
 /** Opens the recording that an essay has handed over, or else the default scenario with a notice. */
 export async function openPendingRecording(): Promise<Workspace> {

@@ -5,9 +5,9 @@ import { msToMicros } from '#engine/simulator/protocol.ts'
 import { groupBy } from '#engine/lib/lists.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { getProtocolPath, selectedSandboxSlugs } from '#testing/selection.ts'
-import { formatCaptions, formatSeconds, watch } from '../testing/watch-captions.ts'
 import { getEventKind } from './event-importance.ts'
 import { getOpening } from './opening.ts'
+import { formatCaptions, formatSeconds, watch, tellSteps } from '../testing/watch-captions.ts'
 
 const MAX_OPENING_MS = 30_000
 
@@ -19,6 +19,7 @@ async function describeOpening(slug: string): Promise<string> {
   if (player.world().isManual) return `${slug}: waits for the user’s moves\n`
 
   const steps = getOpening(player.run())
+  tellSteps(player)
   const { captions, totalMs, problems } = watch(player, () => player.getState().at >= (steps.at(-1)?.until ?? 0))
 
   const events = steps.flatMap((step) => step.events).flatMap((id) => timeline.trace[id] ?? [])

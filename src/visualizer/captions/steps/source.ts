@@ -12,7 +12,6 @@ import { getShownRunEntry } from '#visualizer/player/run-list.ts'
 import { simulateToTime } from '#visualizer/player/session.ts'
 import { getReadingMs, NO_STEPS, type PlaybackStep } from '#visualizer/player/steps.ts'
 import type { Run } from '#engine/run/run.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { narrateSimultaneousEvents } from '#visualizer/scene/text/event-sentences.ts'
 import { getStageCaption } from '../caption.ts'
 import { getOpening } from './opening.ts'
@@ -49,14 +48,13 @@ const listToldEntries = memoizeWeak((plan: RunPlan, player: Player): readonly In
 
 /** A link does not say who has made a request. After a fault, the sandbox may have added it. */
 function listUserRequests(plan: RunPlan, player: Player): readonly Intervention[] {
-  const log = getTrafficLog(player)
   const added = getAddedInterventions(plan)
   const firstFaultMs = added.find(isFaultOrRepair)?.atMs ?? Infinity
 
   return added.filter((entry) => {
     if (entry.do !== 'op') return false
 
-    const origin = log.getOrigin(entry)
+    const origin = player.traffic.getOrigin(entry)
     return origin === undefined || (origin === 'opened' && entry.atMs < firstFaultMs)
   })
 }

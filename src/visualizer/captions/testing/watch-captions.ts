@@ -1,6 +1,7 @@
 import type { Player } from '#visualizer/player/player.ts'
 import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import { getPlayerCaption } from '../playback-caption.ts'
+import { silentNarrator } from '#visualizer/player/testing/test-player.ts'
 import { createStepSource } from '../steps/source.ts'
 
 const FRAME_MS = 50
@@ -24,14 +25,17 @@ export interface Watched {
   readonly problems: readonly string[]
 }
 
-/** Plays in steps, as the page does, until `isDone`. `getText` returns the caption's sentence. */
+/** Gives a player the steps that need no result. */
+export const tellSteps = (player: Player) =>
+  player.setNarrator({ ...silentNarrator, getSteps: createStepSource(player) })
+
+/** Plays a narrated player until `isDone`. `getText` returns the caption's sentence. */
 export function watch(player: Player, isDone: () => boolean, getText = () => getPlayerCaption(player).text): Watched {
   const captions: SeenCaption[] = []
   const flightMs = new Map<number, number>()
   const problems = new Set<string>()
   const startsAt = player.getState().at
 
-  player.setStepSource(createStepSource(player))
   player.play()
   player.tick(0)
 

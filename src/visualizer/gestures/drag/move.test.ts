@@ -9,6 +9,7 @@ import { createFault, getMovableFaults } from './faults.ts'
 import { FaultMove } from './move.ts'
 import type { Placement } from './ruler.ts'
 import { DiagramUser } from './testing/diagram-user.ts'
+import { awaitTime } from '#visualizer/player/testing/test-player.ts'
 
 const getEdits = ({ player }: DiagramUser) => getAddedInterventions(player.run().plan)
 const getResult = ({ sandbox }: DiagramUser) => sandbox.answer.results.at(-1)
@@ -136,7 +137,7 @@ test('a drop in the past adds no requests, and the playhead jumps to its result'
   user.player.seek(0)
   const decision = (await DiagramUser.open('two-phase-commit')).arrows.find(({ message }) => message.type === 'verdict')
   if (decision) user.drop(decision)
-  user.player.expect(getResult(user)?.at)
+  awaitTime(user.player, getResult(user)?.at)
   expect(getEdits(user)).toMatchObject([{ do: 'drop', type: 'verdict' }])
   expect(user.player.getState()).toMatchObject({
     status: 'paused',

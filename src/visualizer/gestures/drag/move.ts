@@ -9,14 +9,13 @@ import { getShownRunEntry } from '#visualizer/player/run-list.ts'
 import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import { hasQuestionAhead } from '#visualizer/player/spoilers.ts'
 import type { Run } from '#engine/run/run.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { getMedianServerDelay } from '#visualizer/scene/network/median-delay.ts'
 import type { SpaceTimeCoordinates } from '#visualizer/scene/spacetime/coordinates.ts'
 import { setPin } from '#visualizer/scene/spacetime/pins.ts'
 import type { MovableFault } from './faults.ts'
 import { drawRun, Ruler, type Placement } from './ruler.ts'
 import { findSettledTime } from '#visualizer/player/settled-time.ts'
-import { getEditRules, type EditRules } from '#visualizer/player/edit-rules.ts'
+import type { EditRules } from '#visualizer/player/edit-rules.ts'
 
 /** The run with the fault at one place. */
 interface Attempt {
@@ -45,13 +44,14 @@ export class FaultMove {
   private last: (Attempt & { readonly key: string; session?: Checkpoint }) | undefined
 
   constructor(player: Player, fault: MovableFault) {
-    const log = getTrafficLog(player)
     this.player = player
     this.fault = fault
     this.start = player.checkpoint()
     this.run = player.run()
-    this.rules = getEditRules(player)
-    this.requests = this.run.plan.script.filter((request) => fault.entries.some((entry) => log.follows(request, entry)))
+    this.rules = player.editRules()
+    this.requests = this.run.plan.script.filter((request) =>
+      fault.entries.some((entry) => player.traffic.follows(request, entry)),
+    )
     // An edited run no longer stops at the lesson's questions, but its caption still offers them.
     const isOffered =
       !isUneditedRun(this.run.plan) && getUnansweredQuestions(this.run.plan, player.session()).length > 0
@@ -81,7 +81,7 @@ export class FaultMove {
   commit(place: Placement): readonly Intervention[] {
     const session = this.getSession(place)
     const { entries = [], requests = [] } = (session !== this.start && this.last) || {}
-    getTrafficLog(this.player).recordRequests(requests, entries.at(-1))
+    this.player.traffic.add(requests, 'added', entries.at(-1))
     session.restore()
     return entries
   }

@@ -23,6 +23,7 @@ import { extendRunForManualDelivery, withoutStaleDeliveries } from '../manual-de
 import { endOpening } from '../opening.ts'
 import { getShownRunEntry, replaceRunListEntry, type RunSourceScenario } from '../run-list.ts'
 import { extendShownRunPastScript, seekToTime, simulateToTime, updateShownRun, type PlayerSession } from '../session.ts'
+import { restoreUndoRecords, type UndoRecord } from '../undo-record.ts'
 
 export type UntimedIntervention = {
   [K in InterventionKind]: Omit<InterventionOf<K>, 'atMs'>
@@ -75,6 +76,8 @@ export interface Editing {
   annotate(annotations: RunAnnotations): void
   undo(): void
   redo(): void
+  /** Restores the undo history that the shown run had before a reload or Back. */
+  restoreUndo(records: readonly UndoRecord[]): void
   /** Replaces the shown run without a new undo step. Up to the playhead, `run` must have the same events. */
   amend(run: Run, options?: AmendOptions): void
   /** Pauses and extends the shown run if it ends at or before `at`. */
@@ -105,6 +108,7 @@ export function createEditing(core: PlayerCore): Editing {
     },
     undo: () => move(undoEdit),
     redo: () => move(redoEdit),
+    restoreUndo: (records) => change((session) => restoreUndoRecords(session, records)),
     amend: (run, options = {}) =>
       moveNow((session) => amendShownRun(session, run, options), options.isPlaying ?? isPlayingNow(core)),
     extendPast: (at) => {

@@ -4,26 +4,33 @@ import { isUneditedRun } from '#engine/simulator/scenario/user-edits.ts'
 import { findNextByzantineTurn, findSyncSandboxEndTime } from '../byzantine-turns.ts'
 import type { PlayerCore } from '../core.ts'
 import { findManualDeliveryPause } from '../manual-delivery.ts'
-import type { FrameAdvance, Playback, StepSource, ToldSteps } from '../pacer.ts'
 import { getShownRunEntry } from '../run-list.ts'
 import { getPlacedFault, seekToResult, seekToTime, type PlayerSession } from '../session.ts'
 import { findStepAt, type PlaybackStep } from '../steps.ts'
+import { type FrameAdvance, type Playback, type StepSource, type ToldSteps, NOTHING_TOLD } from '../pacer.ts'
+
+/** What is said about a run. The pacer reads it, and gives each step its time. */
+export interface Narrator {
+  /** Returns the steps that need no result, if the run has no captions of its own. */
+  readonly getSteps: StepSource
+  /** Returns the steps from an action to its results, which replace the others. It is the same object until they change. */
+  getToldSteps(): ToldSteps
+  /**
+   * Returns when a consequence of the user's last action becomes visible. Where no step sets the pace, playback
+   * fast-forwards to it, until an edit or a rewind. After a fault that was placed at another time, the playhead jumps there.
+   */
+  getAwaitedTime(): Micros | undefined
+  /** Calls `listener` when the told steps or the awaited time may have changed. Returns an unsubscribe function. */
+  subscribe(listener: () => void): () => void
+}
 
 /** Moves the playhead during playback. A player has no clock, so the page must call `tick`. */
 export interface Pacing {
   tick(elapsedMs: number): void
   /** Almost pauses playback for `durationMs` of real time, so that an unexpected event can be animated. */
   holdPlayback(durationMs: number): void
-  /** Sets where the steps come from if the run has no captions of its own. Without a source, it plays evenly. */
-  setStepSource(source: StepSource | undefined): void
-  /** Sets the steps from an action to its results, until the run changes. They replace those of the source. */
-  tell(told: ToldSteps): void
-  /**
-   * Says that a consequence of the user's last action becomes visible at time `at`. Where no step sets the pace,
-   * playback fast-forwards to it. An edit or a rewind cancels this, and so does `undefined`. After a fault that was
-   * placed at another time than the playhead, jumps there instead.
-   */
-  expect(at: Micros | undefined): void
+  /** Plays in the narrator's steps until the returned function is called. Without one, only a run's own captions set the pace. */
+  setNarrator(narrator: Narrator): () => void
   playback(): Playback
   /** Returns the steps around the playhead, as far as they are known. Those of a source are known once the run has played. */
   steps(): readonly PlaybackStep[]
@@ -38,9 +45,7 @@ export function createPacing(core: PlayerCore): Pacing {
   return {
     tick: (elapsedMs) => tick(core, elapsedMs),
     holdPlayback: (durationMs) => pacer.hold(view.session(), durationMs),
-    setStepSource: (source) => pacer.setSource(source),
-    tell: (told) => tell(core, told),
-    expect: (at) => expect(core, at),
+    setNarrator: (narrator) => setNarrator(core, narrator),
     playback: () => pacer.playback,
     steps: () => pacer.steps,
     currentStep: () => findStepAt(pacer.steps, view.getState().at),
@@ -85,6 +90,27 @@ function findUserTurn({ view, pacer }: PlayerCore, until: Micros): Micros | unde
   const { pauseAt } = pacer
   const pausesFirst = pauseAt !== undefined && pauseAt <= Math.min(until, turnAt ?? until)
   return pausesFirst ? pauseAt : turnAt
+}
+
+function setNarrator(core: PlayerCore, narrator: Narrator): () => void {
+  const { pacer } = core
+  let awaitedAt: Micros | undefined
+  const read = () => {
+    const told = narrator.getToldSteps()
+    if (told !== pacer.told) tell(core, told)
+
+    const at = narrator.getAwaitedTime()
+    if (at !== awaitedAt) expect(core, (awaitedAt = at))
+  }
+
+  pacer.setSource(narrator.getSteps)
+  const unsubscribe = narrator.subscribe(read)
+  read()
+  return () => {
+    unsubscribe()
+    pacer.setSource(undefined)
+    pacer.tell(NOTHING_TOLD)
+  }
 }
 
 /** During playback and a drag, the next frame shows the new steps. A paused run has no next frame. */

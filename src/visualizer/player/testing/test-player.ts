@@ -2,6 +2,10 @@ import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { counterProtocol, counterScenario } from '#engine/simulator/testing/counter-protocol.ts'
 import { Run } from '#engine/run/run.ts'
 import { createPlayer, type Player } from '../player.ts'
+import type { Micros } from '#engine/simulator/protocol.ts'
+import { NO_STEPS } from '../steps.ts'
+import { NOTHING_TOLD } from '../pacer.ts'
+import type { Narrator } from '../commands/pacing.ts'
 
 /** Creates a real-time run. Heartbeats are at 50, 100, … ms, and a client adds at 5, 105, … ms. */
 export const createTestRun = (change: Partial<Scenario> = {}): Run =>
@@ -26,4 +30,28 @@ export function playTestPlayerFor(player: Player, seconds: number): void {
 
 export function playForSeconds(player: Player, seconds: number): void {
   for (let second = 0; second < seconds; second++) player.tick(1000)
+}
+
+export const silentNarrator: Narrator = {
+  getSteps: () => NO_STEPS,
+  getToldSteps: () => NOTHING_TOLD,
+  getAwaitedTime: () => undefined,
+  subscribe: () => () => {},
+}
+
+/** Tells the player that a consequence becomes visible at `at`. Returns a function that changes that time. */
+export function awaitTime(player: Player, at: Micros | undefined): (at: Micros | undefined) => void {
+  let read = () => {}
+  player.setNarrator({
+    ...silentNarrator,
+    getAwaitedTime: () => at,
+    subscribe(listener) {
+      read = listener
+      return () => {}
+    },
+  })
+  return (next) => {
+    at = next
+    read()
+  }
 }

@@ -5,23 +5,17 @@ import { planHasClients } from '#engine/simulator/protocol/applicable-settings.t
 import type { WorldSnapshot } from '#engine/simulator/world.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getShownRunEntry } from '#visualizer/player/run-list.ts'
-import type { PlayerSession } from '#visualizer/player/session.ts'
 import type { Run } from '#engine/run/run.ts'
-import { getTrafficLog } from './log.ts'
 import { findEndOfOwnRequests } from './own-requests.ts'
 import { addLeadUp, addTraffic, getTrafficRounds, type TrafficSource } from './requests.ts'
 import { getStartTime, hasFinished, hasMessageWithin, moveFaultsToStart } from './rerun.ts'
+import { isSameList } from '#engine/lib/lists.ts'
+import { simulateToTime } from '#visualizer/player/session.ts'
 
 /** Makes the user's faults in a sandbox meet traffic. */
 
 /** Drop waits this many seconds of playback for a message before it sends a request. */
 const DROP_WAIT_SECONDS = 3
-
-/** The undo history just after `prepareDrop` has added a request. */
-const historyAfterDropRequest = new WeakMap<Player, PlayerSession['past']>()
-
-/** The players that `prepareDrop` has rewound. */
-const rewoundForDrop = new WeakSet<Player>()
 
 /** Returns the user's latest fault or repair up to the playhead. */
 export const findLatestAction = (player: Player): Intervention | undefined =>
@@ -33,35 +27,66 @@ export const findLatestAction = (player: Player): Intervention | undefined =>
  * Follows the user's latest fault or repair with the sandbox's requests, as part of the same undo step. They replace
  * those of an earlier fault that are not due yet. If the algorithm runs only once and has finished, plays it again with
  * the fault instead.
+ *
+ * The requests are in the script at once, also during a pause, so that a link or a reload has them.
  */
 export function followAction(player: Player, sandbox: TrafficSource): void {
   const action = findLatestAction(player)
   if (!action || player.world().isManual) return
   if (sandbox.traffic === 'rerun') return rerunWith(action, player)
 
-  const session = player.session()
-  const { run, frontier } = getShownRunEntry(session)
-  const log = getTrafficLog(player)
-  const isUpcoming = (entry: Intervention) => msToMicros(entry.atMs) > frontier.at && log.getOrigin(entry) === 'added'
-  const remaining = run.edit(run.plan.script.filter((entry) => !isUpcoming(entry)))
+  const run = withoutUpcomingTraffic(player)
+  const leadUp = addLeadUp(run, sandbox, action, getCount(player))
+  if (!leadUp) return addRounds(action, run, player, sandbox)
 
-  const leadUp = addLeadUp(remaining, sandbox, action, log.count)
-  if (leadUp) {
-    recordTraffic(player, remaining, leadUp, action)
-    return player.amend(leadUp.run, { rewindTo: leadUp.from })
-  }
+  recordTraffic(player, run, leadUp, action)
+  player.amend(leadUp.run, { rewindTo: leadUp.from })
+}
 
+/** Moves the requests that follow the latest action behind the user's new request, unless one of them has been sent. */
+export function postponeTraffic(player: Player, sandbox: TrafficSource): void {
+  const action = findLatestAction(player)
+  const requests = player.run().plan.script.filter((entry) => action && player.traffic.follows(entry, action))
+  const isUnsent = requests.length > 0 && requests.every((request) => isUpcoming(request, player))
+  if (action && isUnsent) addRounds(action, withoutUpcomingTraffic(player), player, sandbox)
+}
+
+const getCount = (player: Player): number => player.traffic.getCount(player.run().plan.script)
+
+const getSeenTime = (player: Player): Micros => getShownRunEntry(player.session()).frontier.at
+
+const isUpcoming = ({ atMs }: Intervention, player: Player): boolean => msToMicros(atMs) > getSeenTime(player)
+
+const isTraffic = (entry: Intervention, player: Player): boolean => player.traffic.getOrigin(entry) === 'added'
+
+const withoutUpcomingTraffic = (player: Player): Run =>
+  player.run().edit(player.run().plan.script.filter((entry) => !isUpcoming(entry, player) || !isTraffic(entry, player)))
+
+function addRounds(action: Intervention, run: Run, player: Player, sandbox: TrafficSource): void {
+  // Playback may have moved on while the sandbox was loading, which must not change the requests.
+  const seenAt = getSeenTime(player)
+  const isOwn = (entry: Intervention) => !isTraffic(entry, player)
+  const lastOwn = getAddedInterventions(run.plan).findLast((entry) => isOwn(entry) && !isUpcoming(entry, player))
+  const actedAt = msToMicros((lastOwn ?? action).atMs)
+
+  const world = run.timeline.worldAt(simulateToTime(run.timeline, actedAt))
+  const rounds = getTrafficRounds(sandbox).slice(interruptsWork(action, run, world) ? 1 : 0)
+  const from = findEndOfOwnRequests(run, actedAt, isOwn)
+  const added = addTraffic(run, sandbox, rounds, { action, from, seenAt, count: getCount(player) })
+
+  recordTraffic(player, run, added, action)
+  added.run.timeline.advanceTo(seenAt)
   // Undo removes the request whose message was dropped together with the drop.
-  const hasDropRequest = action.do === 'drop' && historyAfterDropRequest.get(player)?.at(-1) === session.past.at(-2)
-  const followsRequest = hasDropRequest && session.past.length > 1
-  const rounds = getTrafficRounds(sandbox).slice(interruptsWork(action, remaining, player.world()) ? 1 : 0)
+  player.amend(added.run, { mergesUndoSteps: action.do === 'drop' && followsDropRequest(player) })
+}
 
-  const isUsers = (entry: Intervention) => log.getOrigin(entry) !== 'added'
-  const from = findEndOfOwnRequests(remaining, frontier.at, isUsers)
-  const added = addTraffic(remaining, sandbox, rounds, { action, from, count: log.count })
-  recordTraffic(player, remaining, added, action)
-  added.run.timeline.advanceTo(frontier.at)
-  player.amend(added.run, { mergesUndoSteps: followsRequest })
+/** Returns true if the undo step before the last one is the request that `prepareDrop` has added. */
+function followsDropRequest(player: Player): boolean {
+  const { traffic } = player
+  const { past } = player.session()
+  const before = past.at(-1)
+  if (traffic.dropPreparation?.is !== 'request' || !before || past.length < 2) return false
+  return isSameList(getShownRunEntry(before).run.plan.script, traffic.dropPreparation.script)
 }
 
 /** A type of message that is still sent in this interval after a fault is periodic. In seconds of playback. */
@@ -86,14 +111,16 @@ function rerunWith(action: Intervention, player: Player): void {
   const run = player.run()
   // A synchronous run pauses by itself at its end. Any other pause is the user's, who may be placing more faults.
   const isSynchronous = run.plan.protocol.rounds?.(run.plan.config) !== undefined
-  if (rewoundForDrop.delete(player) && action.do === 'drop' && isSynchronous) return player.play()
+  const wasRewound = player.traffic.dropPreparation?.is === 'rewind'
+  player.traffic.dropPreparation = undefined
+  if (wasRewound && action.do === 'drop' && isSynchronous) return player.play()
 
   const at = msToMicros(action.atMs)
   const others = run.plan.script.filter((entry) => !isFault(entry) || entry.atMs !== action.atMs)
   if (!isFault(action) || 'sentAtMs' in action || !hasFinished(run.edit(others), at)) return
 
   const rerun = run.edit(moveFaultsToStart(run, at))
-  getTrafficLog(player).record(subtractInterventions(rerun.plan.script, run.plan.script), 'moved')
+  player.traffic.add(subtractInterventions(rerun.plan.script, run.plan.script), 'moved')
   player.amend(rerun, {
     rewindTo: getStartTime(run),
     isPlaying: isSynchronous || player.getState().status === 'playing',
@@ -112,7 +139,7 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
     if (!hasFinished(run, at)) return false
 
     player.seek(getStartTime(run))
-    rewoundForDrop.add(player)
+    player.traffic.dropPreparation = { is: 'rewind' }
     return true
   }
   // The message must be on the timeline, so that the playhead can go there.
@@ -120,19 +147,18 @@ export function prepareDrop(player: Player, sandbox: TrafficSource): boolean {
   extendTo(at + msToMicros(run.plan.pace * DROP_WAIT_SECONDS))
   if (hasMessageWithin(run, at, DROP_WAIT_SECONDS)) return false
 
-  const { count } = getTrafficLog(player)
+  const count = getCount(player)
   const added = addTraffic(run, sandbox, getTrafficRounds(sandbox).slice(0, 1), { from: at, count })
   if (added.run === run) return false
 
   recordTraffic(player, run, added)
   extendTo(added.run.plan.endsAt)
   player.editScript(added.run.plan.script)
-  historyAfterDropRequest.set(player, player.session().past)
+  player.traffic.dropPreparation = { is: 'request', script: player.run().plan.script }
   return false
 }
 
 function recordTraffic(player: Player, before: Run, added: ReturnType<typeof addTraffic>, action?: Intervention): void {
-  const log = getTrafficLog(player)
-  log.recordRequests(subtractInterventions(added.run.plan.script, before.plan.script), action)
-  log.count = added.count
+  player.traffic.add(subtractInterventions(added.run.plan.script, before.plan.script), 'added', action)
+  player.traffic.setCount(added.count)
 }

@@ -13,8 +13,10 @@ export type TrafficSource = Pick<AlgorithmSandbox, 'requests' | 'traffic' | 'lea
 export interface TrafficOptions {
   /** The fault or repair. Undefined if the requests are only meant to put a message in flight. */
   readonly action?: Intervention
-  /** No request is sent before this time. */
+  /** The first request is sent shortly after this time. */
   readonly from: Micros
+  /** The run must not change up to this time. */
+  readonly seenAt?: Micros
   /** The number of requests so far, from which the values of the new ones follow. */
   readonly count: number
 }
@@ -42,8 +44,9 @@ export function addTraffic(
 ): { readonly run: Run; readonly count: number } {
   let run = start
   let { count } = options
-  let at =
-    options.from + toMicros(run, options.action && isRepair(options.action) ? SETTLE_SECONDS : FIRST_ROUND_SECONDS)
+  const { action, from, seenAt = from } = options
+  const delay = toMicros(run, action && isRepair(action) ? SETTLE_SECONDS : FIRST_ROUND_SECONDS)
+  let at = Math.max(from + delay, seenAt + 1)
 
   for (const round of rounds) {
     const create = typeof round === 'string' ? sandbox.requests.find(({ label }) => label === round)?.create : round
@@ -55,7 +58,7 @@ export function addTraffic(
       const sendAt = idleAt ?? at
 
       const world = simulateTo(run, sendAt)
-      const createOnSide = (number: number) => create?.(number, showOnly(side, world), options.action) ?? []
+      const createOnSide = (number: number) => create?.(number, showOnly(side, world), action) ?? []
       const nextCount = findNextCount(run, world, count, createOnSide)
       const next = withRequests(run, sendAt, assignToSide(createOnSide(nextCount), side, world))
       if (next !== run) count = nextCount

@@ -1,6 +1,5 @@
 import { useState } from 'react'
 import { supportsMembershipChanges } from '#protocols/sandbox-kit/membership.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import {
   DropdownMenuGroup as Group,
   DropdownMenuItem as Item,
@@ -105,7 +104,7 @@ function SingleRunItems() {
   const hasLogs = useLogOrder() !== null
 
   const isManual = useIsDeliveryManual()
-  const canSwitchDelivery = getEditRules(player)?.offers({ do: 'manual', on: !isManual }) ?? true
+  const canSwitchDelivery = player.editRules()?.offers({ do: 'manual', on: !isManual }) ?? true
 
   const isWide = useMediaQuery(WIDE_SCREEN_QUERY)
   const hasSidePanel = useUiStore((ui) => !ui.hasProgramEditor && ui.onboardingStep === null) && isWide

@@ -13,6 +13,7 @@ import { FigureController, type FigureControllerOptions } from './FigureControll
 import { ShareLinkError } from '#visualizer/share/link/error.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
 import { getRulesLabel } from '#visualizer/captions/rules-label.ts'
+import { subscribeToOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 export interface FigureViewOptions extends Pick<
   FigureControllerOptions,
@@ -135,6 +136,7 @@ export class FigureView {
       this.stage.unmount,
       startAnimationLoop(player, onError),
       subscribeThrottled(player, () => this.updateRulesLabel()),
+      subscribeToOpenRun(player, ['result'], () => this.update()),
     ]
     if (controller.figure.runs === 'live') this.cleanups.push(subscribeThrottled(player, () => this.updateCaption()))
     else this.cleanups.push(player.onFrame(() => this.updateProgress()))
@@ -167,9 +169,7 @@ export class FigureView {
     const run = current.player.run()
     const { moment } = current.player.getState()
     const caption = captionModule
-      ? captionModule.getLiveCaption({ figure, setting: current.setting, run, moment }, current.player, () =>
-          this.update(),
-        )
+      ? captionModule.getLiveCaption({ figure, setting: current.setting, run, moment }, current.player)
       : getAuthoredCaption(figure, current.setting, run, moment)
     // An empty caption is better than a stale one.
     this.setCaption(caption ?? { lead: '', rest: '' })

@@ -2,15 +2,15 @@
 import { afterEach, expect, test } from 'vitest'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
-import { addPendingTraffic, followWithTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
-import { requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
+import { followWithTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { openPresetScenario, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { findCaptionEdit, getCaptionPlan } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
 import { createWorkspaceLink } from '#visualizer/share/ui/link/workspace-link.ts'
 import { goToLecturePart, stepToAdjacentSlide } from './navigation.ts'
 import { answerQuestion } from './questions.ts'
 import { FakeWindow } from './testing/fake-window.ts'
+import { findCaptionQuery } from '#visualizer/lessons/ui/lesson/result/caption-edit.ts'
+import { requestAnswer } from '#visualizer/player/ui/state/result-store.ts'
 
 const page = new FakeWindow()
 afterEach(() => page.close())
@@ -26,7 +26,6 @@ async function prepare(name: string, script: Script, askedMs: readonly number[])
     player.seek(msToMicros(Number(atMs)))
     player.intervene(intervention)
     if (workspace.origin.sandbox) await followWithTraffic(player)
-    addPendingTraffic(player)
   }
 
   const options = [{ say: 'Yes', right: true as const }, { say: 'No' }]
@@ -42,8 +41,8 @@ async function readSlide(workspace: Workspace): Promise<string> {
   if (beside) return 'fix'
   if (stop?.at === at) return stop.question ? 'answer' : 'question'
 
-  const edit = status === 'paused' && findCaptionEdit(workspace)
-  const answer = edit ? await requestAnswer(getCaptionPlan(workspace), edit) : undefined
+  const query = status === 'paused' && findCaptionQuery(workspace)
+  const answer = query ? await requestAnswer(query) : undefined
   return answer?.results.findLast((result) => result.at <= at)?.kind ?? status
 }
 

@@ -3,16 +3,17 @@ import type { RunPlan } from '#engine/simulator/plan.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getEditTime, getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
-import { memoizeWeak } from '#engine/lib/memoize.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getPlacedFault } from '#visualizer/player/session.ts'
 import { getQuietPeriodUs } from '#visualizer/player/stepping.ts'
 import { findExplainedEdit, getExplainedPlan } from '#visualizer/results/explained-edit.ts'
-import { enqueueResultJob, getRunKey, requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
+import { getRunKey } from '#visualizer/player/ui/state/result-worker.ts'
 import { skipAdHocQuestion } from '#visualizer/lessons/ui/lesson/ad-hoc-question.ts'
 import { placeDemoSlides, type DemoTimes, type ResultTimes } from '#teach/lecture/demo-slides.ts'
 import type { LecturePart } from '#visualizer/share/lecture/schema.ts'
 import type { Run } from '#engine/run/run.ts'
+import { requestAnswer } from '#visualizer/player/ui/state/result-store.ts'
+import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
 
 /** Returns where a demo pauses for the results that its caption shows for the edits of `plan`. */
 export async function findDemoTimes(run: Run, plan: RunPlan, part: LecturePart): Promise<DemoTimes> {
@@ -24,7 +25,7 @@ export async function findDemoTimes(run: Run, plan: RunPlan, part: LecturePart):
 
   const requests = edits.map(async (edit, index): Promise<ResultTimes> => {
     const until = edits[index + 1]?.at ?? Infinity
-    const { results = [] } = (await enqueueResultJob(() => requestAnswer(plan, edit.explained))) ?? {}
+    const { results = [] } = (await requestAnswer({ ...edit.explained, plan, requestTimes: [] })) ?? {}
     const headlines = results.filter(({ kind, at, since }) => kind !== 'pending' && at === since && at < until)
     const isImmediate = headlines.at(-1)?.at === edit.at
     const times = isImmediate ? [findVisibleTime(plan, edit.at)] : headlines.map(({ at }) => at)
@@ -110,16 +111,12 @@ function findLastFault(player: Player) {
   return edit && { ...explained, at: getEditTime(edit) }
 }
 
-const findLastResultTime = memoizeWeak(async (plan: RunPlan, index: number, lastIndex: number) => {
-  const answer = await enqueueResultJob(() => requestAnswer(getExplainedPlan(plan), { index, lastIndex }))
-  return answer?.results.at(-1)?.at
-})
-
 async function findResultTime(player: Player): Promise<Micros> {
   const { plan, timeline } = player.run()
   const fault = findLastFault(player)
-  const found = fault && (await findLastResultTime(plan, fault.index, fault.lastIndex))
-  // Playback follows a fault with requests, which change its result.
+  const query = fault && { ...fault, plan: getExplainedPlan(plan), requestTimes: listRequestTimes(player) }
+  const found = query && (await requestAnswer(query))?.results.at(-1)?.at
+  // The sandbox may have followed the fault with requests meanwhile, which change its result.
   if (getRunKey(player.run().plan) !== getRunKey(plan)) return findResultTime(player)
 
   const scriptEndsAt = msToMicros(plan.script.at(-1)?.atMs ?? 0) + getQuietPeriodUs(plan)

@@ -1,5 +1,4 @@
 import type { MessageId } from '#engine/simulator/trace.ts'
-import { getToolWorld } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import type { Point } from '#visualizer/scene/layout/geometry.ts'
@@ -75,11 +74,11 @@ export function createFaultGestures(
     },
     toggleFault(target) {
       if (target.kind === 'message' && hasArrived(target.messageId)) return
-      const intervention = interventionForTool('cut', target, getToolWorld(player))
+      const intervention = interventionForTool('cut', target, player.toolWorld())
       if (intervention) apply(intervention)
     },
     applyStroke(stroke) {
-      const interventions = drawnLineToInterventions(stroke, getToolWorld(player), player.run().plan)
+      const interventions = drawnLineToInterventions(stroke, player.toolWorld(), player.run().plan)
       if (interventions.length > 0) apply(...interventions)
     },
   }

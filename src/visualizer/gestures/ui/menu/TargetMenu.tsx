@@ -1,6 +1,5 @@
 import { useState, useSyncExternalStore } from 'react'
 import type { NodeId } from '#engine/simulator/protocol.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { Icon } from '#visualizer/base/ui/components/Icon.tsx'
@@ -79,7 +78,7 @@ export function TargetMenu({ player, menu, apply, supports, showState }: TargetM
                 key={action.id}
                 action={action}
                 isDefault={forms.length === 1 || !action.isSecondary}
-                suggestsSize={!getEditRules(player)}
+                suggestsSize={!player.editRules()}
                 onSubmit={(values) => perform(action, values)}
               />
             ))}
@@ -102,6 +101,6 @@ export function TargetMenu({ player, menu, apply, supports, showState }: TargetM
 
 function describeRestriction(player: Player): string | undefined {
   if (!runOffers(player, 'editing')) return 'A recording cannot be changed.'
-  if (getEditRules(player)) return 'The goal allows no action on it at this time.'
+  if (player.editRules()) return 'The goal allows no action on it at this time.'
   return undefined
 }

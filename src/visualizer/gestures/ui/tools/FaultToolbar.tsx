@@ -1,6 +1,5 @@
 import { useState, type ComponentProps, type KeyboardEvent } from 'react'
 import type { NodeId } from '#engine/simulator/protocol.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getArrowKeyDirection } from '#visualizer/base/ui/browser/arrow-key-direction.ts'
@@ -25,7 +24,7 @@ const toolFaults = {
 
 /** Leaves out the tools whose faults an open goal would refuse. */
 function getShownTools(player: Player) {
-  const rules = getEditRules(player)
+  const rules = player.editRules()
   const offered = getOfferedFaultTools(player.run().plan, player.world())
   return offered.filter((tool) => !rules || toolFaults[tool].some((kind) => rules.allows(kind)))
 }
@@ -95,7 +94,7 @@ function RestartButton({ nodes, ...props }: { nodes: readonly NodeId[] } & Compo
   })
   const each = nodes.map((node) => toAction(getNodeName(player.run().plan, node), [node]))
   // A goal that accepts each restart may not accept all of them.
-  const all = !getEditRules(player) && toAction('all', nodes)
+  const all = !player.editRules() && toAction('all', nodes)
   return <ToolMenuButton command={command} actions={[all, ...each]} {...props} />
 }
 

@@ -12,7 +12,6 @@ import {
   resolveFaultToolTarget,
   pauseWithMessageInFlight,
 } from './fault-tools.ts'
-import { getToolWorld } from '#visualizer/player/edit-rules.ts'
 
 /** Whether the run was playing when the user picked a fault tool. If so, playback resumes after its use. */
 let wasPlaying = false
@@ -53,7 +52,7 @@ export function applyActiveFaultTool(player: Player, clicked: StageClickTarget |
   const { tool, openMenu } = useUiStore.getState()
   if (!tool) return false
   const target = clicked && resolveFaultToolTarget(tool, clicked)
-  const world = getToolWorld(player)
+  const world = player.toolWorld()
   const { plan } = player.run()
   if (!target || !canApplyFaultTool(tool, target, world, plan)) return true
   const intervention = interventionForTool(tool, target, world)

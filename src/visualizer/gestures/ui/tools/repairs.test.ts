@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { provideEditRules, type EditRules } from '#visualizer/player/edit-rules.ts'
+import type { EditRules } from '#visualizer/player/edit-rules.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { loadLibraryRunForTest } from '#visualizer/captions/testing/sample-runs.ts'
 import { canHeal, listRestartableNodes } from './repairs.ts'
@@ -20,8 +20,7 @@ test('Restart is offered for crashed nodes, unless a goal refuses it', () => {
   player.intervene({ do: 'crash', node: 'n1' }, { do: 'pause', node: 'n2' })
   expect(listRestartableNodes(player)).toEqual(['n1'])
 
-  provideEditRules(
-    player,
+  player.provideEditRules(
     () => ({ offers: (action: { do: string }) => action.do !== 'restart' }) as unknown as EditRules,
   )
   expect(listRestartableNodes(player)).toEqual([])

@@ -1,10 +1,9 @@
 import type { NodeId } from '#engine/simulator/protocol.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import { getHiddenNodes } from '#visualizer/drawing/ui/graph/hidden-state.ts'
 
-const isOffered = (player: Player, repair: UntimedIntervention): boolean => getEditRules(player)?.offers(repair) ?? true
+const isOffered = (player: Player, repair: UntimedIntervention): boolean => player.editRules()?.offers(repair) ?? true
 
 /** Returns true if there is a partition or a faulty link that the user may heal. */
 export function canHeal(player: Player): boolean {

@@ -1,50 +1,41 @@
-import type { PlayerStatus } from '#visualizer/player/core.ts'
 import type { ShownPausePoint } from '#visualizer/player/session.ts'
 import { isPausePointAfterEdit } from '#visualizer/player/pause-points.ts'
 import { formatAnswerForSentence, NO_ANSWER_TEXT } from '#visualizer/player/question-verdicts.ts'
-import { Caption } from './caption/Caption.tsx'
 import { useScrollToCaption, CaptionBox } from './caption/CaptionBox.tsx'
 import { usePlayer, usePlayerState, usePlayerSelector } from '#visualizer/player/ui/state/usePlayer.ts'
-import { useAdHocQuestion } from './ad-hoc-question.ts'
-import { isAtLessonEnd } from './lesson-end.ts'
 import { getAnswerOptions, buildAnswerCallout, useShowStageCallout, findAnswerRevealEvent } from './answer-callout.ts'
 import { GlossaryText } from './glossary/GlossaryText.tsx'
 import { GoalStatusBar } from './goal/GoalStatusBar.tsx'
 import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { getShownResult } from '#visualizer/player/ui/state/highlight.ts'
 import { WhyButton } from './why/WhyButton.tsx'
-
-interface LessonCaptionProps {
-  /** The pause point that playback has reached. `undefined` at the end, or for an on-demand question. */
-  readonly stop: ShownPausePoint | undefined
-  readonly status: PlayerStatus
-}
+import type { LessonChoice } from './caption/choice.ts'
 
 const OUTDATED_WARNING = 'This text was written before the run was changed, so it may no longer apply.'
 
 /** The caption at a pause point (a question, a verdict or an explanation), or the takeaway at the end. */
-export function LessonCaption({ stop, status }: LessonCaptionProps) {
+export function LessonCaption({ choice }: { readonly choice: LessonChoice }) {
+  const { stop, status, narration } = usePlayerState()
   useScrollToCaption(status === 'asking' ? stop : undefined)
-  const state = usePlayerState()
-  const sideQuestion = useAdHocQuestion()
-  const player = usePlayer()
-  const heading = stop && isPausePointAfterEdit(player.run().plan, stop) ? OUTDATED_WARNING : undefined
-  const isAtStop = status !== 'playing' && state.at === stop?.at
+  const { plan } = usePlayer().run()
+  const heading = stop && isPausePointAfterEdit(plan, stop) ? OUTDATED_WARNING : undefined
 
-  if (stop?.question && isAtStop) return <Verdict stop={stop} question={stop.question} heading={heading} />
-  if (stop && !stop.question && stop.stop.ask === undefined) {
-    return <CaptionBox tone="plain" heading={heading} text={stop.stop.say} action={<ContinueButton />} />
+  switch (choice.is) {
+    case 'verdict':
+      return <Verdict stop={choice.stop} question={choice.question} heading={heading} />
+    case 'explanation':
+      return <CaptionBox tone="plain" heading={heading} text={choice.stop.stop.say} action={<ContinueButton />} />
+    case 'sideQuestion':
+      return <Question {...choice.question} />
+    case 'question': {
+      const { say, ask = '' } = choice.stop.stop
+      return <Question question={ask} subtitle={narration !== 'half' && say} heading={heading} />
+    }
+    case 'recordedAnswer':
+      return <RecordedAnswer stop={choice.stop} heading={heading} />
+    case 'takeaway':
+      return <Principle />
   }
-  if (sideQuestion) return <Question {...sideQuestion} />
-  if (stop && status === 'asking') {
-    const { say, ask = '' } = stop.stop
-    return <Question question={ask} subtitle={state.narration !== 'half' && say} heading={heading} />
-  }
-
-  if (stop?.stop.options && isAtStop && status === 'paused') return <RecordedAnswer stop={stop} heading={heading} />
-
-  const isLessonOver = status === 'ended' && !state.isPreview && isAtLessonEnd(state)
-  return isLessonOver ? <Principle /> : <Caption />
 }
 
 interface QuestionProps {

@@ -2,7 +2,6 @@ import { isFault } from '#engine/simulator/faults/interventions.ts'
 import { microsToMs } from '#engine/simulator/protocol.ts'
 import { getUserPausePoints } from '#visualizer/player/pause-points.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { addPendingTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
 import { toDraft } from './draft.ts'
 import { addActionAnchors, listDemoActions } from './placement.ts'
@@ -12,7 +11,6 @@ import { runOrRetryAsLongTask } from '#visualizer/player/ui/state/scheduling/tim
 /** Opens the editor of the run's title and pause points. If the user has written none yet, starts a question. */
 export function prepareDemo(player: Player): void {
   player.pause()
-  addPendingTraffic(player)
   runOrRetryAsLongTask(() => player.extendPastScript())
 
   const isStarted = hasPausePointDrafts(player) || getUserPausePoints(player.run().plan).length > 0

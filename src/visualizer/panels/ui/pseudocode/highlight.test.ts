@@ -12,11 +12,11 @@ import { getOverallGuaranteeStatus } from '#visualizer/player/ui/state/selectors
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { getStageCaption } from '#visualizer/captions/caption.ts'
 import { getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
-import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { formatTime, getNodeName } from '#visualizer/scene/text/format.ts'
 import { getPseudocodeLines } from '#visualizer/scene/pseudocode/parser.ts'
 import { createHighlightSelector, getPseudocodeHighlight, runToLine } from './highlight.ts'
 import { getSpoilerSafetyRules } from '#visualizer/player/spoilers.ts'
+import { tellSteps } from '#visualizer/captions/testing/watch-captions.ts'
 
 // Test files share the store.
 beforeEach(() => useUiStore.setState(useUiStore.getInitialState()))
@@ -155,7 +155,7 @@ test.each([
   const { player, code } = await openSandbox(slug)
   const select = createHighlightSelector(code, undefined)
   const litSteps = new Set<number>()
-  player.setStepSource(createStepSource(player))
+  tellSteps(player)
   player.play()
   for (let frame = 0; frame < 300; frame++) {
     player.tick(50)

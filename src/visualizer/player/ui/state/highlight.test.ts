@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { NO_HIGHLIGHT } from '#visualizer/scene/highlight.ts'
-import { getHighlight, setHighlightSources } from './highlight.ts'
+import { getHighlight } from './highlight.ts'
+import { openCaption } from '#visualizer/lessons/ui/lesson/result/testing/watch-action.ts'
 
 async function loseWrite(): Promise<SandboxUser> {
   const user = await SandboxUser.open('primary-backup')
@@ -15,11 +16,8 @@ test('a failover takes the highlight from a lost write, which keeps a quiet mark
   const { marks: losses } = getHighlight(player)
   expect(losses).toContainEqual(expect.objectContaining({ is: 'loss', client: 'c1', server: 'n1' }))
 
-  const failover = user
-    .act({ do: 'crash', node: user.servers[0] ?? '' })
-    .wait(20)
-    .answer.results.at(-1)
-  setHighlightSources(player, { edit: () => failover })
+  user.act({ do: 'crash', node: user.servers[0] ?? '' }).wait(20)
+  await openCaption(player)
   expect(getHighlight(player).marks[0]).toMatchObject({ look: 'leader', node: user.servers[0] })
   expect(getHighlight(player).earlier).toEqual(expect.arrayContaining([...losses]))
 })

@@ -1,6 +1,6 @@
 /** The one result that a player's caption, figures and timeline show. */
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
-import { createWeakCache, memoizeWeak } from '#engine/lib/memoize.ts'
+import { createWeakCache } from '#engine/lib/memoize.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
 import { getCaptionStep, getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
@@ -11,30 +11,8 @@ import { isTrueAt, NO_HIGHLIGHT, type Highlight } from '#visualizer/scene/highli
 import { subscribeThrottled } from './scheduling/throttled-subscription.ts'
 import { getShownStep } from './why.ts'
 import { getOpenRun, subscribeToOpenRun } from './open-run.ts'
-
-/** Each source is asked about the playhead, and returns `undefined` if the caption there is about something else. */
-interface Sources {
-  /** The result of the user's edit, which is `null` until it is known. */
-  readonly edit?: (() => Result | null | undefined) | undefined
-}
-
-interface Shown {
-  sources: Sources
-  highlight: Highlight
-  readonly listeners: Set<() => void>
-}
-
-const getShown = memoizeWeak((_player: Player): Shown => ({
-  sources: {},
-  highlight: NO_HIGHLIGHT,
-  listeners: new Set(),
-}))
-
-export function setHighlightSources(player: Player, sources: Sources): void {
-  const shown = getShown(player)
-  shown.sources = { ...shown.sources, ...sources }
-  for (const listener of shown.listeners) listener()
-}
+import { getShownAnswer } from './selectors/shown-answer.ts'
+import { findDrawnResult } from '#visualizer/results/moving-on.ts'
 
 const limitCache = createWeakCache<Result | undefined>()
 
@@ -44,9 +22,18 @@ export function getLimitResult(player: Player): Result | undefined {
   return limitCache(player, [player.session(), player.getState(), findLimitResult], findLimitResult)
 }
 
+/** Returns `null` while the result of the user's edit is not known, and `undefined` if the caption is about something else. */
+function findEditResult(player: Player): Result | null | undefined {
+  const { result } = getOpenRun(player)
+  if (!result) return undefined
+
+  const { answer, isStale } = getShownAnswer(player, result)
+  return isStale ? null : findDrawnResult(player, answer)
+}
+
 /** Returns the result of the user's edit or of the chosen limit, or else the run's own violation. */
 export function getShownResult(player: Player): Result | undefined {
-  const ofEdit = getShown(player).sources.edit?.()
+  const ofEdit = findEditResult(player)
   if (ofEdit !== undefined) return ofEdit ?? undefined
   if (isOutcomeHidden(player)) return undefined
 
@@ -72,15 +59,11 @@ function findHighlight(player: Player): Highlight {
 const highlightCache = createWeakCache<Highlight>()
 
 /** Returns the same object while the highlight is unchanged. It runs the checkers, so do not call it in every frame. */
-export function getHighlight(player: Player): Highlight {
-  const shown = getShown(player)
-  const next = highlightCache(player, [player.session(), player.getState(), shown.sources, getOpenRun(player)], () =>
-    findHighlight(player),
-  )
-
-  if (!isSameJsonValue(next, shown.highlight)) shown.highlight = next
-  return shown.highlight
-}
+export const getHighlight = (player: Player): Highlight =>
+  highlightCache(player, [player.session(), player.getState(), getOpenRun(player)], (previous = NO_HIGHLIGHT) => {
+    const next = findHighlight(player)
+    return isSameJsonValue(next, previous) ? previous : next
+  })
 
 /** Calls `onChange` with each new highlight, but not with the present one. Returns an unsubscribe function. */
 export function subscribeHighlight(player: Player, onChange: (highlight: Highlight) => void): () => void {
@@ -92,12 +75,9 @@ export function subscribeHighlight(player: Player, onChange: (highlight: Highlig
     onChange(next)
   }
 
-  const { listeners } = getShown(player)
-  listeners.add(poll)
   const cleanups = [
-    () => listeners.delete(poll),
     subscribeThrottled(player, poll),
-    subscribeToOpenRun(player, ['why', 'counterexampleStep', 'findLimitResult'], poll),
+    subscribeToOpenRun(player, ['result', 'why', 'counterexampleStep', 'findLimitResult'], poll),
     // A mark must not outlast its truth until the next poll.
     player.onFrame((at) => last.marks.every((mark) => isTrueAt(mark, at)) || poll()),
   ]

@@ -3,9 +3,29 @@ import type { Micros } from '#engine/simulator/protocol.ts'
 import type { LearnerGoalSpec, Scenario } from '#engine/simulator/scenario/schema.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import type { PausePointAnswer, PlayerSession } from '#visualizer/player/session.ts'
-import type { Result } from '#visualizer/results/result.ts'
 import type { Step } from '#visualizer/results/why/steps.ts'
 import type { Lecture, LecturePart } from '#visualizer/share/lecture/schema.ts'
+import type { RunPlan } from '#engine/simulator/plan.ts'
+import type { ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import type { Result, FaultAnswer } from '#visualizer/results/result.ts'
+
+/** An edit of a run, whose results the worker finds. */
+export interface AnswerQuery extends ExplainedEdit {
+  readonly plan: RunPlan
+  /** The times of the user's own requests, which the steps tell too. */
+  readonly requestTimes: readonly Micros[]
+}
+
+export interface FoundResult {
+  readonly is: 'found'
+  readonly query: AnswerQuery
+  /** A run that is too large to compare has no answer. */
+  readonly answer: FaultAnswer | undefined
+}
+
+export type ResultState =
+  | FoundResult
+  | { readonly is: 'pending'; readonly query: AnswerQuery; readonly previous: FoundResult | undefined }
 
 export interface Why {
   readonly player: Player

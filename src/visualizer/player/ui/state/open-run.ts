@@ -15,10 +15,22 @@ import type { Player } from '#visualizer/player/player.ts'
 import type { RunListEntry } from '#visualizer/player/run-list.ts'
 import type { Checkpoint } from '#visualizer/player/commands/editing.ts'
 import type { Result } from '#visualizer/results/result.ts'
-import type { GoalWithScenario, LecturePosition, ListedRun, ListedStep, SideQuestion, Why } from './open-run-types.ts'
 import type { Workspace } from './workspace.ts'
+import type {
+  GoalWithScenario,
+  LecturePosition,
+  ListedRun,
+  ListedStep,
+  SideQuestion,
+  Why,
+  ResultState,
+} from './open-run-types.ts'
 
 interface Fields {
+  // Derived from the run.
+  /** What the edit at the playhead has caused. Only `result-store.ts` sets it. */
+  result: ResultState
+
   // The view that a link repeats, so that its recipient sees the same figure.
   /** True if the user has made the graph the main figure, in place of a diagram. */
   isGraphMain: boolean
@@ -42,8 +54,8 @@ interface Fields {
   limits: { readonly first: number }
   /** Returns the result of the chosen limit at the playhead, if it needs no fault. */
   findLimitResult: () => Result | undefined
-  /** When the run will complete the chosen limit. */
-  limitAt: Micros
+  /** When the run will complete the chosen limit, and from when playback hurries there. */
+  limitTimes: { readonly dueAt: Micros; readonly hurriesAt: Micros }
   /** Set while the Algorithm tab shows the code. The editor opens the first of `functions` that exists. */
   codeEditor: { readonly functions: readonly string[] }
   /** Whether the learner has opened or closed the goal. */

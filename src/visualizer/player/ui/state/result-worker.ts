@@ -1,10 +1,6 @@
 import pLimit from 'p-limit'
 import type { RunPlan } from '#engine/simulator/plan.ts'
-import type { Micros } from '#engine/simulator/protocol.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
-import { usesManualDelivery } from '#engine/simulator/network/scheduler-moves.ts'
-import type { ExplainedEdit } from '#visualizer/results/explained-edit.ts'
-import type { FaultAnswer } from '#visualizer/results/result.ts'
 import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { omit } from '#engine/lib/omit.ts'
 import type { api as resultApi } from '#visualizer/results/worker/result.ts'
@@ -28,13 +24,7 @@ export async function callResultWorker<Result>(call: (api: typeof resultApi) => 
   }
 }
 
-/** Returns the answer to an edit. A run that is too large to compare has none. Call it in a job of the queue. */
-export async function requestAnswer(
-  { scenario, authored }: RunPlan,
-  explained: ExplainedEdit,
-  requestTimes: readonly Micros[] = [],
-): Promise<FaultAnswer | undefined> {
-  // Without the fault, the later moves of a manual schedule would name messages that were never sent.
-  if (usesManualDelivery(scenario)) return undefined
-  return callResultWorker((api) => api.findAnswer(scenario, authored, explained, requestTimes)).catch(() => undefined)
+/** Starts the worker while the user aims a fault tool. If that fails, the first answer tries again. */
+export function prepareAnswers({ scenario }: RunPlan): void {
+  enqueueResultJob(() => runInWorker('result', (api) => api.load(scenario))).catch(() => undefined)
 }

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState, type MouseEvent } from 'react'
+import { useLayoutEffect, useState, type MouseEvent } from 'react'
 import type { AlgorithmSandbox } from '#protocols/sandbox-kit/definition.ts'
 import type { SandboxTask } from '#protocols/sandbox-kit/tasks.ts'
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
@@ -8,9 +8,10 @@ import { needsSetUp } from '#visualizer/sandbox/tasks/steps.ts'
 import { applyUserInterventions } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { usePlayer, usePlayerSelector, usePlayerState } from '#visualizer/player/ui/state/usePlayer.ts'
 import { describeIntervention } from '#visualizer/scene/text/intervention-labels.ts'
-import { recordLimitTime, useShowsLimits } from './limits.ts'
+import { useShowsLimits } from './limits.ts'
 import { describeTaskStatus, getTaskStatus } from './task-status.ts'
 import { useTaskForecast } from './useTaskForecast.ts'
+import { updateOpenRun } from '#visualizer/player/ui/state/open-run.ts'
 
 /** Keeps the focus in the row of a button that is about to disappear. */
 export const focusTaskRow = ({ currentTarget }: MouseEvent) => currentTarget.closest('li')?.focus()
@@ -71,14 +72,13 @@ const PATIENCE_SECONDS = 10
 /** Lets a clicker reach a limit's answer at `dueAt`, and fast-forwards if that keeps the user waiting. */
 function useLimitPacing(dueAt: Micros | undefined, lastActionAt: Micros = 0): void {
   const player = usePlayer()
+  const hurriesAt = lastActionAt + msToMicros(PATIENCE_SECONDS * player.run().plan.pace)
   // The user may press the clicker as soon as the status is painted.
-  useLayoutEffect(() => (dueAt === undefined ? undefined : recordLimitTime(player, dueAt)), [player, dueAt])
-
-  const patientUntil = lastActionAt + msToMicros(PATIENCE_SECONDS * player.run().plan.pace)
-  const isLate = usePlayerSelector(() => dueAt !== undefined && player.getState().at > patientUntil)
-  useEffect(() => {
-    if (isLate) player.expect(dueAt)
-  }, [player, isLate, dueAt])
+  useLayoutEffect(() => {
+    if (dueAt === undefined) return undefined
+    updateOpenRun(player, { limitTimes: { dueAt, hurriesAt } })
+    return () => updateOpenRun(player, { limitTimes: undefined })
+  }, [player, dueAt, hurriesAt])
 }
 
 function WaitBar({ from, to }: { from: Micros; to: Micros }) {

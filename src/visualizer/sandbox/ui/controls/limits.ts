@@ -21,14 +21,8 @@ export const closeLimits = (player: Player): void => updateOpenRun(player, { lim
 
 export const useShowsLimits = (): boolean => useOpenRun('limits') !== undefined
 
-/** Records when the run will complete the chosen limit. Returns a function that removes the record. */
-export function recordLimitTime(player: Player, at: Micros): () => void {
-  updateOpenRun(player, { limitAt: at })
-  return () => updateOpenRun(player, { limitAt: undefined })
-}
-
 /** Returns when the run will complete the chosen limit, so that a clicker does not stop short of its answer. */
 export function getLimitTime(player: Player): Micros | undefined {
-  const at = getOpenRun(player).limitAt ?? 0
+  const at = getOpenRun(player).limitTimes?.dueAt ?? 0
   return at > player.getState().at ? at : undefined
 }

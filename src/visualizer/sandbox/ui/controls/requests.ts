@@ -5,15 +5,17 @@ import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { recordClick, recordRestart } from '#visualizer/sandbox/tasks/attribution.ts'
 import { createRequestEntries, createRestartedScenario } from '#visualizer/sandbox/tasks/steps.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { tryEdit } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { deferActionsDuring, deferForSameAlgorithm } from '#visualizer/player/ui/state/actions/replacement.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
 import { getNodeName } from '#visualizer/scene/text/format.ts'
 import { loadSandboxRequests } from '#visualizer/player/ui/state/sandbox-loader.ts'
 import { findNextCount } from '#visualizer/sandbox/traffic/requests.ts'
+import { putOwnRequestFirst } from '#visualizer/player/ui/state/actions/traffic.ts'
 
-const getNextCount = (player: Player): number => getTrafficLog(player).count + 1
+const getCount = (player: Player): number => player.traffic.getCount(player.run().plan.script)
+
+const getNextCount = (player: Player): number => getCount(player) + 1
 
 const createInterventions = (player: Player, request: SandboxRequest, count = getNextCount(player)) =>
   createRequestEntries(request, count, player.world())
@@ -61,7 +63,7 @@ export function sendSandboxRequest(player: Player, request: SandboxRequest): voi
     return void deferActionsDuring(player, restartWithRequest(player, request))
 
   const world = player.world()
-  const count = findNextCount(player.run(), world, getTrafficLog(player).count, (next) => request.create(next, world))
+  const count = findNextCount(player.run(), world, getCount(player), (next) => request.create(next, world))
   const interventions = createInterventions(player, request, count)
   // A crashed server ignores an operator's command, so nothing would happen.
   const isDown = (id?: string) => player.world().nodes.some(({ state }) => state.id === id && state.up === 'down')
@@ -72,7 +74,8 @@ export function sendSandboxRequest(player: Player, request: SandboxRequest): voi
   if (!tryEdit(() => player.intervene(...interventions))) return
 
   recordClick(request.label, before, player.run().plan)
-  getTrafficLog(player).count = count
+  player.traffic.setCount(count)
+  void putOwnRequestFirst(player)
   if (queued) useUiStore.getState().showToast({ text: queued })
 }
 

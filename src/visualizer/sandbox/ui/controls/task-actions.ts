@@ -18,7 +18,6 @@ import { deferActionsDuring, deferForSameAlgorithm } from '#visualizer/player/ui
 import type { FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
 import { cancelInteraction } from '#visualizer/player/ui/state/actions/overlays.ts'
 import { useUiStore, type MenuAnchor } from '#visualizer/player/ui/state/ui-store.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { describeRestart, describeSetUp, getShownSetup } from './task-changes.ts'
 import { selectForTask } from './task-selection.ts'
 import { loadCurrentSandbox } from './workspaces.ts'
@@ -44,7 +43,7 @@ function restartAt(player: Player, task: SandboxTask, scenario: Scenario, at: Mi
   cancelInteraction()
   player.editSetup(scenario)
   attributeEntries(player.run().plan.script, { performedFor: task })
-  getTrafficLog(player).adoptShownRun()
+  player.traffic.adopt(player.run().plan.script)
 
   player.extendPast(at)
   player.seek(at)

@@ -10,7 +10,6 @@ import { attributeEntries } from '#visualizer/sandbox/tasks/attribution.ts'
 import { demonstrateTask } from '#visualizer/sandbox/tasks/demonstration.ts'
 import { getAllTasks, getTaskActions, isLimit, isTaskAction } from '#visualizer/sandbox/tasks/steps.ts'
 import { followAction } from '#visualizer/sandbox/traffic/follow.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { loadOutageSandboxIds, selectedSandboxSlugs } from '#testing/selection.ts'
 import { sendSandboxRequest } from './requests.ts'
@@ -40,11 +39,7 @@ describe.each([...selectedSandboxSlugs, ...outageIds])('in %s', async (slug) => 
   const { requests } = sandbox
   const tasks = getAllTasks(sandbox)
 
-  async function open() {
-    const user = await SandboxUser.open(slug)
-    getTrafficLog(user.player)
-    return user
-  }
+  const open = () => SandboxUser.open(slug)
 
   async function click({ player }: SandboxUser, label: string | undefined) {
     const request = requests.find((candidate) => candidate.label === label)!

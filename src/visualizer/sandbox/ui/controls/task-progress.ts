@@ -15,7 +15,6 @@ import {
   isLimit,
   withTaskSettings,
 } from '#visualizer/sandbox/tasks/steps.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { webStorageItem } from '#visualizer/base/ui/browser/web-storage.ts'
 import { createStoredState } from '#visualizer/player/ui/state/stored-state.ts'
 import { fillNoteTemplate, humanizeIdsAndTimes } from '#visualizer/scene/text/event-sentences.ts'
@@ -30,9 +29,8 @@ export const useTaskAnswers = createStoredState<Readonly<Record<string, string>>
 export function getTaskContext(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask): TaskContext {
   const { requests } = sandbox
   const tasks = getAllTasks(sandbox)
-  const log = getTrafficLog(player)
   const laterTasks = tasks.slice(tasks.indexOf(task) + 1)
-  return { task, requests, laterTasks, isTraffic: (request) => log.getOrigin(request) !== undefined }
+  return { task, requests, laterTasks, isTraffic: (request) => player.traffic.getOrigin(request) !== undefined }
 }
 
 /** Returns true if no setting or rule differs from what the sandbox and the task prescribe. */

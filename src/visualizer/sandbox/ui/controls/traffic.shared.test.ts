@@ -11,7 +11,6 @@ import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts
 import { demonstrateTask } from '#visualizer/sandbox/tasks/demonstration.ts'
 import { createRequestEntries, getTaskSteps, isTaskAction } from '#visualizer/sandbox/tasks/steps.ts'
 import { followAction } from '#visualizer/sandbox/traffic/follow.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { selectedSandboxSlugs } from '#testing/selection.ts'
 import { sendSandboxRequest } from './requests.ts'
@@ -50,7 +49,6 @@ it.for(selectedSandboxSlugs)(
         run: run.extendPast(3 * demonstration.doneAt + msToMicros(60 * run.plan.pace)),
         at: 0,
       })
-      getTrafficLog(player)
       for (const [atMs, entries] of groupBy<number, Intervention>(actions, (entry) => entry.atMs)) {
         player.seek(msToMicros(atMs))
         const button = findButton(entries, sandbox, task, player)

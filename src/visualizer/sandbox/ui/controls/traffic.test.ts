@@ -3,10 +3,10 @@ import { loadAlgorithmSandbox } from '#protocols/catalog/sandbox-registry.ts'
 import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { createPlayer, type Player } from '#visualizer/player/player.ts'
 import { followAction } from '#visualizer/sandbox/traffic/follow.ts'
-import { followWithTraffic } from '#visualizer/player/ui/state/actions/traffic.ts'
 import { useTrafficSetting } from '#visualizer/player/ui/state/traffic-setting.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { findTaskAnswer } from './task-progress.ts'
+import { followWithTraffic, putOwnRequestFirst } from '#visualizer/player/ui/state/actions/traffic.ts'
 
 const getAdded = (player: Player) => getAddedInterventions(player.run().plan)
 const getRequests = (player: Player) => getAdded(player).filter((entry) => entry.do === 'op')
@@ -36,17 +36,29 @@ describe('the requests that follow a fault', () => {
     expect(getAdded(player)).toEqual([])
   })
 
-  it('wait until the user has placed all faults and presses Play', async () => {
+  it('are in the script during a pause, and replace those of an earlier fault', async () => {
     const { player } = await openAfterOpening('raft')
     for (const node of ['n1', 'n2']) {
       player.intervene({ do: 'crash', node })
       await followWithTraffic(player)
     }
-    expect(getRequests(player)).toEqual([])
-
-    player.play()
-    await expect.poll(() => getRequests(player).filter(({ op }) => op === 'write')).toHaveLength(1)
+    expect(getRequests(player).filter(({ op }) => op === 'write')).toHaveLength(1)
+    expect(player.getState().status).toBe('paused')
     expect(player.session().past).toHaveLength(2)
+  })
+
+  it('wait for a request that the user sends during the same pause', async () => {
+    const user = (await openAfterOpening('raft')).act({ do: 'crash', node: 'n2' })
+    user.player.intervene({ do: 'op', op: 'write', key: 'x', value: 77, client: 'c1' })
+    await putOwnRequestFirst(user.player)
+
+    const [own, added] = getRequests(user.player)
+    const response = user
+      .wait(60)
+      .player.world()
+      .operations.find(({ op }) => op.value === 77)
+    expect(own).toMatchObject({ value: 77 })
+    expect(added!.atMs * 1000).toBeGreaterThan(response!.returnedAt!)
   })
 
   it('are not added under manual delivery, or if the user has turned them off', async () => {

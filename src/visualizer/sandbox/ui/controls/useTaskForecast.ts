@@ -51,9 +51,7 @@ export function useTaskForecast(sandbox: AlgorithmSandbox, task: SandboxTask, is
 }
 
 async function forecastTask(player: Player, sandbox: AlgorithmSandbox, task: SandboxTask, signal: AbortSignal) {
-  // The requests that Play is going to add could change the result.
-  const { hasPendingTraffic } = await import('#visualizer/player/ui/state/actions/traffic.ts')
-  if (hasPendingTraffic(player) || player.getState().isPreview) return undefined
+  if (player.getState().isPreview) return undefined
 
   const run = player.run()
   const lookAhead = createTaskForecaster(getTaskContext(player, sandbox, task), run, player.getState().at)

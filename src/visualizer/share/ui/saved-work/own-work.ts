@@ -39,7 +39,7 @@ const countEdits = ({ run }: RunListEntry): number =>
   getUserScriptEdits(run.plan).filter(({ intervention }) => intervention.do !== 'op').length
 
 /** Playback extends a sandbox, which is not a change. */
-const hashPlan = memoizeWeak((plan: RunPlan) =>
+export const hashPlan = memoizeWeak((plan: RunPlan) =>
   hashId(canonicalJson(isEndlessRun(plan) ? { ...plan.scenario, endMs: 0 } : plan.scenario)),
 )
 

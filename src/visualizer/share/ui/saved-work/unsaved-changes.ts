@@ -15,7 +15,8 @@ export function hasUserChanges({ player }: Workspace): boolean {
   const { runs, past } = player.session()
   const isFix = (entry?: RunListEntry) => entry?.kind === 'fix'
   const fixes = runs.filter((entry) => isFix(entry) && !isFix(runs.find(({ id }) => id === entry.parent))).length
-  return getOpenRun(player).savedRuns !== undefined || runs.length > 1 + fixes || past.length > fixes
+  const edits = past.filter(({ isRestored }) => !isRestored).length
+  return getOpenRun(player).savedRuns !== undefined || runs.length > 1 + fixes || edits > fixes
 }
 
 export function hasUnsavedChanges(workspace: Workspace): boolean {

@@ -1,5 +1,4 @@
 import { useRef } from 'react'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getPlacedFault } from '#visualizer/player/session.ts'
 import { getSpoilerHiddenNodes } from '#visualizer/player/spoilers.ts'
@@ -35,7 +34,7 @@ export function SliderHandles() {
 
   const scale = width / endsAt
   const faults = getPlayedFaults(player)
-  const rules = getEditRules(player)
+  const rules = player.editRules()
   const movable = faults
     .filter(({ node }) => !hasDiagram || node === undefined)
     .filter(({ entries }) => !rules || entries.every((entry) => rules.mayMove(entry)))

@@ -14,7 +14,6 @@ import { toMessageRef } from '#engine/simulator/network/message-id.ts'
 import { buildRegionIsolationToggle, findDroppableMessage, isRegionIsolated } from '../../tools/interventions.ts'
 import { getNodeMenuActions } from './node-actions.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getEditRules, getToolWorld } from '#visualizer/player/edit-rules.ts'
 import { runOffers } from '#visualizer/player/ui/state/selectors/capabilities.ts'
 import { commands } from '../../tools/commands.ts'
 import { getLinkActions } from './network-actions.ts'
@@ -55,8 +54,8 @@ export function getOfferedActions(
   const time = isStateHidden(target, player) ? 0 : at
   const world = time === undefined ? player.world() : timeline.worldAt(timeline.momentAt(time))
 
-  const rules = getEditRules(player)
-  const allowed = getMenuActions(target, getToolWorld(player, world), plan).filter(
+  const rules = player.editRules()
+  const allowed = getMenuActions(target, player.toolWorld(world), plan).filter(
     ({ intervention }) => !rules || rules.offers(intervention),
   )
 

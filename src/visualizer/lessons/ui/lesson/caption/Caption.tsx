@@ -1,96 +1,72 @@
-import { useState } from 'react'
-import type { PlayerStatus } from '#visualizer/player/core.ts'
-import { findResultAhead } from '#visualizer/player/step-navigation.ts'
-import { BigPlayButton } from '#visualizer/timeline/ui/transport/BigPlayButton.tsx'
-import { GoalStatusBar, useLearnerGoalText, GoalHint } from '../goal/GoalStatusBar.tsx'
-import { describeOpenPrediction } from '../answer-callout.ts'
-import { GoalCaption } from '../goal/GoalCaption.tsx'
-import { getGoalAttemptStatus, hasReached, isSampleSolution } from '../goal/attempt.ts'
-import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { getCurrentGoal } from '../goal/current-goal.ts'
+import { use } from 'react'
+import { Button } from '#visualizer/base/ui/components/Button.tsx'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { useHighlight } from '#visualizer/player/ui/state/useHighlight.ts'
-import { buildNarration } from '../result/headline.ts'
-import { CaptionBox, useScrollToCaption } from './CaptionBox.tsx'
-import { findCaptionEdit } from '../result/caption-edit.ts'
-import { ReachedCaption, ResultCaption, type CaptionProps } from '../result/ResultCaption.tsx'
-import { SkipButton } from '../result/StepButtons.tsx'
-import { ShowFixButton } from '../ShowFixButton.tsx'
-import {
-  usePlayer,
-  usePlayerState,
-  usePlayerSelector,
-  useWorkspace,
-  useOpenRun,
-} from '#visualizer/player/ui/state/usePlayer.ts'
+import { CaptionBox } from './CaptionBox.tsx'
+import { LessonCaption } from '../LessonCaption.tsx'
+import { FaultToolPrompt } from './FaultToolPrompt.tsx'
+import { StepCaption } from '../why/StepCaption.tsx'
+import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
+import { useStore } from 'zustand'
+import { getOpenRunStore } from '#visualizer/player/ui/state/open-run.ts'
+import { usePlayer, usePlayerSelector, usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
+import { getCaptionChoice, type CaptionChoice } from './choice.ts'
+import { NarrationCaption } from './NarrationCaption.tsx'
+import { type CaptionProps, ReachedCaption, ResultCaption } from '../result/ResultCaption.tsx'
+import { GoalCaption } from '../goal/GoalCaption.tsx'
+import { GoalHint } from '../goal/GoalStatusBar.tsx'
+import { useIsLearnerGoalShown } from '../store.ts'
 
-/** The caption at the playhead: the narration or, after a user edit, the result of that edit. */
-export function Caption(props: CaptionProps) {
+/** Shows the caption that `getCaptionChoice` chooses. */
+export function Caption({ afterResult }: CaptionProps) {
+  const choice = useCaptionChoice()
+  switch (choice.is) {
+    case 'tool':
+      return <FaultToolPrompt tool={choice.tool} />
+    case 'step':
+      return <StepCaption {...choice.step} />
+    case 'openingCrash':
+      return <OpeningCrashPrompt />
+    case 'hint':
+      return <GoalHint />
+    case 'reached':
+      return <ReachedCaption />
+    case 'goal':
+      return <GoalCaption text={choice.text} />
+    case 'result':
+      return <ResultCaption state={choice.state} afterResult={afterResult} />
+    case 'narration':
+      return <NarrationCaption />
+    default:
+      return <LessonCaption choice={choice} />
+  }
+}
+
+function useCaptionChoice(): CaptionChoice {
+  const isByHand = use(PageExtrasContext).courseStep?.isByHand === true
   const workspace = useWorkspace()
-  const explained = usePlayerSelector(() => findCaptionEdit(workspace))
-  const isHintOpen = useOpenRun('isHintOpen')
-  const hasGoal = useLearnerGoalText() !== undefined
-  const { status, isPreview } = usePlayerState()
-  const isSolved = usePlayerSelector(() => hasGoal && !isPreview && solvesGoal(workspace))
-  if (isHintOpen) return <GoalHint />
+  const tool = useUiStore((ui) => ui.tool)
+  const choose = () => getCaptionChoice(workspace, { tool, isByHand })
 
-  const narration = <NarrationCaption />
-  // The result at the playhead, such as “No effect yet”, could contradict the verdict about the whole run.
-  if (isSolved) return status === 'playing' ? narration : <ReachedCaption />
-  return explained ? <ResultCaption {...explained} {...props} /> : narration
+  useStore(getOpenRunStore(workspace.player))
+  usePlayerState()
+  useIsLearnerGoalShown()
+  usePlayerSelector(() => choose().is)
+  return choose()
 }
 
-/** Returns true if the attempt reaches the goal, or if the sample solution has played to its end. */
-function solvesGoal(workspace: Workspace): boolean {
-  const { player } = workspace
-  const status = getGoalAttemptStatus(workspace)
-  if (status.kind !== 'solution') return hasReached(status)
-
-  return player.getState().status === 'ended' && isSampleSolution(player.run())
-}
-
-function NarrationCaption() {
-  // Choosing a limit changes the result, but not the player.
-  useHighlight(usePlayer())
-  const { status, at } = usePlayerState()
-  const { tone, heading, text, detail, headline } = usePlayerSelector(buildNarration)
-  const hasResultAhead = usePlayerSelector((player) => findResultAhead(player) !== undefined)
-  const prediction = usePlayerSelector(describeOpenPrediction)
-  const isNew = useIsNewText(text, status)
-  useScrollToCaption(undefined)
-
-  const goal = useLearnerGoalText()
-  const startsAt = getCurrentGoal(useWorkspace())?.startsAt ?? 0
-  const isPresenting = useUiStore((ui) => ui.isPresenting)
-
-  if (goal && at <= startsAt) return <GoalCaption text={goal} />
-
-  // In a presentation, the button must match what the next clicker press does.
-  const offersFix = tone === 'broken' && !isPresenting && !goal
+function OpeningCrashPrompt() {
+  const player = usePlayer()
   return (
     <CaptionBox
-      action={offersFix ? <ShowFixButton /> : <BigPlayButton />}
-      tone={tone}
-      isNew={isNew}
-      heading={
-        (heading || prediction || hasResultAhead) && (
-          <>
-            {heading || prediction} <SkipButton />
-          </>
-        )
+      tone="plain"
+      text="Six drones get their orders from HQ. Choose Kill below, and then click HQ."
+      action={
+        <Button variant="outline" className="rounded-pill" onClick={() => player.play()}>
+          Show me
+        </Button>
       }
-      headline={headline}
-      text={text}
     >
-      {detail && <p className="caption-detail">{detail}</p>}
-      <GoalStatusBar />
+      <p className="caption-detail">HQ sends an order twice a second, and each order is valid for two seconds.</p>
     </CaptionBox>
   )
-}
-
-/** Returns true for a text that appeared during playback. Only such a caption is animated. */
-function useIsNewText(text: string, status: PlayerStatus): boolean {
-  const [pausedText, setPausedText] = useState(text)
-  if (status !== 'playing' && text !== pausedText) setPausedText(text)
-  return text !== pausedText
 }

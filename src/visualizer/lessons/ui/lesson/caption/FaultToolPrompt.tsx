@@ -1,5 +1,4 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
-import { prepareAnswers } from '../result/useFaultAnswer.ts'
 import { CaptionBox } from './CaptionBox.tsx'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
@@ -11,6 +10,7 @@ import { WIDE_SCREEN_QUERY } from '#visualizer/player/ui/state/actions/inspector
 import { deactivateFaultTool } from '#visualizer/gestures/ui/tools/active-tool.ts'
 import type { FaultTool } from '#visualizer/player/ui/state/stage-targets.ts'
 import { useAnnouncement } from '#visualizer/captions/ui/announcements.ts'
+import { prepareAnswers } from '#visualizer/player/ui/state/result-worker.ts'
 
 interface Instructions {
   readonly task: string

@@ -12,7 +12,6 @@ import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
 import { isLearnerGoalShown } from '../store.ts'
 import { getCurrentGoal, isGoalAttemptRun } from './current-goal.ts'
 import { explainMissedGoal } from '#visualizer/captions/missed-goal.ts'
-import { provideEditRules } from '#visualizer/player/edit-rules.ts'
 import { createGoalEditRules } from '#visualizer/lessons/exercise/goal-edits.ts'
 import { toExerciseSolution } from '#visualizer/lessons/exercise/grade.ts'
 import { simulateToTime } from '#visualizer/player/session.ts'
@@ -99,7 +98,7 @@ function findUnfinishedEdit(plan: RunPlan): string | undefined {
 
 /** Makes the user's tools follow the limits of the goal while it is shown. Returns a function that ends this. */
 export const followGoalLimits = (workspace: Workspace): (() => void) =>
-  provideEditRules(workspace.player, () => {
+  workspace.player.provideEditRules(() => {
     const task = isLearnerGoalShown(workspace) ? getAttemptedGoal(workspace) : undefined
     if (!task) return undefined
 

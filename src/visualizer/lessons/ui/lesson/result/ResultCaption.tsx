@@ -1,25 +1,33 @@
-import type { ComponentProps, ReactNode } from 'react'
 import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { isUneditedRun, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
 import { interventionIcons } from '#visualizer/timeline/ui/lanes/intervention-icons.ts'
 import { BigPlayButton } from '#visualizer/timeline/ui/transport/BigPlayButton.tsx'
-import { findExplainedEdit, type ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import { findExplainedEdit } from '#visualizer/results/explained-edit.ts'
 import { MILD_KINDS, UNSAFE_KINDS } from '#visualizer/results/result.ts'
 import { CaptionBox } from '../caption/CaptionBox.tsx'
 import { getGoalAttemptStatus, hasReached } from '../goal/attempt.ts'
 import { getCurrentGoal } from '../goal/current-goal.ts'
 import { GoalCaption } from '../goal/GoalCaption.tsx'
 import { GoalStatusBar, useLearnerGoalText } from '../goal/GoalStatusBar.tsx'
-import { findEdit, isPrepared } from './caption-edit.ts'
-import { buildNarration, toHeadline } from './headline.ts'
+import { toHeadline } from './headline.ts'
 import { usePredictionFeedback } from './prediction.ts'
 import { PredictionPrompt } from './Prompts.tsx'
-import { buildResultCaption, buildStaleCaption, type ResultCaptionModel } from './result-caption.ts'
 import { ReplayButton, SkipButton } from './StepButtons.tsx'
-import { useFaultAnswer } from './useFaultAnswer.ts'
 import { useUiStore } from '#visualizer/player/ui/state/ui-store.ts'
-import { usePlayerSelector, usePlayerState, useWorkspace, useOpenRun } from '#visualizer/player/ui/state/usePlayer.ts'
+import { type ComponentProps, type ReactNode, useMemo } from 'react'
+import {
+  usePlayerSelector,
+  usePlayerState,
+  useWorkspace,
+  useOpenRun,
+  usePlayer,
+} from '#visualizer/player/ui/state/usePlayer.ts'
+import { useEditAnswers } from '#visualizer/player/ui/state/useEditAnswers.ts'
+import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
+import { getResultCaption } from './result-caption.ts'
+import { getQueriedEdit } from './caption-edit.ts'
+import type { ResultState } from '#visualizer/player/ui/state/open-run-types.ts'
 
 export interface CaptionProps {
   /** The next step after a result that is no failure of safety. */
@@ -27,10 +35,11 @@ export interface CaptionProps {
 }
 
 /** The caption after the user's fault, repair or other edit, in a sandbox, a scenario or a goal. */
-export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & CaptionProps) {
+export function ResultCaption({ state, afterResult }: { readonly state: ResultState } & CaptionProps) {
   const workspace = useWorkspace()
-  const { model, isStale } = useResultCaptionModel(explained)
-  const { heading, text, result, headline } = model
+  const isPresenting = useUiStore((ui) => ui.isPresenting)
+  const model = usePlayerSelector(() => getResultCaption(workspace, state, isPresenting))
+  const { heading, text, result, headline, isStale = false } = model
 
   // A violation that reaches the goal is no failure.
   const hasGoal = useLearnerGoalText() !== undefined
@@ -42,7 +51,7 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   const isEditedScenario = !isSandbox && !isUneditedRun(plan)
 
   const isMain = result?.line === 'text'
-  const editIcon = isMain && tone === 'plain' ? getEditIcon(findEdit(workspace, explained.index)) : undefined
+  const editIcon = isMain && tone === 'plain' ? getEditIcon(getQueriedEdit(state.query)) : undefined
   const wasBroken = headline?.result.isAnyway
   const nextStep = tone === 'plain' && !hasGoal && isSafe(result?.kind) && !wasBroken && afterResult
 
@@ -78,22 +87,6 @@ export function ResultCaption({ afterResult, ...explained }: ExplainedEdit & Cap
   )
 }
 
-function useResultCaptionModel(explained: ExplainedEdit) {
-  const workspace = useWorkspace()
-  const { answer, isStale } = useFaultAnswer(explained)
-  const isPresenting = useUiStore((ui) => ui.isPresenting)
-
-  const model = usePlayerSelector((): ResultCaptionModel => {
-    const { player } = workspace
-    const edit = findEdit(workspace, explained.index)
-    if (!edit) return buildNarration(player)
-    if (isStale) return buildStaleCaption(player, edit, answer)
-
-    return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit, workspace), isPresenting })
-  })
-  return { model, isStale }
-}
-
 const getEditIcon = (edit: UserScriptEdit | undefined) =>
   edit && (edit.isRemoved ? 'undo' : interventionIcons[edit.intervention.do])
 
@@ -105,17 +98,18 @@ export function ReachedCaption() {
   const workspace = useWorkspace()
   usePlayerState()
   const { say = '', because } = getCurrentGoal(workspace) ?? {}
-  if (because) return <ReachedBox heading="Why it works" text={because} />
-
-  const run = workspace.player.run()
-  const explained = findExplainedEdit(run, run.plan.endsAt)
-  return explained ? <ReachedResult {...{ explained, say }} /> : <GoalCaption text={say} />
+  return because ? <ReachedBox heading="Why it works" text={because} /> : <ReachedResult say={say} />
 }
 
-function ReachedResult({ explained, say }: { explained: ExplainedEdit; say: string }) {
-  const { player } = useWorkspace()
-  const { answer, isStale } = useFaultAnswer(explained)
-  const result = isStale ? undefined : answer?.results.at(-1)
+function ReachedResult({ say }: { say: string }) {
+  const player = usePlayer()
+  const run = player.run()
+  const queries = useMemo(() => {
+    const explained = findExplainedEdit(run, run.plan.endsAt)
+    return explained ? [{ ...explained, plan: run.plan, requestTimes: listRequestTimes(player) }] : []
+  }, [player, run])
+
+  const result = useEditAnswers(queries)[0]?.results.at(-1)
   // A goal may measure something that results ignore.
   if (!result || MILD_KINDS.has(result.kind)) return <GoalCaption text={say} />
   return (

@@ -1,8 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest'
-import { getUserScriptEdits } from '#engine/simulator/scenario/user-edits.ts'
 import { openPresetScenario } from '#visualizer/player/ui/state/workspace.ts'
-import { findCaptionEdit, getCaptionPlan } from './caption-edit.ts'
+import { findCaptionQuery, getQueriedEdit } from './caption-edit.ts'
 
 /** Returns the intervention whose result is shown at the end of a demo. */
 async function finishDemo(hasCrash: boolean) {
@@ -15,8 +14,8 @@ async function finishDemo(hasCrash: boolean) {
   player.run().timeline.advanceTo(player.run().plan.endsAt)
   player.seek(player.run().plan.endsAt)
 
-  const explained = findCaptionEdit(workspace)
-  return explained && getUserScriptEdits(getCaptionPlan(workspace))[explained.index]?.intervention
+  const query = findCaptionQuery(workspace)
+  return query && getQueriedEdit(query)?.intervention
 }
 
 test('a demo of a scenario ends with the result of its own fault, if it has one', { tags: 'slow' }, async () => {
@@ -27,5 +26,5 @@ test('a demo of a scenario ends with the result of its own fault, if it has one'
 test('does not present a step of manual delivery as a fault of the user', { tags: 'slow' }, async () => {
   const workspace = await openPresetScenario('raft')
   workspace.player.intervene({ do: 'manual', on: true }, { do: 'timeout', node: 'n1', timer: 'election' })
-  expect(findCaptionEdit(workspace)).toBeUndefined()
+  expect(findCaptionQuery(workspace)).toBeUndefined()
 })

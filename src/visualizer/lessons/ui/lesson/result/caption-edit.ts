@@ -14,14 +14,16 @@ import type { Player } from '#visualizer/player/player.ts'
 import { getPlacedFault } from '#visualizer/player/session.ts'
 import { isOutcomeHidden } from '#visualizer/player/spoilers.ts'
 import { getShownRunSource, type Workspace } from '#visualizer/player/ui/state/workspace.ts'
-import { findExplainedEdit, getExplainedPlan, type ExplainedEdit } from '#visualizer/results/explained-edit.ts'
+import { findExplainedEdit, getExplainedPlan } from '#visualizer/results/explained-edit.ts'
 import { isFaultOrRepair } from '#engine/simulator/faults/interventions.ts'
 import { getShownRunEntry, WITNESS_TITLE } from '#visualizer/player/run-list.ts'
 import { getLecturePosition } from '#visualizer/player/ui/state/lecture-position.ts'
 import { isGoalAttemptRun } from '../goal/current-goal.ts'
+import type { AnswerQuery } from '#visualizer/player/ui/state/open-run-types.ts'
+import { listRequestTimes } from '#visualizer/captions/steps/source.ts'
 
 /** Returns the edit whose result the caption shows, if there is one. */
-export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined {
+export function findCaptionQuery(workspace: Workspace): AnswerQuery | undefined {
   const { player } = workspace
   // A manual schedule no longer fits if one move is left out.
   if (isManual(player)) return undefined
@@ -30,11 +32,13 @@ export function findCaptionEdit(workspace: Workspace): ExplainedEdit | undefined
   if (wouldRevealAnswer(workspace)) return undefined
 
   const placedAt = getPlacedFault(player.session())?.at
-  return findExplainedEdit(player.run(), player.getState().at, placedAt, getCaptionPlan(workspace))
+  const plan = getCaptionPlan(workspace)
+  const explained = findExplainedEdit(player.run(), player.getState().at, placedAt, plan)
+  return explained && { ...explained, plan, requestTimes: listRequestTimes(player) }
 }
 
-export const findEdit = (workspace: Workspace, index: number): UserScriptEdit | undefined =>
-  getUserScriptEdits(getCaptionPlan(workspace))[index]
+export const getQueriedEdit = ({ plan, index }: AnswerQuery): UserScriptEdit | undefined =>
+  getUserScriptEdits(plan)[index]
 
 /** Returns true if the edit came with the scenario or a shared link, or is in a run that Explore has found. */
 export function isPrepared({ intervention, isRemoved }: UserScriptEdit, { player, sharedScript }: Workspace): boolean {
@@ -56,7 +60,7 @@ function wouldRevealAnswer(workspace: Workspace): boolean {
 }
 
 /** Returns the plan whose edits have results. A demo of a scenario ends with the result of its own faults. */
-export function getCaptionPlan(workspace: Workspace): RunPlan {
+function getCaptionPlan(workspace: Workspace): RunPlan {
   const { player } = workspace
   const { plan } = player.run()
   if (hasSlides(workspace)) return getPresentedPlan(plan, workspace)

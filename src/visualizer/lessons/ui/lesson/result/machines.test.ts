@@ -8,12 +8,11 @@ import { createPlayer } from '#visualizer/player/player.ts'
 import { Run } from '#engine/run/run.ts'
 import { getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
 import { getOpening } from '#visualizer/captions/steps/opening.ts'
-import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { listSteps } from '#visualizer/results/why/steps.ts'
 import { narrateEvent } from '#visualizer/scene/text/event-sentences.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
-import { buildResultCaption } from './result-caption.ts'
+import { openCaption, narratePlayer } from './testing/watch-action.ts'
 
 const toModule = (machine: string) => `import { fromMachine } from 'faultline'
 import { createMachine, enqueueActions, sendTo } from 'xstate'
@@ -50,11 +49,11 @@ const waitUntil = (user: SandboxUser, atMs: number) =>
 test('a failover keeps its time after the restart of the former leader', async () => {
   const user = waitUntil(await open(ELECTION), 200).act({ do: 'crash', node: 'n1' })
   const failover = user.answer.results.at(-1)!
-  const { player, edit, answer } = waitUntil(user, 600).act({ do: 'restart', node: 'n1' })
+  const { player, answer } = waitUntil(user, 600).act({ do: 'restart', node: 'n1' })
   const result = answer.results.at(-1)!
   user.wait(300)
 
-  const { heading } = buildResultCaption(player, edit, answer, { isFromLink: false, isPresenting: false })
+  const { heading } = await openCaption(player)
   expect([failover.kind, result.kind]).toEqual(['failover', 'failover'])
   expect(heading).toContain(`Earlier result, at ${formatTime(failover.since, player.run().plan)}.`)
   expect(listSteps(result, player.run(), undefined).at(-1)?.at).toBe(failover.since)
@@ -84,7 +83,7 @@ test('a server that enters a state after a fault is not said to enter it no more
 describe('events of the same instant', () => {
   test('have their own captions when the user steps to them', async () => {
     const { player } = await open(ELECTION)
-    player.setStepSource(createStepSource(player))
+    narratePlayer(player)
     player.play()
     player.tick(0)
     player.pause()

@@ -4,23 +4,38 @@ import type { ResultKind } from '#engine/simulator/protocol/results.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getEditTime, type UserScriptEdit } from '#engine/simulator/scenario/user-edits.ts'
 import type { Player } from '#visualizer/player/player.ts'
-import { getPlacedFault, isPlayheadAtEnd } from '#visualizer/player/session.ts'
+import { isPlayheadAtEnd } from '#visualizer/player/session.ts'
 import type { PlaybackStep } from '#visualizer/player/steps.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
-import { getCaptionStep, getPlayerCaption, isSteppedTo } from '#visualizer/captions/playback-caption.ts'
+import { getCaptionStep } from '#visualizer/captions/playback-caption.ts'
 import { getEndOfAction } from '#visualizer/captions/steps/sequence.ts'
 import { describeEditWithDuration } from '#visualizer/captions/user-edit.ts'
-import { hasActedSince } from '#visualizer/results/moving-on.ts'
 import { getResultTime, UNSAFE_KINDS, type FaultAnswer, type Remark, type Result } from '#visualizer/results/result.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
 import { buildNarration, getResultName, toHeadline, type CaptionModel } from './headline.ts'
+import { findLatestResult, findStepToResult, hasMovedOn } from '#visualizer/results/moving-on.ts'
+import type { Workspace } from '#visualizer/player/ui/state/workspace.ts'
+import type { ResultState } from '#visualizer/player/ui/state/open-run-types.ts'
+import { getShownAnswer } from '#visualizer/player/ui/state/selectors/shown-answer.ts'
+import { getQueriedEdit, isPrepared } from './caption-edit.ts'
 
 /** The caption after an edit. The result is its sentence, or its detail once the run or the user has moved on. */
 export interface ResultCaptionModel extends CaptionModel {
   readonly result?: { readonly kind: ResultKind; readonly line: 'text' | 'detail' }
+  /** True if the result is that of a dragged fault's previous place. */
+  readonly isStale?: boolean
 }
 
-export function buildResultCaption(
+export function getResultCaption(workspace: Workspace, result: ResultState, isPresenting: boolean): ResultCaptionModel {
+  const { player } = workspace
+  const edit = getQueriedEdit(result.query)
+  if (!edit) return buildNarration(player)
+
+  const { answer, isStale } = getShownAnswer(player, result)
+  if (isStale) return { ...buildStaleCaption(player, edit, answer), isStale }
+  return buildResultCaption(player, edit, answer, { isFromLink: isPrepared(edit, workspace), isPresenting })
+}
+
+function buildResultCaption(
   player: Player,
   edit: UserScriptEdit,
   answer: FaultAnswer | undefined,
@@ -48,7 +63,7 @@ export function buildResultCaption(
 }
 
 /** Keeps the result of a dragged fault's previous place, so that the text holds still until the new one is known. */
-export function buildStaleCaption(player: Player, edit: UserScriptEdit, previous: FaultAnswer | undefined) {
+function buildStaleCaption(player: Player, edit: UserScriptEdit, previous: FaultAnswer | undefined) {
   // A sandbox moves its playhead to the result.
   const result = isEndlessRun(player.run().plan) ? previous?.results.at(-1) : findLatestResult(player, previous)
   const heading = describeEditWithDuration(edit, player.run(), player.getState().moment)
@@ -56,18 +71,6 @@ export function buildStaleCaption(player: Player, edit: UserScriptEdit, previous
   if (result && result.kind !== 'pending') return toCaption(player, result, heading)
   return toPending(heading, result?.text ?? 'Finding the result…')
 }
-
-/** Returns the edit's result for the figures, `null` if it has none yet, or `undefined` if the caption names a violation instead. */
-export function findDrawnResult(player: Player, answer: FaultAnswer | undefined): Result | null | undefined {
-  const result = findLatestResult(player, answer)
-  if (findStepToResult(player)) return result ?? null
-
-  const isNarrated = !result || hasMovedOn(player, result, answer)
-  return isNarrated && getPlayerCaption(player).check ? undefined : (result ?? null)
-}
-
-const findLatestResult = (player: Player, answer: FaultAnswer | undefined): Result | undefined =>
-  answer?.results.findLast(({ at }) => at <= player.getState().at)
 
 const join = (...texts: readonly (string | false | undefined)[]): string => texts.filter(Boolean).join(' ')
 
@@ -88,21 +91,15 @@ const toPending = (heading: string, text: string, detail = ''): ResultCaptionMod
   result: { kind: 'pending', line: 'text' },
 })
 
-/** Returns the step at the playhead, if it is on the way to a result. A placed fault shows its result at once. */
-function findStepToResult(player: Player): PlaybackStep | undefined {
-  const step = getCaptionStep(player)
-  if (!step?.followsAction || step.kind === 'result' || getPlacedFault(player.session())) return undefined
-  return player.getState().at < (step.resultAt ?? Infinity) ? step : undefined
-}
-
 /** The action is the sentence until the first step, and the heading from then on. */
 const toStepCaption = ({ kind, text }: PlaybackStep, action: string, detail: string): ResultCaptionModel =>
   kind === 'action' || text === '' ? toPending('', action, detail) : toPending(action, text, detail)
 
 /** Explains the requests that follow an action, although the user has not made them. */
 function describeAddedRequests(player: Player, { intervention }: UserScriptEdit): string {
-  const log = getTrafficLog(player)
-  const { length } = player.run().plan.script.filter((entry) => entry.do === 'op' && log.follows(entry, intervention))
+  const { length } = player
+    .run()
+    .plan.script.filter((entry) => entry.do === 'op' && player.traffic.follows(entry, intervention))
   return length === 0 ? '' : `The sandbox adds ${length === 1 ? 'a request' : 'requests'} to show the effect.`
 }
 
@@ -127,7 +124,7 @@ function narrate(player: Player, heading: string, detail = ''): CaptionModel {
 
 export function describeEdit(player: Player, edit: UserScriptEdit, isFromLink: boolean): string {
   const run = player.run()
-  const isMoved = getTrafficLog(player).getOrigin(edit.intervention) === 'moved'
+  const isMoved = player.traffic.getOrigin(edit.intervention) === 'moved'
 
   return join(
     describeEditWithDuration(edit, run, player.getState().moment, isFromLink),
@@ -142,17 +139,6 @@ function isAtEdit(player: Player, edit: UserScriptEdit): boolean {
 function isPausedAt(player: Player, { intervention }: UserScriptEdit): boolean {
   const { at, status } = player.getState()
   return status !== 'playing' && at === msToMicros(intervention.atMs)
-}
-
-/** Returns true if a later event takes the caption from a result. */
-function hasMovedOn(player: Player, result: Result, answer: FaultAnswer | undefined): boolean {
-  if (isPlayheadAtEnd(player.session())) return false
-  if (isSteppedTo(player, result.at)) return true
-  if (result === answer?.results.at(-1) && hasActedSince(player, result.at, result.subject.request)) return true
-
-  const { at, status } = player.getState()
-  if (at <= result.until || player.currentStep()?.kind === 'result') return false
-  return isEndlessRun(player.run().plan) ? getPlayerCaption(player).tone === 'broken' : status === 'playing'
 }
 
 /** Returns true if a result may no longer describe the run. A later request may block a node that has recovered. */

@@ -3,19 +3,20 @@ import { afterAll, expect, test } from 'vitest'
 import { getSandboxProtocolId } from '#protocols/catalog/sandbox-registry.ts'
 import { groupBy } from '#engine/lib/lists.ts'
 import { MAX_STEPS } from '#visualizer/captions/steps/shorten.ts'
-import { formatCaptions, formatSeconds } from '#visualizer/captions/testing/watch-captions.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { getOfferedFaultTools } from '#visualizer/scene/offered-tools.ts'
 import { getProtocolPath, selectedSandboxSlugs } from '#testing/selection.ts'
-import { watchAction } from './testing/watch-action.ts'
+import { formatCaptions, formatSeconds } from '#visualizer/captions/testing/watch-captions.ts'
+import { watchAction, narratePlayer } from './testing/watch-action.ts'
 
 const OPENING_SECONDS = 25
 
 const timesToResultMs: number[] = []
 
 /** Returns what a viewer reads after the user's last action, with the real seconds at which it appears. */
-function describeAction(user: SandboxUser, slug: string): string {
-  const { captions, totalMs, problems, result } = watchAction(user)
+async function describeAction(user: SandboxUser, slug: string): Promise<string> {
+  const stop = narratePlayer(user.player)
+  const { captions, totalMs, problems, result } = await watchAction(user).finally(stop)
   const told = captions.filter(({ step }) => step?.kind === 'event' || step?.kind === 'wait')
   const label = `${slug}: ${captions[0]?.text}`
 
@@ -37,14 +38,14 @@ async function describeSandbox(slug: string): Promise<string> {
 
   if (tools.includes('kill')) {
     const user = (await open()).act({ do: 'crash', node })
-    blocks.push(describeAction(user, slug), describeAction(user.wait(5).act({ do: 'restart', node }), slug))
+    blocks.push(await describeAction(user, slug), await describeAction(user.wait(5).act({ do: 'restart', node }), slug))
   }
   if (tools.includes('cut')) {
     const user = (await open()).cutOff([node, ...clients.slice(0, servers.length + clients.length > 2 ? 1 : 0)])
-    blocks.push(describeAction(user, slug), describeAction(user.wait(5).act({ do: 'heal' }), slug))
+    blocks.push(await describeAction(user, slug), await describeAction(user.wait(5).act({ do: 'heal' }), slug))
   }
-  if (tools.includes('drop')) blocks.push(describeAction((await open()).drop(), slug))
-  if (tools.includes('skew')) blocks.push(describeAction((await open()).skew(node), slug))
+  if (tools.includes('drop')) blocks.push(await describeAction((await open()).drop(), slug))
+  if (tools.includes('skew')) blocks.push(await describeAction((await open()).skew(node), slug))
 
   return `# ${slug}\n\n${blocks.join('\n')}`
 }

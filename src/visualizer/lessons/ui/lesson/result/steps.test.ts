@@ -3,18 +3,15 @@ import { assert, describe, expect, test } from 'vitest'
 import { toMessageRef } from '#engine/simulator/network/message-id.ts'
 import { msToMicros } from '#engine/simulator/protocol.ts'
 import { findReplayTime, goToAdjacentStep, skipToResult } from '#visualizer/player/step-navigation.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import { getPlayerCaption } from '#visualizer/captions/playback-caption.ts'
-import { createStepSource } from '#visualizer/captions/steps/source.ts'
-import { watch } from '#visualizer/captions/testing/watch-captions.ts'
-import { tellAnswer } from '#visualizer/results/tell.ts'
 import { SandboxUser } from '#visualizer/results/testing/sandbox-faults.ts'
 import { listSteps } from '#visualizer/results/why/steps.ts'
-import { watchAction } from './testing/watch-action.ts'
+import { watch } from '#visualizer/captions/testing/watch-captions.ts'
+import { watchAction, waitForAnswer, narratePlayer } from './testing/watch-action.ts'
 
 async function openRaft(): Promise<SandboxUser> {
   const user = await SandboxUser.open('raft')
-  getTrafficLog(user.player)
+  narratePlayer(user.player)
   return user.wait(25)
 }
 
@@ -46,8 +43,9 @@ function explain(user: SandboxUser) {
 
 describe('the steps after a fault', () => {
   test('wait for the answer, but not forever', async () => {
-    const { player, edit } = await killLeader()
-    tellAnswer(player, edit, 'You killed S2.', 'pending')
+    const { player } = (await SandboxUser.open('raft')).wait(21).act({ do: 'crash', node: 'n2' })
+    // The answer cannot arrive during this synchronous playback.
+    narratePlayer(player)
     player.play()
 
     for (let frame = 0; frame < 50; frame++) player.tick(100)
@@ -60,12 +58,13 @@ describe('the steps after a fault', () => {
     const [normal, fast] = await Promise.all([killLeader(), killLeader()])
     fast.player.setSpeed(2)
 
-    expect(watchAction(fast).totalMs / watchAction(normal).totalMs).toBeCloseTo(0.5, 1)
+    const [slower, faster] = await Promise.all([watchAction(normal), watchAction(fast)])
+    expect(faster.totalMs / slower.totalMs).toBeCloseTo(0.5, 1)
   })
 
   test('change no run', async () => {
     const [watched, fresh] = await Promise.all([killLeader(), killLeader()])
-    watchAction(watched)
+    await watchAction(watched)
     fresh.wait((watched.player.getState().at - fresh.player.getState().at) / fresh.toMicros(1))
 
     const getTrace = ({ player }: SandboxUser) =>
@@ -76,7 +75,7 @@ describe('the steps after a fault', () => {
   test('can be stepped through, skipped and played again', async () => {
     const user = await killLeader()
     const { player } = user
-    const texts = getTexts(watchAction(user))
+    const texts = getTexts(await watchAction(user))
     const resultAt = user.answer.results.at(-1)?.at
 
     player.jumpTo(findReplayTime(player) ?? 0, false)
@@ -92,9 +91,9 @@ describe('the steps after a fault', () => {
 
   test('end at the next action', async () => {
     const user = await killLeader()
-    const { player, edit } = user
+    const { player } = user
     const at = player.getState().at
-    tellAnswer(player, edit, 'You killed S2.', { answer: user.findAnswerWithSteps() })
+    await waitForAnswer(player)
 
     user.wait(5).act({ do: 'crash', node: 'n4' })
     expect(player.steps()).toEqual([])
@@ -108,7 +107,7 @@ describe('the steps after a fault', () => {
     const user = await killLeader()
     write(user.wait(2), 77)
     user.player.seek(msToMicros(user.edit.intervention.atMs))
-    const watched = watchAction(user)
+    const watched = await watchAction(user)
 
     expect(getTexts(watched).join('\n')).toMatch(/x = 77[^]*starts an election/)
     expect(watched.problems).toEqual([])
@@ -117,7 +116,8 @@ describe('the steps after a fault', () => {
   test('tell an edited scenario', async () => {
     const user = await SandboxUser.open('scenarios/raft-leader-election')
     const [leader = ''] = user.wait(8).servers
-    const watched = watchAction(user.act({ do: 'crash', node: leader }))
+    narratePlayer(user.player)
+    const watched = await watchAction(user.act({ do: 'crash', node: leader }))
 
     expect(watched.problems).toEqual([])
     expect(watched.result).toBeDefined()
@@ -128,7 +128,7 @@ describe('Why?', () => {
   test('has each step of playback, in the same words', async () => {
     const user = await killLeader()
     const { texts } = explain(user)
-    const told = watchAction(user).captions.filter(({ step }) => step?.kind === 'event')
+    const told = (await watchAction(user)).captions.filter(({ step }) => step?.kind === 'event')
 
     expect(told.length).toBeGreaterThan(1)
     for (const { text } of told) expect(texts.join('\n')).toContain(text.slice(0, -1))
@@ -188,7 +188,6 @@ describe('a request', () => {
     const user = await openRaft()
     const { player } = user
     write(user, 77)
-    player.setStepSource(createStepSource(player))
     player.play()
     for (let frame = 0; frame < 300; frame++) player.tick(100)
 
@@ -203,6 +202,7 @@ test('a scenario with other settings tells its key events', async () => {
   const { player } = await SandboxUser.open('scenarios/raft-leader-election')
   const { scenario, authored } = player.run().plan
   player.editSetup({ ...scenario, seed: (authored.seed ?? 0) + 7 })
+  narratePlayer(player)
   const watched = watch(player, () => player.getState().status === 'ended')
 
   expect(watched.captions.filter(({ step }) => step).length).toBeGreaterThan(2)

@@ -1,14 +1,15 @@
-import { useEffect, useState } from 'react'
 import type { RunPlan } from '#engine/simulator/plan.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import { getEditTime, getUserEditsUpTo } from '#engine/simulator/scenario/user-edits.ts'
 import { getUnansweredQuestions } from '#visualizer/player/pause-points.ts'
 import { TitledSection } from '#visualizer/base/ui/components/TitledSection.tsx'
-import { enqueueResultJob, requestAnswer } from '#visualizer/player/ui/state/result-worker.ts'
 import { usePlayerSelector, usePlayerState, useWorkspace } from '#visualizer/player/ui/state/usePlayer.ts'
 import { describeEditWithDuration } from '#visualizer/captions/user-edit.ts'
-import { isSpoiler, joinRemarks, type FaultAnswer } from '#visualizer/results/result.ts'
+import { isSpoiler, joinRemarks } from '#visualizer/results/result.ts'
 import { SeekableEventList } from './SeekableEventList.tsx'
+import { useMemo } from 'react'
+import { useEditAnswers } from '#visualizer/player/ui/state/useEditAnswers.ts'
+import type { AnswerQuery } from '#visualizer/player/ui/state/open-run-types.ts'
 
 /** In a paused scenario with several user edits, shows the result of each by comparing with the run without it. */
 export function EditEffects() {
@@ -22,33 +23,14 @@ export function EditEffects() {
   return count > 1 && <EffectList count={count} />
 }
 
-/** Returns the answers to the first `count` edits, once all are known. */
-function useAnswers(plan: RunPlan, count: number) {
-  const [found, setFound] = useState<{ plan: RunPlan; answers: readonly (FaultAnswer | undefined)[] }>()
-
-  useEffect(() => {
-    let isCurrent = true
-    async function findAnswers() {
-      const answers: (FaultAnswer | undefined)[] = []
-      // One job at a time, so that the caption's job need not wait for all.
-      for (let index = 0; index < count; index++) {
-        if (!isCurrent) return
-        answers.push(await enqueueResultJob(() => requestAnswer(plan, { index, lastIndex: count - 1 })))
-      }
-      if (isCurrent) setFound({ plan, answers })
-    }
-    void findAnswers()
-    return () => void (isCurrent = false)
-  }, [plan, count])
-
-  return found?.plan === plan && found.answers.length === count ? found.answers : []
-}
+const listQueries = (plan: RunPlan, count: number): readonly AnswerQuery[] =>
+  Array.from({ length: count }, (_, index) => ({ plan, index, lastIndex: count - 1, requestTimes: [] }))
 
 function EffectList({ count }: { count: number }) {
   const { player, sharedScript } = useWorkspace()
   const { moment } = usePlayerState()
   const run = player.run()
-  const answers = useAnswers(run.plan, count)
+  const answers = useEditAnswers(useMemo(() => listQueries(run.plan, count), [run.plan, count]))
 
   const moments = getUserEditsUpTo(run.plan, moment.at).flatMap((edit, index) => {
     const result = answers[index]?.results.findLast(({ at, kind }) => at <= moment.at && kind !== 'pending')

@@ -11,7 +11,6 @@ import { subtractInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { getGoalAttemptStatus } from '#visualizer/lessons/ui/lesson/goal/attempt.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { omit } from '#engine/lib/omit.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { UntimedIntervention } from '#visualizer/player/commands/editing.ts'
 import {
   buildInterventionFromForm,
@@ -69,7 +68,7 @@ function chooseFromMenus(user: GoalUser, step: Intervention): GoalUser {
 }
 
 const expectOffered = ({ player }: GoalUser, action: UntimedIntervention) =>
-  expect(getEditRules(player)?.offers(action), JSON.stringify(action)).toBe(true)
+  expect(player.editRules()?.offers(action), JSON.stringify(action)).toBe(true)
 
 /** Does one step of a sample solution with the control that a learner would use. */
 function perform(user: GoalUser, step: Intervention): GoalUser {

@@ -2,7 +2,6 @@
 import { afterAll, describe, expect, test, vi, beforeAll } from 'vitest'
 import { getAddedInterventions } from '#engine/simulator/scenario/user-edits.ts'
 import { createGoalEditRules } from '#visualizer/lessons/exercise/goal-edits.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import { createFault, getMovableFaults } from '#visualizer/gestures/drag/faults.ts'
 import { FaultMove } from '#visualizer/gestures/drag/move.ts'
 import { createFigureCache } from '#visualizer/drawing/ui/stage/figure-cache.ts'
@@ -192,7 +191,7 @@ test('the list of messages marks the copy that is already lost', async () => {
 
 test('a goal offers only the tools and handles that it accepts', async () => {
   const { player } = await GoalUser.open('E6')
-  const rules = getEditRules(player)
+  const rules = player.editRules()
   expect(rules?.allows('crash')).toBe(false)
   expect(player.run().plan.script.filter((entry) => rules?.mayMove(entry))).toMatchObject([{ do: 'heal' }])
 })

@@ -13,7 +13,6 @@ import { toUniqueKeys } from '#visualizer/base/ui/components/react-keys.ts'
 import { tryEdit, warnIfEditInvalidatesLesson } from '#visualizer/player/ui/state/actions/interventions.ts'
 import { NumberInput } from '#visualizer/base/ui/components/ProtocolKnobs.tsx'
 import type { EditPermission } from '#engine/checkers/learner-goal.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import type { Player } from '#visualizer/player/player.ts'
 
 export function editScript(player: Player, script: readonly Intervention[]): void {
@@ -24,7 +23,7 @@ export function editScript(player: Player, script: readonly Intervention[]): voi
 /** Gives an entry of the shown run's script a new time. */
 export function setEntryTime(player: Player, entry: Intervention, atMs: number): void {
   const { script } = player.run().plan
-  const forGoal = getEditRules(player)?.setTime(script, entry, atMs)
+  const forGoal = player.editRules()?.setTime(script, entry, atMs)
   editScript(player, forGoal ?? script.with(script.indexOf(entry), { ...entry, atMs }))
 }
 

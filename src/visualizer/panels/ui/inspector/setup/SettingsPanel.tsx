@@ -9,7 +9,6 @@ import { lazyComponent } from '#visualizer/base/ui/components/lazy-component.tsx
 import { ProtocolConfigWarnings, KnobRow, SafetyRuleRow } from '#visualizer/base/ui/components/ProtocolKnobs.tsx'
 import { changeProtocolSetting } from '#visualizer/player/ui/state/actions/settings.ts'
 import { getApplicableKnobs, getApplicableRules } from '#engine/simulator/protocol/applicable-settings.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 
 const RestartKnobRow = lazyComponent(() => import('./RestartKnobRow.tsx'), 'RestartKnobRow')
 
@@ -30,7 +29,7 @@ export function SettingsPanel({ part }: { part: 'settings' | 'rules' }) {
     at === 0
       ? 'A change applies from the start of the run.'
       : 'A change applies from now on, unless the setting says otherwise.'
-  const hint = getEditRules(player)?.set ? 'For this goal, a change applies from the start of the run.' : timingHint
+  const hint = player.editRules()?.set ? 'For this goal, a change applies from the start of the run.' : timingHint
   const noRulesHint = offers(plan.protocol, 'original')
     ? 'Changed code has no switches. To remove a safety rule, edit the code.'
     : 'This algorithm has no safety rules that can be switched off.'

@@ -16,18 +16,18 @@ import {
   findRunDivergence,
   type TraceDivergence,
 } from '#visualizer/captions/compare/trace-divergence.ts'
-import { LessonCaption } from '#visualizer/lessons/ui/lesson/LessonCaption.tsx'
 import { PageExtrasContext } from '#visualizer/player/ui/state/page-extras.ts'
+import { Caption } from '#visualizer/lessons/ui/lesson/caption/Caption.tsx'
 
 /** Shows two runs side by side, playing in sync. A summary or the lesson's question appears below them. */
 export function CompareView() {
   const pair = useComparedRuns()
-  const { stop, status } = usePlayerState()
+  const { stop } = usePlayerState()
   if (!pair) return null
   return (
     <div className="compare">
       <RunPanes />
-      {stop ? <LessonCaption stop={stop} status={status} /> : <CompareFooter pair={pair} />}
+      {stop ? <Caption /> : <CompareFooter pair={pair} />}
     </div>
   )
 }

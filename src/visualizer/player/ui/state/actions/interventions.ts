@@ -11,7 +11,6 @@ import { plural } from '#engine/lib/format-text.ts'
 import { deferIfReplacing, refuseIfReplacing } from './replacement.ts'
 import { openTraitorTab, replayWithTraitor } from './traitor.ts'
 import { useUiStore } from '../ui-store.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import { microsToMs, msToMicros } from '#engine/simulator/protocol.ts'
 import { isSameList } from '#engine/lib/lists.ts'
 import { formatTime } from '#visualizer/scene/text/format.ts'
@@ -30,23 +29,45 @@ export function tryEdit(edit: () => void): boolean {
 
 /** Adds the user's interventions to the script and shows a toast with an Undo button. */
 export function applyUserInterventions(player: Player, ...interventions: readonly UntimedIntervention[]): void {
-  if (interventions.some(namesMessage) && refuseIfReplacing(player)) return
-  if (deferIfReplacing(player, (next) => applyUserInterventions(next, ...interventions))) return
-  if (player.world().isManual && interventions.every(isReleaseOrTimeout))
-    return void import('./manual-delivery.ts').then(({ applyManualDeliveries }) =>
-      applyManualDeliveries(player, interventions),
-    )
+  if (waitsForNextRun(player, interventions)) return
+  if (isManualMove(player, interventions))
+    return void import('./manual-delivery.ts').then((module) => module.applyManualDeliveries(player, interventions))
+
+  const traitor = interventions.find((entry) => entry.do === 'byzantine')
+  if (!traitor && applyAsReplacement(player, interventions)) return
+
   const previousRun = player.run()
   const runCount = player.getState().runs.length
+  if (!tryEdit(() => addInterventions(player, interventions))) return
+
+  if (traitor?.strategy === 'manual') openTraitorTab()
+  announceEdit(player, previousRun, runCount, interventions)
+}
+
+/** Returns true if another run is loading, which gets the interventions instead. It has none of this run's messages. */
+function waitsForNextRun(player: Player, interventions: readonly UntimedIntervention[]): boolean {
+  if (interventions.some(namesMessage)) return refuseIfReplacing(player)
+  return deferIfReplacing(player, (next) => applyUserInterventions(next, ...interventions))
+}
+
+const isManualMove = (player: Player, interventions: readonly UntimedIntervention[]): boolean =>
+  player.world().isManual === true && interventions.every(isReleaseOrTimeout)
+
+function addInterventions(player: Player, interventions: readonly UntimedIntervention[]): void {
+  const { plan } = player.run()
   const traitor = interventions.find((entry) => entry.do === 'byzantine')
   // A synchronous run is over within seconds, so its traitors are declared before round 1.
-  const replays = traitor && previousRun.plan.protocol.rounds?.(previousRun.plan.config)
-  if (!traitor && applyAsReplacement(player, interventions)) return
-  if (!tryEdit(() => (replays ? replayWithTraitor(player, traitor) : player.intervene(...interventions)))) return
-  if (traitor?.strategy === 'manual') openTraitorTab()
-  else if (isEndlessRun(previousRun.plan) && !replays && isRevealedByTraffic(interventions))
-    void import('./traffic.ts').then(({ followWithTraffic }) => followWithTraffic(player))
-  announceEdit(player, previousRun, runCount, interventions)
+  if (traitor && plan.protocol.rounds?.(plan.config)) return replayWithTraitor(player, traitor)
+
+  player.intervene(...interventions)
+  // A traitor that the user plays waits for the user's moves.
+  if (isEndlessRun(plan) && traitor?.strategy !== 'manual') void updateTraffic(player, interventions)
+}
+
+async function updateTraffic(player: Player, interventions: readonly UntimedIntervention[]): Promise<void> {
+  const { followWithTraffic, putOwnRequestFirst } = await import('./traffic.ts')
+  if (interventions.some((entry) => isFaultOrRepair({ ...entry, atMs: 0 }))) await followWithTraffic(player)
+  else if (interventions.some((entry) => entry.do === 'op')) await putOwnRequestFirst(player)
 }
 
 const namesMessage = (entry: UntimedIntervention): boolean => 'sentAtMs' in entry
@@ -57,7 +78,7 @@ function applyAsReplacement(player: Player, interventions: readonly UntimedInter
   const atMs = microsToMs(player.getState().moment.at)
   const actions = interventions.map((entry) => ({ ...entry, atMs }))
 
-  const script = getEditRules(player)?.place(plan.script, actions)
+  const script = player.editRules()?.place(plan.script, actions)
   if (!script || isSameList(script, [...plan.script, ...actions])) return false
   if (!tryEdit(() => player.editScript(script))) return true
 
@@ -104,9 +125,6 @@ export function playAfterNextEdit(player: Player): void {
     if (isPaused && !wasUndone && !placed) player.play()
   })
 }
-
-const isRevealedByTraffic = (interventions: readonly UntimedIntervention[]): boolean =>
-  interventions.some((entry) => isFaultOrRepair({ ...entry, atMs: 0 }))
 
 /** Warns the author, but no audience, if the last edit may have made a pause point untrue. Returns whether it warned. */
 export function warnIfEditInvalidatesLesson(player: Player, previousRun: Run, message = ''): boolean {

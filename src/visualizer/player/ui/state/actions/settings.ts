@@ -1,7 +1,6 @@
 import { scenarioWithSetting, type SettingChange } from '#engine/simulator/scenario/setting-change.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { applyUserInterventions, tryEdit, warnIfEditInvalidatesLesson } from './interventions.ts'
-import { getEditRules } from '#visualizer/player/edit-rules.ts'
 import { deferForSameAlgorithm } from './replacement.ts'
 
 /**
@@ -14,7 +13,7 @@ export function changeProtocolSetting(player: Player, setting: SettingChange): v
   const before = player.run()
   const { scenario, authored, protocol } = before.plan
   const isReadAtStart = protocol.knobs[setting.knob ?? '']?.isReadAtStart
-  const forGoal = getEditRules(player)?.set?.(scenario, setting)
+  const forGoal = player.editRules()?.set?.(scenario, setting)
   if (player.getState().at > 0 && !isReadAtStart && !forGoal) return applyUserInterventions(player, setting)
 
   const addRun = () => player.addRun(before.derive(forGoal ?? scenarioWithSetting(scenario, setting), authored))

@@ -1,53 +1,28 @@
 import type { Player } from '#visualizer/player/player.ts'
-import { findLatestAction, followAction, prepareDrop } from '#visualizer/sandbox/traffic/follow.ts'
 import { loadSandboxTraffic } from '../sandbox-loader.ts'
 import { useTrafficSetting } from '../traffic-setting.ts'
 import { useUiStore } from '../ui-store.ts'
+import { findLatestAction, followAction, prepareDrop, postponeTraffic } from '#visualizer/sandbox/traffic/follow.ts'
 
-/** The traffic that waits for playback, by player. */
-const pending = new WeakMap<
-  Player,
-  { readonly cancel: () => void; readonly add: () => void; readonly isDue: () => boolean }
->()
+/** Follows the fault or repair that the user has just injected with traffic. */
+export const followWithTraffic = (player: Player): Promise<void> => changeTraffic(player, followAction)
 
-/** Adds the traffic for a fault that was injected during a pause, without waiting for playback. */
-export const addPendingTraffic = (player: Player): void => pending.get(player)?.add()
+/** Makes the traffic that follows a fault wait for the request that the user has just sent. */
+export const putOwnRequestFirst = (player: Player): Promise<void> => changeTraffic(player, postponeTraffic)
 
-/** Returns true if playback is going to add traffic. */
-export const hasPendingTraffic = (player: Player): boolean => pending.get(player)?.isDue() ?? false
-
-/** Follows the fault or repair that the user has just injected with traffic, as soon as the run plays. */
-export async function followWithTraffic(player: Player): Promise<void> {
+async function changeTraffic(player: Player, change: typeof followAction): Promise<void> {
   const action = findLatestAction(player)
+  if (!action) return
+
   const sandbox = await loadSandboxTraffic(player.run().plan)
-  pending.get(player)?.cancel()
+  // The user may have undone the action meanwhile.
+  if (findLatestAction(player) !== action || !useTrafficSetting.getState().isOn) return
 
-  // The user may have undone the action.
-  const isDue = () => findLatestAction(player) === action
-  const add = () => {
-    if (!isDue()) return
-    cancel()
-    if (!useTrafficSetting.getState().isOn) return
-
-    const editCount = player.session().past.length
-    followAction(player, sandbox)
-    const { toast } = useUiStore.getState()
-    if (toast?.editCount === editCount)
-      useUiStore.setState({ toast: { ...toast, editCount: player.session().past.length } })
-  }
-  const follow = () => {
-    // During a pause, the user may still be placing faults.
-    if (player.getState().status === 'playing' || sandbox.traffic === 'rerun') add()
-  }
-
-  // A listener must not change the player while it is still notifying the others.
-  const unsubscribe = player.subscribe(() => queueMicrotask(() => pending.get(player)?.cancel === cancel && follow()))
-  const cancel = () => {
-    unsubscribe()
-    pending.delete(player)
-  }
-  pending.set(player, { cancel, add, isDue })
-  follow()
+  const editCount = player.session().past.length
+  change(player, sandbox)
+  const { toast } = useUiStore.getState()
+  if (toast?.editCount === editCount)
+    useUiStore.setState({ toast: { ...toast, editCount: player.session().past.length } })
 }
 
 /** Gives the Drop tool a message to drop in a sandbox that has gone quiet. */

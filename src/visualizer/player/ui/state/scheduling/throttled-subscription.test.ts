@@ -3,13 +3,13 @@ import { loadProtocolFor } from '#protocols/catalog/protocol-registry.ts'
 import { loadScenario } from '#protocols/catalog/scenario-registry.ts'
 import { createPlayer } from '#visualizer/player/player.ts'
 import { Run } from '#engine/run/run.ts'
-import { createStepSource } from '#visualizer/captions/steps/source.ts'
 import { subscribeThrottled } from './throttled-subscription.ts'
+import { tellSteps } from '#visualizer/captions/testing/watch-captions.ts'
 
 async function play(id: string) {
   const scenario = await loadScenario(id)
   const player = createPlayer({ run: Run.create(scenario, await loadProtocolFor(scenario)), at: 0 })
-  player.setStepSource(createStepSource(player))
+  tellSteps(player)
   player.play()
   player.tick(0)
   vi.useFakeTimers()

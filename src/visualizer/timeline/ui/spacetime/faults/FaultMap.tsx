@@ -4,7 +4,6 @@ import type { Micros } from '#engine/simulator/protocol.ts'
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import type { Player } from '#visualizer/player/player.ts'
 import { getPlacedFault } from '#visualizer/player/session.ts'
-import { getTrafficLog } from '#visualizer/sandbox/traffic/log.ts'
 import {
   describeBand,
   drawCopy,
@@ -70,8 +69,9 @@ function findPlacedCrash(player: Player): MovableFault | undefined {
 function whyNoLaneMap(player: Player, timeline: Timeline, moved: MovableFault): string | undefined {
   if (!isCrash(moved)) return 'The map returns when you let go.'
 
-  const log = getTrafficLog(player)
-  const hasRequests = timeline.plan.script.some((request) => moved.entries.some((entry) => log.follows(request, entry)))
+  const hasRequests = timeline.plan.script.some((request) =>
+    moved.entries.some((entry) => player.traffic.follows(request, entry)),
+  )
   if (hasRequests) return 'This crash has no map, because requests move with it.'
   return whyNoMap(timeline, Math.floor(player.session().exactAt))
 }

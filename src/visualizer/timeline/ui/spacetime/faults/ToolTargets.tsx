@@ -19,7 +19,6 @@ import { findNearest, getArrowsInView, type Drawn, type DrawnArrow } from './dra
 import { describeArrow } from './handles.ts'
 import { getLocalPoint } from '#visualizer/base/ui/browser/page-scale.ts'
 import { placeArrowBadges, placeArrowRings } from '#visualizer/gestures/drag/arrow-badges.ts'
-import { getToolWorld } from '#visualizer/player/edit-rules.ts'
 import { withShownText } from '#visualizer/base/ui/browser/accessible-name.ts'
 
 interface ToolTargetsProps {
@@ -184,7 +183,7 @@ function LaneTargets(props: ToolTargetsProps) {
     applyActiveFaultTool(player, { kind: 'node', id }, { x, y })
   const onPress = (event: PointerEvent, id: NodeId) => {
     const run = { plan: model.plan, trace: model.trace, until, coords }
-    const findAim = (x: number) => aimAtLane(player.run().timeline, run, id, x, (world) => getToolWorld(player, world))
+    const findAim = (x: number) => aimAtLane(player.run().timeline, run, id, x, (world) => player.toolWorld(world))
     place(event, getLaneY(coords, id) ?? 0, findAim, () => applyNow(id, event))
   }
 
@@ -213,15 +212,13 @@ function GapTargets(props: ToolTargetsProps) {
   const place = usePlacement(props)
 
   const partitionNow = (above: readonly NodeId[]) => {
-    applyUserInterventions(player, buildPartitionIntervention(above, getToolWorld(player)))
+    applyUserInterventions(player, buildPartitionIntervention(above, player.toolWorld()))
     deactivateFaultTool(player)
   }
   const onPress = (event: PointerEvent, above: readonly NodeId[], y: number) => {
     const run = { plan, trace: model.trace, until, coords }
     const findAim = (x: number) =>
-      aimPartition(player.run().timeline, run, x, (world) =>
-        buildPartitionIntervention(above, getToolWorld(player, world)),
-      )
+      aimPartition(player.run().timeline, run, x, (world) => buildPartitionIntervention(above, player.toolWorld(world)))
     place(event, y, findAim, () => partitionNow(above))
   }
 
