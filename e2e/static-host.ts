@@ -4,9 +4,9 @@ import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { test } from '@playwright/test'
 import { cspHash } from '../scripts/build/plugins/csp.js'
 import { root } from '../scripts/process.mjs'
+import { test } from './pages/test.ts'
 
 /** A static host that serves the app under a subpath. Tests can update it, stop it or simulate a captive portal. */
 

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { startStaticHost, createUpdatedBuild, type StaticHost } from '../static-host.ts'
 import { stopActionButton, stopForm } from '../pages/demo.ts'
 import { markVisited, notice, openDrawer, waitUntilReady } from '../pages/app-shell.ts'

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, openApp } from '../pages/app-shell.ts'
 import { pageLink, raftElection, raftReplication } from '../pages/site.ts'
 

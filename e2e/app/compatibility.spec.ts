@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import storage from '#app/ui/compatibility/1.0/browser-storage.json' with { type: 'json' }
 import { readFileSync } from 'node:fs'
 import { drawer, heading, laptop, newIsolatedPage, openApp } from '../pages/app-shell.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { doneButton } from '../pages/compare.ts'
 import { embedScrubber } from '../pages/embed.ts'
 import { checkerVerdict } from '../pages/library.ts'

@@ -59,7 +59,8 @@ async function startAnimation(page: Page, size: { width: number; height: number 
 }
 
 test.describe('takes a picture of @soak', () => {
-  test.use({ viewport: { width: 1280, height: 760 } })
+  // A page whose clock is paused is never marked as ready.
+  test.use({ viewport: { width: 1280, height: 760 }, waitsForApp: false })
 
   test('a partition, a split brain and a lost write, as an animation', async ({ page }) => {
     const frameMs = 120

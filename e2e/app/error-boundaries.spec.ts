@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, notice, openApp, press, waitUntilReady, toast } from '../pages/app-shell.ts'
 import { inspector } from '../pages/inspector.ts'
 import { node } from '../pages/stage.ts'
@@ -48,14 +49,18 @@ test('a crashed view shows an error and can be retried while the rest keeps work
   expect(consoleMessages.join('\n')).toMatch(/injected: the help[^]*injected: the stage/)
 })
 
-test('a fatal error shows a page with a restart button', async ({ page }) => {
-  await page.addInitScript(() => {
-    if (location.hash !== '') Object.assign(window, { matchMedia: undefined })
+test.describe(() => {
+  test.use({ waitsForApp: false })
+
+  test('a fatal error shows a page with a restart button', async ({ page }) => {
+    await page.addInitScript(() => {
+      if (location.hash !== '') Object.assign(window, { matchMedia: undefined })
+    })
+    await page.goto('/simulator/#broken')
+    await expect(page.getByRole('heading')).toHaveText(['Faultline has stopped working.'])
+    await page.getByRole('button', { name: 'Start over' }).click()
+    await expect(page).toHaveURL('/course/')
+    await waitUntilReady(page)
+    await expect(page.getByRole('navigation', { name: 'Chapters' })).toBeVisible()
   })
-  await page.goto('/simulator/#broken')
-  await expect(page.getByRole('heading')).toHaveText(['Faultline has stopped working.'])
-  await page.getByRole('button', { name: 'Start over' }).click()
-  await expect(page).toHaveURL('/course/')
-  await waitUntilReady(page)
-  await expect(page.getByRole('navigation', { name: 'Chapters' })).toBeVisible()
 })

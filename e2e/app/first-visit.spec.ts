@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import {
   heading,
@@ -15,6 +16,8 @@ import { crack, drag, node } from '../pages/stage.ts'
 import { scrubber, pauseButton, speedUpFrames } from '../pages/playback.ts'
 
 /** The first visit. The prerendered page takes strokes before any script has loaded, and disables what does not work yet. */
+
+test.use({ waitsForApp: false })
 
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' }).filter({ visible: true })
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).filter({ visible: true })

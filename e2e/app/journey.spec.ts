@@ -1,4 +1,5 @@
-import { expect, test, type Locator } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { comparisonCells, detailDialog, doneButton, openDetailDialog, comparePane } from '../pages/compare.ts'
 import { batchPanel, runBatch } from '../pages/batch.ts'
 import { laptop, newIsolatedPage, openApp, phone } from '../pages/app-shell.ts'

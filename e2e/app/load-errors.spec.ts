@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import {
   drawer,
   drawerButtons,
@@ -14,7 +15,7 @@ import { waitForAutosave } from '../pages/share.ts'
 import { expectDown, killNode } from '../pages/stage.ts'
 import { pauseButton } from '../pages/playback.ts'
 
-test.use(laptop)
+test.use({ ...laptop, waitsForApp: false })
 
 const downloadNotice = (page: Page) => notice(page).filter({ hasText: /could not be downloaded|cannot be reached/ })
 const retryButton = (page: Page) => downloadNotice(page).getByRole('button', { name: 'Try again' })

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
 import { diagram } from '../pages/inspector.ts'
 import { pause, playToEnd, seekToEnd, seekToStart, timeButton } from '../pages/playback.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, waitUntilReady } from '../pages/app-shell.ts'
 import { nextEvent, seekToStart } from '../pages/playback.ts'
 import { waitForAutosave } from '../pages/share.ts'
@@ -48,38 +49,42 @@ test('every linked page has a title, a heading and its own preview image without
   expect(urls.size).toBeGreaterThan(140)
 })
 
-for (const path of [chapter, raftElection, 'challenges/broadcast/']) {
-  test(`the app takes over ${path} with the same title, heading and scroll position`, async ({ page }) => {
-    let release = () => {}
-    const isReleased = new Promise<void>((resolve) => (release = resolve))
-    await page.route('**/assets/app-*.js', (route) => isReleased.then(() => route.continue()))
-    await page.goto(host.url + path, { waitUntil: 'domcontentloaded' })
-    await expect(heading(page)).toBeVisible()
-    // A page of the simulator requests its fonts together with the app.
-    await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'))
-    await page.evaluate(() => document.fonts.ready.then(() => scrollTo(0, 40)))
-    const describe = async () => [
-      await page.title(),
-      await heading(page).innerText(),
-      await heading(page).evaluate((h1) =>
-        ['x', 'y', 'height'].map((key) => Reflect.get(h1.getBoundingClientRect(), key)),
-      ),
-    ]
-    const before = await describe()
-    release()
-    await waitUntilReady(page)
-    expect(await describe()).toEqual(before)
-  })
-}
+test.describe(() => {
+  test.use({ waitsForApp: false })
 
-test('links work before the app has loaded', async ({ page }) => {
-  await page.route('**/*.js', (route) => route.abort())
-  await page.goto(host.url)
-  await pageLink(page, 'course/').click()
-  await pageLink(page, chapter).press('Enter')
-  await pageLink(page, raftElection).click()
-  await expect(page).toHaveURL(host.url + raftElection)
-  await expect(page.locator('svg.thumbnail .node').first()).toBeVisible()
+  for (const path of [chapter, raftElection, 'challenges/broadcast/']) {
+    test(`the app takes over ${path} with the same title, heading and scroll position`, async ({ page }) => {
+      let release = () => {}
+      const isReleased = new Promise<void>((resolve) => (release = resolve))
+      await page.route('**/assets/app-*.js', (route) => isReleased.then(() => route.continue()))
+      await page.goto(host.url + path, { waitUntil: 'domcontentloaded' })
+      await expect(heading(page)).toBeVisible()
+      // A page of the simulator requests its fonts together with the app.
+      await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'))
+      await page.evaluate(() => document.fonts.ready.then(() => scrollTo(0, 40)))
+      const describe = async () => [
+        await page.title(),
+        await heading(page).innerText(),
+        await heading(page).evaluate((h1) =>
+          ['x', 'y', 'height'].map((key) => Reflect.get(h1.getBoundingClientRect(), key)),
+        ),
+      ]
+      const before = await describe()
+      release()
+      await waitUntilReady(page)
+      expect(await describe()).toEqual(before)
+    })
+  }
+
+  test('links work before the app has loaded', async ({ page }) => {
+    await page.route('**/*.js', (route) => route.abort())
+    await page.goto(host.url)
+    await pageLink(page, 'course/').click()
+    await pageLink(page, chapter).press('Enter')
+    await pageLink(page, raftElection).click()
+    await expect(page).toHaveURL(host.url + raftElection)
+    await expect(page.locator('svg.thumbnail .node').first()).toBeVisible()
+  })
 })
 
 test('Back, Forward and reload keep the page and its scroll position', async ({ page, context }) => {

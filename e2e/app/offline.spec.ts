@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import corpus from '#visualizer/share/link/corpus.json' with { type: 'json' }
 import { startStaticHost, createUpdatedBuild, type RequestInterceptor, type StaticHost } from '../static-host.ts'

@@ -1,7 +1,10 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
 
 /** A page loads what it shows. `scripts/test/size-budget.mjs` checks the documents of all pages. */
+
+test.use({ waitsForApp: false })
 
 const SIMULATOR = /\/assets\/(engine|stage|simulator|protocol)-/
 

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { heading, laptop, openApp, phone } from '../pages/app-shell.ts'
 import { openParentChapter } from '../pages/course.ts'

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp, phone, waitUntilReady, unfold } from '../pages/app-shell.ts'
 import { blackScreen, choosePresentationAction, startPresenting } from '../pages/presentation.ts'
 

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { notice, openApp } from '../pages/app-shell.ts'
 import { skipToVerdict, answers, narration, question } from '../pages/narration.ts'
 import { seekToEnd, speedUpFrames } from '../pages/playback.ts'

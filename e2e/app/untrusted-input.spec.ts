@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { encodeLinkFormatA } from '#visualizer/share/link/run-link.ts'
 import { openScenario } from '../pages/library.ts'

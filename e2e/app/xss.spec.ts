@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { buildScenarioLink } from '../benchmark-scenarios.ts'
 import { xssScenario, watchForXss } from '../xss.ts'
 import { openSpeaker } from '../pages/presentation.ts'

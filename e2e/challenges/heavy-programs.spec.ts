@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { createProgramScenario } from '#engine/interpreter/testing/program-scenario.ts'
 import { buildScenarioLink } from '../benchmark-scenarios.ts'
 import { heading, openApp, openDrawer } from '../pages/app-shell.ts'

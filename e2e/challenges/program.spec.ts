@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import corpus from '#visualizer/share/link/corpus.json' with { type: 'json' }
 import { violationButton, runBatch } from '../pages/batch.ts'

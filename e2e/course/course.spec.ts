@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, liveRegion, openApp, phone, press, tabTo, waitUntilReady } from '../pages/app-shell.ts'
 import { chapterLinks, continueLink, openParentChapter, skipLink, stepLink } from '../pages/course.ts'
 import { goal, narration, nextStepsPanel, question, skipQuestion } from '../pages/narration.ts'

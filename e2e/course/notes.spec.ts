@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import { chapters, getHandoutPath } from '#protocols/catalog/syllabus/course.ts'
 import { heading, laptop, phone, waitUntilReady } from '../pages/app-shell.ts'

@@ -1,44 +1,49 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, openApp } from '../pages/app-shell.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 
 const field = (page: Page) => page.getByRole('searchbox')
 const results = (page: Page) => page.locator('[data-result]')
 
-test('keys typed while the search loads reach its field, and Back returns to the results', async ({ page }) => {
-  await openApp(page, 'simulator/')
-  const loading = new AbortController()
-  const typed = new Promise((resolve) => loading.signal.addEventListener('abort', resolve))
-  await page.route(/\.js$/, (route) => typed.then(() => route.continue()))
-  await page.keyboard.type('/raft le')
-  loading.abort()
-  await expect(field(page)).toBeFocused()
-  await page.keyboard.type('ader')
-  await expect(field(page)).toHaveValue('raft leader')
-  await page.keyboard.press('Enter')
-  await expect(page).toHaveURL(/scenarios\/raft-leader-election/)
-  await page.goBack()
-  await expect(field(page)).toHaveValue('raft leader')
-  await page.keyboard.press('ArrowDown')
-  await page.keyboard.press('ArrowDown')
-  await expect(results(page).nth(1)).toBeFocused()
-  expect(await findAxeViolations(page)).toEqual([])
-  // Escape returns to the field, then clears it, then goes back.
-  for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
-  await expect(page.locator('.page-stage')).toBeVisible()
-})
+test.describe(() => {
+  test.use({ waitsForApp: false })
 
-test('keys typed after choosing Search in the Tools menu reach the field', async ({ page }) => {
-  await openApp(page, 'simulator/')
-  await page.getByRole('button', { name: 'Tools', exact: true }).click()
-  await page.getByRole('menu').waitFor()
-  const loading = new AbortController()
-  const typed = new Promise((resolve) => loading.signal.addEventListener('abort', resolve))
-  await page.route(/\.js$/, (route) => typed.then(() => route.continue()))
-  await page.getByRole('menuitem', { name: 'Search' }).click()
-  await page.keyboard.type('split brain')
-  loading.abort()
-  await expect(field(page)).toHaveValue('split brain')
+  test('keys typed while the search loads reach its field, and Back returns to the results', async ({ page }) => {
+    await openApp(page, 'simulator/')
+    const loading = new AbortController()
+    const typed = new Promise((resolve) => loading.signal.addEventListener('abort', resolve))
+    await page.route(/\.js$/, (route) => typed.then(() => route.continue()))
+    await page.keyboard.type('/raft le')
+    loading.abort()
+    await expect(field(page)).toBeFocused()
+    await page.keyboard.type('ader')
+    await expect(field(page)).toHaveValue('raft leader')
+    await page.keyboard.press('Enter')
+    await expect(page).toHaveURL(/scenarios\/raft-leader-election/)
+    await page.goBack()
+    await expect(field(page)).toHaveValue('raft leader')
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('ArrowDown')
+    await expect(results(page).nth(1)).toBeFocused()
+    expect(await findAxeViolations(page)).toEqual([])
+    // Escape returns to the field, then clears it, then goes back.
+    for (let i = 0; i < 3; i++) await page.keyboard.press('Escape')
+    await expect(page.locator('.page-stage')).toBeVisible()
+  })
+
+  test('keys typed after choosing Search in the Tools menu reach the field', async ({ page }) => {
+    await openApp(page, 'simulator/')
+    await page.getByRole('button', { name: 'Tools', exact: true }).click()
+    await page.getByRole('menu').waitFor()
+    const loading = new AbortController()
+    const typed = new Promise((resolve) => loading.signal.addEventListener('abort', resolve))
+    await page.route(/\.js$/, (route) => typed.then(() => route.continue()))
+    await page.getByRole('menuitem', { name: 'Search' }).click()
+    await page.keyboard.type('split brain')
+    loading.abort()
+    await expect(field(page)).toHaveValue('split brain')
+  })
 })
 
 test('defines a glossary term, and reports a query without results', async ({ page }) => {

@@ -52,6 +52,14 @@ export async function openApp(page: Page, path = ''): Promise<void> {
 /** Waits until the keyboard shortcuts, menus, panels and fonts have loaded. */
 export const waitUntilReady = (page: Page): Promise<void> => page.locator('html[data-ready]').waitFor()
 
+/**
+ * Matches while the app loads. Essays and revision notes are not the app, and have no `#root`. A link with code asks for
+ * consent in a dialog, and loads only after the answer.
+ */
+export const loadingApp = (page: Page): Locator =>
+  page.locator('html:not([data-ready]):has(#root):not(:has(dialog[open]))')
+export const waitWhileLoading = (page: Page): Promise<void> => loadingApp(page).waitFor({ state: 'detached' })
+
 export const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 })
 /** Locates the notice: an alert with buttons that stays until the user responds. */
 export const notice = (page: Page | Locator): Locator => page.getByRole('alert')
@@ -122,6 +130,7 @@ export async function dropFiles(
   files: Readonly<Record<string, string>>,
   events: readonly string[] = ['drop'],
 ): Promise<void> {
+  await waitWhileLoading(page)
   await page.evaluate(
     ([contents, types]) => {
       const dataTransfer = new DataTransfer()

@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { expect, test as base, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { root } from '../../scripts/process.mjs'
 import { findFreePort } from '../free-port.ts'
 import { choosePresentationAction } from './presentation.ts'
+import { test as base } from './test.ts'
 
 /** Page object and server fixture for live classroom voting. */
 

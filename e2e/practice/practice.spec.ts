@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import type { FigureGesture, FigureLayoutMode } from '#practice/figure/figure.ts'
 import { getListAnswer, getSingleValueAnswer } from '#practice/questions/answers.ts'

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import { decodeWorksheetFragment } from '#practice/ui/worksheet/case-link.ts'
 import { heading, notice, openApp, phone, press, waitUntilReady } from '../pages/app-shell.ts'

@@ -1,5 +1,6 @@
 import { truncate, writeFile } from 'node:fs/promises'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { hasThirdPartyTestData, testDataPath, titleWithSkipReason } from '#testing/test-data.ts'
 import { openHistoryFile, checkerVerdict, checkerView, historyList } from '../pages/library.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { drawer, laptop, newIsolatedPage, openApp, waitUntilReady, handInButton } from '../pages/app-shell.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { goal, narration } from '../pages/narration.ts'

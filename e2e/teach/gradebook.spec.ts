@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { zipSync } from 'fflate'
 import { dropFile, laptop, openApp } from '../pages/app-shell.ts'
 import { download, readDownload } from '../pages/share.ts'

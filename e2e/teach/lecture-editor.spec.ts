@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
 import { drawer, heading, laptop, notice, openApp, toast, waitUntilReady } from '../pages/app-shell.ts'
 import { question } from '../pages/narration.ts'

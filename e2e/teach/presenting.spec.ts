@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openApp, openDrawer, press, toast, waitUntilReady } from '../pages/app-shell.ts'
 import { comparePanes, fixCost } from '../pages/compare.ts'
 import { skipToVerdict, narration, question } from '../pages/narration.ts'

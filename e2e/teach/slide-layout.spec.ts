@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { listProtocolFiles } from '../../scripts/build/plugins/protocol-ids.js'
 import { openApp } from '../pages/app-shell.ts'
 import { seekToEnd } from '../pages/playback.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openApp } from '../pages/app-shell.ts'
 import { inspector, showAllRules } from '../pages/inspector.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'

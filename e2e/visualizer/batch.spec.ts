@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { violationButton, batchPanel, runBatch, batchProgress, startButton, sweepTimeoutWidth } from '../pages/batch.ts'
 import { expectUsableLayout, findAxeViolations } from '../pages/layout-checks.ts'
 import { newIsolatedPage, notice, openApp, openDrawer, phone, press, toast } from '../pages/app-shell.ts'

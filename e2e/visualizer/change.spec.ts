@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, newIsolatedPage, openApp, phone, waitUntilReady } from '../pages/app-shell.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { download, getShareLink, openFile } from '../pages/share.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Locator } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { encodeLectureLink } from '#visualizer/share/link/lecture-link.ts'
 import { comparePanes } from '../pages/compare.ts'
 import { inspector, openTab } from '../pages/inspector.ts'

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp, phone } from '../pages/app-shell.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'
 import { diagram } from '../pages/inspector.ts'

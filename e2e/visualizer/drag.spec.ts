@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, phone } from '../pages/app-shell.ts'
 import { aimAtCoordinator, findEvent, openFinished, result } from '../pages/diagram-faults.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'

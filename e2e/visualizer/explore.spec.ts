@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, openApp, phone, press } from '../pages/app-shell.ts'
 import { expandSection, inspector, showAllRules } from '../pages/inspector.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'

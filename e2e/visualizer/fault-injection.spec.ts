@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openApp, toast } from '../pages/app-shell.ts'
 import { deleteButtons, inspector, openTab, interventionTimeInput, expandSection } from '../pages/inspector.ts'
 import { chooseNodeAction, crack, expectDown, expectUp, pauseNode, killNode, node } from '../pages/stage.ts'

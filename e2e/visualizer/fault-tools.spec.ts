@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { getPresetPath, loadPreset, presetIds } from '../presets.ts'
 import { laptop, openApp, press, toast } from '../pages/app-shell.ts'
 import { clickLink, crack, drag, link, getCenter } from '../pages/stage.ts'

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import { findUnreadableLabels } from '../pages/overlaps.ts'
 import { laptop, phone } from '../pages/app-shell.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openApp, phone, press, projector } from '../pages/app-shell.ts'
 import { findEvent } from '../pages/diagram-faults.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'

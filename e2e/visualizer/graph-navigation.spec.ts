@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'
 import { crack, createFinger, drag, expectUp, getCenter, node, nodeCircle, waitForZoom } from '../pages/stage.ts'
 

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import { openApp, press, openShareSection } from '../pages/app-shell.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openParentChapter, skipLink, stepLink } from '../pages/course.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'
 import { openScenario } from '../pages/library.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp, phone } from '../pages/app-shell.ts'
 import { killByKey } from '../pages/stage.ts'
 import { skipUntilVisible, speedUpFrames } from '../pages/playback.ts'

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop } from '../pages/app-shell.ts'
 import { openFinished } from '../pages/diagram-faults.ts'
 

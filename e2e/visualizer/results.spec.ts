@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
 import { toolButton, toolTargets } from '../pages/fault-toolbar.ts'
 import { narration } from '../pages/narration.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { heading, laptop, notice, openApp, openDrawer, phone, waitUntilReady } from '../pages/app-shell.ts'
 import { crack, drag, expectDown, getCenter, node, nodeCircle } from '../pages/stage.ts'
 import { toolButton } from '../pages/fault-toolbar.ts'

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openScenario } from '../pages/library.ts'
 import { findAxeViolations } from '../pages/layout-checks.ts'
 import {

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
 import { waitForAutosave } from '../pages/share.ts'
 import { userEditEffects } from '../pages/inspector.ts'

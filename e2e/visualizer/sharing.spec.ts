@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { root } from '../../scripts/process.mjs'
 import { laptop, newIsolatedPage, notice, openApp, openDrawer, phone, waitUntilReady } from '../pages/app-shell.ts'
 import { makeAvailableOffline } from '../pages/offline.ts'

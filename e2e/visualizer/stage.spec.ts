@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { openApp, phone, projector, tabTo, toast } from '../pages/app-shell.ts'
 import {
   chooseNodeAction,

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { buildScenarioLink, busyScenario } from '../benchmark-scenarios.ts'
 import { laptop, openApp, phone, press } from '../pages/app-shell.ts'
 import { openTimeline } from '../pages/playback.ts'

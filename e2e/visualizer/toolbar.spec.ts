@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp, phone, press, toast } from '../pages/app-shell.ts'
 import { clickLink, nodeCircle, expectDown, expectUp, link, getCenter } from '../pages/stage.ts'
 import { narration } from '../pages/narration.ts'

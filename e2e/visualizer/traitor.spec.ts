@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
 import { guaranteeItem, inspector, openTab } from '../pages/inspector.ts'
 import { setHighestSpeed } from '../pages/playback.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Locator, type Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { scenario as outages } from '#protocols/machine-failures/teaching/scenarios/availability-mttf-and-mttr.ts'
 import { scenario as shards } from '#protocols/sharding/teaching/scenarios/consistent-hashing.ts'
 import { buildScenarioLink, createRaftScenario } from '../benchmark-scenarios.ts'

@@ -1,4 +1,5 @@
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from '../pages/test.ts'
 import { laptop, openApp, phone } from '../pages/app-shell.ts'
 import { result } from '../pages/diagram-faults.ts'
 import { narration, openWhy, why } from '../pages/narration.ts'
