@@ -3,6 +3,8 @@ import { test } from '../pages/test.ts'
 import { laptop, openApp } from '../pages/app-shell.ts'
 import { diagram } from '../pages/inspector.ts'
 import { pause, playToEnd, seekToEnd, seekToStart, timeButton } from '../pages/playback.ts'
+import { expectPage, pageLink } from '../pages/site.ts'
+import { expectDown, expectUp, killNode } from '../pages/stage.ts'
 
 /** The playback duration. Set `PLAY_MINUTES=60` to play for an hour. */
 const MINUTES = Number(process.env['PLAY_MINUTES'] ?? 1)
@@ -35,6 +37,38 @@ async function playAndMeasure(page: Page, durationMs: number): Promise<MemoryUsa
 }
 
 test.use(laptop)
+
+/** Counts the objects in the heap that are a run with a crash in its script. The query collects garbage first. */
+async function countRunsWithCrash(page: Page): Promise<number> {
+  const cdp = await page.context().newCDPSession(page)
+  const prototype = await cdp.send('Runtime.evaluate', { expression: 'Object.prototype' })
+  const { objects } = await cdp.send('Runtime.queryObjects', { prototypeObjectId: prototype.result.objectId ?? '' })
+  const { result } = await cdp.send('Runtime.callFunctionOn', {
+    objectId: objects.objectId ?? '',
+    functionDeclaration: `function () {
+      const runs = this.filter((object) => Object.hasOwn(object, 'suite') && Object.hasOwn(object, 'earlierEnds'))
+      return runs.filter(({ plan }) => plan.script.some((entry) => entry.do === 'crash')).length
+    }`,
+  })
+  await cdp.detach()
+  return Number(result.value)
+}
+
+test('the tab’s first run is freed after Reset and another sandbox', async ({ page }) => {
+  await openApp(page, 'algorithms/raft/')
+  await killNode(page, 'S2')
+  await expectDown(page, 'S2')
+  expect(await countRunsWithCrash(page)).toBeGreaterThan(0)
+
+  await page.getByRole('button', { name: 'Reset', exact: true }).click()
+  await expectUp(page, 'S2')
+
+  // React holds the previous props of a component until it renders again, and with them the last replaced run.
+  await page.getByRole('link', { name: 'Algorithms' }).click()
+  await pageLink(page, 'algorithms/quorums/').click()
+  await expectPage(page, /quorums/)
+  await expect.poll(() => countRunsWithCrash(page)).toBe(0)
+})
 
 test('memory does not grow during long looped playback @soak', async ({ page }) => {
   test.setTimeout(MINUTES * 60_000 + test.info().timeout)

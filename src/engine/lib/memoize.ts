@@ -18,14 +18,22 @@ export function lazy<Result>(compute: () => Result): () => Result {
   return () => (cached ??= { result: compute() }).result
 }
 
-/** Returns a cache with one result per key object. The result is computed again when one of its `inputs` changes. */
+const getSymbol = memoizeWeak((_object: object) => Symbol())
+
+/** Returns a value that is equal only for the same input, and does not keep that input in memory. */
+const toIdentity = (input: unknown): unknown => (Object(input) === input ? getSymbol(input as object) : input)
+
+/**
+ * Returns a cache with one result per key object. The result is computed again when one of its `inputs` changes. The
+ * cache does not hold the inputs, because a key can outlive them, as an entry of a script outlives its run.
+ */
 export function createWeakCache<Result>() {
-  const cache = new WeakMap<object, { readonly inputs: readonly unknown[]; readonly result: Result }>()
+  const cache = new WeakMap<object, { readonly identities: readonly unknown[]; readonly result: Result }>()
   return (key: object, inputs: readonly unknown[], compute: (previous?: Result) => Result): Result => {
     const cached = cache.get(key)
-    if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.result
+    if (cached?.identities.every((identity, i) => identity === toIdentity(inputs[i]))) return cached.result
     const result = compute(cached?.result)
-    cache.set(key, { inputs, result })
+    cache.set(key, { identities: inputs.map(toIdentity), result })
     return result
   }
 }

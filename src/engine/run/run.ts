@@ -18,7 +18,7 @@ import {
 import { createRunPlan, type RunPlan, type RunAnnotations, sortInterventionsByTime } from '#engine/simulator/plan.ts'
 import { getRoleChangeReducer } from '#engine/simulator/run/role-history.ts'
 import type { Scenario } from '#engine/simulator/scenario/schema.ts'
-import { Timeline, type RunMoment } from '#engine/simulator/timeline.ts'
+import { Timeline, type RunMoment, type TimelineArchive } from '#engine/simulator/timeline.ts'
 import { buildCheckerInput, buildRecoveredInput } from './check-input.ts'
 
 /**
@@ -26,11 +26,12 @@ import { buildCheckerInput, buildRecoveredInput } from './check-input.ts'
  * shares the timeline up to the first change.
  */
 export class Run {
-  readonly timeline: Timeline
+  readonly plan: RunPlan
   readonly suite: CheckerReducers
   /** The earlier end times of a run that was extended. Up to each of them, it is checked as a finished run. */
   private readonly earlierEnds: readonly Micros[]
   private readonly trace: TraceSource
+  private recording: Timeline | TimelineArchive
 
   private readonly inputsAtEnds = new Map<Micros, CheckerInput>()
   private lastInput: { readonly moment: RunMoment; readonly input: CheckerInput } | undefined
@@ -38,9 +39,10 @@ export class Run {
   private extended: Run | undefined
 
   private constructor(timeline: Timeline, suite: CheckerReducers) {
-    this.timeline = timeline
+    this.plan = timeline.plan
+    this.recording = timeline
     this.suite = suite
-    this.trace = { plan: timeline.plan, eventAt: (id) => timeline.trace[id] }
+    this.trace = { plan: timeline.plan, eventAt: (id) => this.timeline.trace[id] }
     this.earlierEnds = isEndlessRun(timeline.plan) ? [] : getEarlierEndTimes(timeline.plan)
   }
 
@@ -60,8 +62,22 @@ export class Run {
     return Run.create(scenario, this.plan.protocol, authored, this.plan.budget)
   }
 
-  get plan(): RunPlan {
-    return this.timeline.plan
+  get timeline(): Timeline {
+    if (!(this.recording instanceof Timeline)) this.recording = Timeline.restore(this.recording)
+    return this.recording
+  }
+
+  /**
+   * Frees the timeline and everything that is cached for it. The run stays usable: its next use restores an equal
+   * timeline. Does nothing if the run has stopped at a mistake in its code, which a restored timeline would not know.
+   */
+  compact(): void {
+    if (!(this.recording instanceof Timeline) || this.recording.codeError) return
+
+    this.recording = this.recording.archive()
+    this.inputsAtEnds.clear()
+    this.lastInput = undefined
+    this.extended = undefined
   }
 
   /** Returns whether each write is safe, at risk or lost, by operation id. Empty if the checker throws. */

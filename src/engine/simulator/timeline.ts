@@ -7,6 +7,7 @@ import type { WorldSnapshot } from './world.ts'
 import { extendStepBudget, isWithinLargeRunLimits, isEndlessRunAtLimit } from './run/budget.ts'
 import { isEndlessRun } from './run/extension.ts'
 import { partitionPoint } from '#engine/lib/lists.ts'
+import { memoizeWeak } from '#engine/lib/memoize.ts'
 import { ProtocolError } from './protocol/error.ts'
 
 /** A point in a run: the time `at`, after `step` engine steps. */
@@ -229,18 +230,43 @@ export class Timeline {
 
   private forkWithPlan(at: Micros, plan: RunPlan): Timeline {
     const kept = this.checkpoints.filter((snapshot) => snapshot.at < at)
-    const { traceCount, steps } = kept.at(-1) ?? { traceCount: 0, steps: 0 }
+    return Timeline.resume(plan, this.reducers, this.copySection(START, kept.at(-1)), kept, at)
+  }
 
-    const forked = new Timeline(plan, this.reducers, {
-      events: this.events.slice(0, traceCount),
-      stepTimes: this.stepTimes.slice(0, steps),
-      traceCounts: this.traceCounts.slice(0, steps),
-      checkpoints: kept,
-    })
+  /** Returns what `restore` needs to rebuild this timeline. Archives share their sections with those of their forks. */
+  archive(): TimelineArchive {
+    const { plan, reducers, head } = this
+    const checkpoints = this.checkpoints.filter((snapshot) => snapshot.at < head.at)
+    const sections = checkpoints.map((end, i) => getSectionUpTo(end, () => this.copySection(checkpoints[i - 1], end)))
+    return { plan, reducers, checkpoints, sections, at: head.at }
+  }
 
-    // An interrupted fork would be lost, and might never finish. It replays only the steps since a checkpoint.
-    plan.budget.scheduler.outsideAttempt(() => forked.advanceTo(at))
-    return forked
+  /** Returns a timeline with the same events as the archived one, simulated to the same time. */
+  static restore({ plan, reducers, checkpoints, sections, at }: TimelineArchive): Timeline {
+    return Timeline.resume(plan, reducers, joinSections(sections), [...checkpoints], at)
+  }
+
+  /** Continues a recording from its last checkpoint through `at`. */
+  private static resume(
+    plan: RunPlan,
+    reducers: Reducers,
+    recorded: Section,
+    checkpoints: SimulationSnapshot[],
+    at: Micros,
+  ): Timeline {
+    const timeline = new Timeline(plan, reducers, { ...recorded, checkpoints })
+
+    // An interrupted timeline would be lost, and might never finish. It replays only the steps since a checkpoint.
+    plan.budget.scheduler.outsideAttempt(() => timeline.advanceTo(at))
+    return timeline
+  }
+
+  private copySection(start: Position = START, end: Position = START): Section {
+    return {
+      events: this.events.slice(start.traceCount, end.traceCount),
+      stepTimes: this.stepTimes.slice(start.steps, end.steps),
+      traceCounts: this.traceCounts.slice(start.steps, end.steps),
+    }
   }
 
   private recordStep(until: Micros): boolean {
@@ -343,10 +369,40 @@ class ReplayCursor {
   }
 }
 
-/** The start of a recording, which a fork takes over from the original timeline. */
-interface SharedPrefix {
+type Position = Pick<SimulationSnapshot, 'steps' | 'traceCount'>
+
+const START: Position = { steps: 0, traceCount: 0 }
+
+/** The part of a recording between two positions. */
+interface Section {
   readonly events: TraceEvent[]
   readonly stepTimes: Micros[]
   readonly traceCounts: number[]
+}
+
+/** The start of a recording, which a fork takes over from the original timeline. */
+interface SharedPrefix extends Section {
   readonly checkpoints: SimulationSnapshot[]
 }
+
+/** A timeline that takes little memory of its own, and cannot be read until it is restored. */
+export interface TimelineArchive {
+  readonly plan: RunPlan
+  readonly reducers: Reducers
+  readonly checkpoints: readonly SimulationSnapshot[]
+  /** For each checkpoint, the section since the previous one. */
+  readonly sections: readonly Section[]
+  readonly at: Micros
+}
+
+/** Timelines that share a checkpoint have the same recording up to it, so one copy serves all of them. */
+const getSectionUpTo = memoizeWeak((_end: SimulationSnapshot, copy: () => Section) => copy())
+
+const joinSections = (sections: readonly Section[]): Section => ({
+  events: concat(sections.map(({ events }) => events)),
+  stepTimes: concat(sections.map(({ stepTimes }) => stepTimes)),
+  traceCounts: concat(sections.map(({ traceCounts }) => traceCounts)),
+})
+
+/** Several times faster than `flat`. */
+const concat = <Item>(lists: readonly Item[][]): Item[] => ([] as Item[]).concat(...lists)

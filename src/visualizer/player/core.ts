@@ -7,6 +7,7 @@ import type { Run } from '#engine/run/run.ts'
 import { getComparedMoment, getShownRunEntry, type SideBySideRun, type RunListEntry } from './run-list.ts'
 import { PlayerCommandQueue } from './command-queue.ts'
 import { playerMachine, type PlayerMachineEvent, type SessionUpdate } from './machine.ts'
+import { compactUnusedRuns } from './memory.ts'
 import { Pacer } from './pacer.ts'
 import {
   continueAfterRunEnd,
@@ -119,6 +120,7 @@ export function createPlayerCore(initial: PlayerSession): PlayerCore {
 
     const isNewFrame = state.at !== before.at || state.moment !== before.moment || session.runs !== previous.runs
     publish(isNewFrame, isMotion)
+    if (!isMotion) compactUnusedRuns(previous, getSession())
   }
 
   /** Calls the listeners. Any change other than motion also ends a hold and a pending pause. */

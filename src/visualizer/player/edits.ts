@@ -44,7 +44,7 @@ function toUndoEntry({ runs, shown, exactAt, moment, stop }: UndoEntry): UndoEnt
   return { runs, shown, exactAt, moment, stop }
 }
 
-/** The undo steps that a sandbox keeps. Each holds a copy of the run's event list, which grows for hours. */
+/** The undo steps that a sandbox keeps. Each holds a list of the run's checkpoints, which grows for hours. */
 const ENDLESS_UNDO_STEPS = 20
 
 function pushUndo(session: PlayerSession): PlayerSession {

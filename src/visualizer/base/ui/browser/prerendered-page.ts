@@ -25,6 +25,8 @@ export const isBehindEarlyStage = (element: Element): boolean =>
 export function removePrerenderedPage(): void {
   document.getElementById('prerender')?.remove()
   getEarlyInput()?.controller.abort()
+  // Its callbacks would keep the first run in memory for as long as the tab is open.
+  Reflect.deleteProperty(window, 'early')
 }
 
 /** Removes the prerendered page, and moves the focus to the same control of the app. */
