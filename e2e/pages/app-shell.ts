@@ -53,11 +53,11 @@ export async function openApp(page: Page, path = ''): Promise<void> {
 export const waitUntilReady = (page: Page): Promise<void> => page.locator('html[data-ready]').waitFor()
 
 /**
- * Matches while the app loads. Essays and revision notes are not the app, and have no `#root`. A link with code asks for
+ * Matches while the app loads, until a download fails. Essays and revision notes have no `#root`. A link with code asks for
  * consent in a dialog, and loads only after the answer.
  */
 export const loadingApp = (page: Page): Locator =>
-  page.locator('html:not([data-ready]):has(#root):not(:has(dialog[open]))')
+  page.locator('html:not([data-ready], [data-load-error]):has(#root):not(:has(dialog[open]))')
 export const waitWhileLoading = (page: Page): Promise<void> => loadingApp(page).waitFor({ state: 'detached' })
 
 export const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 })
