@@ -106,7 +106,9 @@ test('a student changes Paxos, plays the counterexample and shares it', async ({
   await test.step('the change is in the list of work, and opens from there and from its file', async () => {
     await openApp(page, 'teach/present/')
     const file = await (await download(page, 'Save as file: Paxos, changed')).path()
-    await button(page, 'Open: Paxos, changed').click()
+    // The list may also have an autosaved run with this title.
+    const entry = page.getByRole('listitem').filter({ hasText: 'findHighestReported' })
+    await button(entry, 'Open: Paxos, changed').click()
     await expect(heading(page)).toHaveText('Paxos, changed')
     await openApp(page)
     await openFile(page, file)
