@@ -9,6 +9,7 @@ import type {
   NodeKind,
   NodeRoleDisplay,
 } from '#engine/simulator/protocol.ts'
+import type { NoteTraits } from '#engine/simulator/protocol/note-traits.ts'
 import type { ClientResponseMessage, RedirectMessage } from './client-messages.ts'
 import { createNodeKind } from './node-kind.ts'
 import { ProtocolNode, setup, type StateOf } from './node.ts'
@@ -88,6 +89,11 @@ export const defaultClientSpec = defineSpec({
     clientFollows: '{server} is not the leader, so {node} sends the request to {leader}.',
   },
 })
+
+export const defaultClientTraits: NoteTraits<keyof typeof defaultClientSpec.sentences> = {
+  silence: ['clientGaveUp', 'clientAsksAgain'],
+  retry: ['clientAsksAgain', 'clientAsksAnother', 'clientFollows'],
+}
 
 type On<Type> = EventOf<typeof defaultClientSpec, Type>
 export type DefaultClientState = StateOf<DefaultClient>

@@ -9,6 +9,7 @@ import type {
   ProtocolChecks,
   ProtocolDisplay,
 } from '#engine/simulator/protocol.ts'
+import { mergeNoteTraits, type NoteTraits } from '#engine/simulator/protocol/note-traits.ts'
 import type { ProtocolOperationSpec } from '#engine/simulator/protocol/operations.ts'
 import type { LaneBarSpec, LaneLabelSpec, MessageLabel } from '#engine/simulator/protocol/visuals.ts'
 import type { AssumptionMonitor } from '#engine/simulator/protocol/assumption-monitor.ts'
@@ -19,6 +20,7 @@ import type { ByNote } from '#engine/simulator/trace.ts'
 import { labelClientMessage, type ClientServerMessage } from './client-messages.ts'
 import {
   defaultClientSpec,
+  defaultClientTraits,
   createDefaultClientKind,
   getClientRoleDisplay,
   type DefaultClientHooks,
@@ -96,6 +98,7 @@ interface DisplayDefinition<S extends Spec, State> {
   clientView?(this: void, node: NodeState<any>): NodeRoleDisplay
   /** Returns a message's label, or `undefined` for the label from the spec or the default client. */
   label?(this: void, message: MessageOf<S> | ClientServerMessage): MessageLabel | undefined
+  readonly noteTraits?: NoteTraits<NoteNameOf<S>>
   readonly laneLabels?: ByNote<NoteNameOf<S>, LaneLabelSpec>
   readonly laneBars?: readonly LaneBarSpec<NoteNameOf<S>>[]
   configWarnings?(config: ConfigOf<S>, servers: number, disks?: ReadonlyMap<string, unknown>): readonly string[]
@@ -207,6 +210,7 @@ function getDisplay(spec: Spec, definition: Definition, isOwnNode: (node: NodeSt
       ...(!isCustom(client) && defaultClientSpec.sentences),
       ...spec.sentences,
     },
+    noteTraits: mergeNoteTraits(isCustom(client) ? {} : defaultClientTraits, definition.noteTraits ?? {}),
     view: (node) => (isOwnNode(node) ? view(node) : clientView(node)),
     label: (message) =>
       label?.(message as ClientServerMessage) ??

@@ -109,6 +109,7 @@ export function createRecordedProtocol(
     rules: [],
     timers,
     noteTemplates: sentences,
+    noteTraits: { silence: ['clientTimedOut'] },
     operations: workload.operations,
     optionalChecks: workload.optionalCheck ? [workload.optionalCheck] : [],
     adaptCheckers: (checkers) =>

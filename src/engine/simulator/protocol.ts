@@ -15,6 +15,7 @@ import type {
   SafetyRule,
 } from './protocol/settings.ts'
 import type { RoundSchedule, SystemAssumptions, WorkloadGenerator } from './protocol/system-model.ts'
+import type { NoteTraits } from './protocol/note-traits.ts'
 import type { ProtocolOperationSpec } from './protocol/operations.ts'
 import type { MembershipSpec } from './protocol/membership.ts'
 import type { ProgressSpec } from './protocol/progress.ts'
@@ -187,6 +188,8 @@ export interface ProtocolDisplay {
   label(message: Message): MessageLabel
   /** A sentence template for each note, cause first: `{node} did not hear from {leader} for {silentMs} ms …`. */
   readonly noteTemplates: Readonly<Record<string, string>>
+  /** The notes that Why? and playback treat in a special way. Default: none. */
+  readonly noteTraits?: NoteTraits
   /** Returns one-sentence warnings about unsafe or useless settings. `disks` has the servers' initial disks. */
   configWarnings?(config: Config, servers: number, disks?: ReadonlyMap<NodeId, unknown>): readonly string[]
   /** If set, one virtual second represents one day, and times are displayed in days. */

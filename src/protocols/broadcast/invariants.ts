@@ -16,7 +16,16 @@ import {
   type StateOf,
 } from '#kit'
 import type { Process } from './process.ts'
-import { getMessageId, isTotalOrder, spec, toleratesCrashes, type Config, type Message, type NoteName } from './spec.ts'
+import {
+  isDeliveryNote,
+  getMessageId,
+  isTotalOrder,
+  spec,
+  toleratesCrashes,
+  type Config,
+  type Message,
+  type NoteName,
+} from './spec.ts'
 
 /** The broadcasts, receipts, deliveries and crashes of a run. It never reads the nodes' vectors, clocks or queues. */
 interface History {
@@ -103,7 +112,7 @@ function computeUpdate(
     const id = `${values?.['id']} ${text}`
     if (note === ('broadcasts' satisfies NoteName)) {
       history = addBroadcast(history, { id, origin: node, text, at, seen: history.delivered[node] ?? [] })
-    } else if (note.startsWith('delivers')) {
+    } else if (isDeliveryNote(note)) {
       deliveries.push({ node, id, text, history })
       history = addDelivery(history, node, id)
     }

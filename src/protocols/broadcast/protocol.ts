@@ -2,7 +2,6 @@ import {
   createRowVisual,
   defineProtocol,
   DELAY_ONLY_FAULTS,
-  getNoteNames,
   majorityOf,
   type ByNote,
   type InvalidKnobReason,
@@ -20,6 +19,7 @@ import {
 import { invariants, metrics } from './invariants.ts'
 import { causal, fifo, unordered, type Entry } from './process.ts'
 import {
+  DELIVERY_NOTES,
   formatStampOf,
   formatVector,
   isTotalOrder,
@@ -146,19 +146,25 @@ function visuals({ context: node }: NodeState<State>): readonly ProtocolVisual[]
   ]
 }
 
-const findNotes = (verb: string) => getNoteNames(spec.sentences).filter((name) => name.startsWith(verb))
+const HOLD_NOTES: readonly NoteName[] = [
+  'holdsForMajority',
+  'holdsForEarlier',
+  'holdsForNumber',
+  'holdsForTurn',
+  'holdsBehind',
+  'holdsForLater',
+  'holdsForAgreement',
+]
 
 const laneLabels: ByNote<NoteName, LaneLabelSpec> = {
-  ...Object.fromEntries(findNotes('holds').map((name) => [name, 'hold {text}'])),
+  ...Object.fromEntries(HOLD_NOTES.map((name) => [name, 'hold {text}'])),
   broadcasts: 'broadcast {text}',
   holdsForLater: 'hold {text} for {missing}',
   relays: { text: '', heading: 'DATA, relayed' },
   countsRelay: { text: '{count} of {size} have it', is: 'state' },
   numbers: '{text} is #{number}',
   agrees: '{text} gets {stamp}',
-  ...Object.fromEntries(
-    findNotes('delivers').map((name) => [name, { text: 'deliver {text}', is: 'outcome' } as const]),
-  ),
+  ...Object.fromEntries(DELIVERY_NOTES.map((name) => [name, { text: 'deliver {text}', is: 'outcome' } as const])),
   deliversWithTimestamp: { text: 'deliver {text} ({stamp})', is: 'outcome' },
 }
 
@@ -176,7 +182,7 @@ export const protocol = defineProtocol(
       guards: { isHoldBackQueueEmpty: 'hold-back queue is empty' },
     },
     laneLabels,
-    laneBars: [{ from: findNotes('holds'), until: findNotes('delivers'), by: 'text' }],
+    laneBars: [{ from: HOLD_NOTES, until: DELIVERY_NOTES, by: 'text' }],
     operations: [
       { op: 'broadcast', label: 'Broadcast', by: 'operator', takes: ['value'], template: 'broadcast “{value}”' },
       {

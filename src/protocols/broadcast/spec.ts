@@ -195,6 +195,16 @@ export const spec = defineSpec({
 
 export type Config = ConfigOf<typeof spec>
 export type NoteName = NoteNameOf<typeof spec>
+
+export const DELIVERY_NOTES: readonly NoteName[] = [
+  'delivers',
+  'deliversWithVector',
+  'deliversWithNumber',
+  'deliversWithTimestamp',
+  'deliversWithPriority',
+]
+
+export const isDeliveryNote = (note: string): boolean => DELIVERY_NOTES.some((name) => name === note)
 export type Message = MessageOf<typeof spec>
 export type On<Type = string> = EventOf<typeof spec, Type>
 

@@ -215,6 +215,7 @@ export const protocol = defineProtocol(
     id: 'generals',
     version: 2,
     title: 'Byzantine generals',
+    noteTraits: { silence: ['assumesRetreat', 'obeysSigned', 'hasNoOrder', 'usesOnlyValue'] },
     laneLabels: {
       assumesRetreat: 'assume retreat',
       usesOnlyValue: { text: 'decide {value}', is: 'outcome' },

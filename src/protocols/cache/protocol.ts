@@ -343,6 +343,7 @@ export const protocol = defineProtocol(
     id: 'cache',
     version: 1,
     title: 'Cache coherence',
+    noteTraits: { silence: ['invalidatesAgain', 'leaseExpired', 'resends', 'recovered'], restart: ['recovers'] },
     laneLabels: {
       hit: 'hit {value}',
       miss: 'miss',

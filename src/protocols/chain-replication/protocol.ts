@@ -184,6 +184,7 @@ export const protocol = defineProtocol(
     id: 'chain-replication',
     version: 3,
     title: 'Chain replication',
+    noteTraits: { silence: ['removes'] },
     idLabels: {
       timers: { beat: 'heartbeat', silence: 'failure detection' },
       states: { placed: 'reconfiguring', alone: 'head and tail', outside: 'not in chain' },

@@ -746,6 +746,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'chord',
   version: 1,
   title: 'Chord',
+  noteTraits: { silence: ['passesOver'] },
   idLabels: {
     timers: { stabilise: 'stabilize', fingers: 'fix fingers', answer: 'RPC' },
     states: { routing: 'finding successor', stuck: 'no live successor', rejected: 'ID taken' },

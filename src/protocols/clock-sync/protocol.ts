@@ -322,6 +322,21 @@ export const protocol = defineProtocol(
     id: 'clock-sync',
     version: 1,
     title: 'Clock synchronization',
+    noteTraits: {
+      silence: ['timesOut'],
+      clock: [
+        'requests',
+        'receivesRequest',
+        'responds',
+        'measures',
+        'shiftsT1',
+        'measuresNtp',
+        'keepsSample',
+        'keepsOutdatedSample',
+        'discards',
+        'timesOut',
+      ],
+    },
     laneLabels: {
       requests: 't1 = {clock}',
       receivesRequest: 't2 = {t2}',

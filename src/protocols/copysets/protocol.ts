@@ -316,6 +316,7 @@ export const protocol = defineProtocol(spec, clusterMachine, {
   id: 'copysets',
   version: 1,
   title: 'Copysets and power outages',
+  noteTraits: { restart: ['survives', 'loses'] },
   idLabels: {
     guards: { hasLostData: 'outage lost data' },
     states: { counting: 'checking', whole: 'intact', damaged: 'data lost' },

@@ -84,6 +84,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'crdt',
   version: 3,
   title: 'Conflict-free replicated data types',
+  noteTraits: { loss: ['overruled'] },
   wallClockOps: () => ['write', 'remove'],
   operations: [
     {

@@ -265,6 +265,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'swarm',
   version: 3,
   title: 'Drone swarm with leases',
+  noteTraits: { silence: ['stops', 'resigns', 'carriesOn', 'stands'] },
   idLabels: {
     guards: {
       doOrdersExpire: 'orders expire',

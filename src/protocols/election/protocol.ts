@@ -455,6 +455,7 @@ export const protocol = defineProtocol(
     id: 'election',
     version: 1,
     title: 'Ring and bully election',
+    noteTraits: { silence: ['skips', 'getsNoAnswer', 'getsNoCoordinator'], restart: ['recovers'] },
     idLabels: {
       timers: { ack: 'ACK', detector: 'failure detection' },
       states: { changRoberts: 'Chang–Roberts', nonParticipant: 'non-participant' },

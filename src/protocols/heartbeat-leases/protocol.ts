@@ -340,6 +340,7 @@ export const protocol = defineProtocol(
       watch === 'first' ? { maxDriftPpm: getLeaseDriftBoundPpm(100, clockMarginPct) } : undefined,
     version: 2,
     title: 'Heartbeats and leases',
+    noteTraits: { silence: ['dropped', 'leaseOver', 'probes', 'droppedAfterProbe'] },
     hasUnrankedServers: true,
     laneLabels: {
       dropped: 'no heartbeat for {silentMs} ms\ndeclare {peer} dead',

@@ -236,6 +236,20 @@ export const protocol = defineProtocol(
     id: 'lock-service',
     version: 2,
     title: 'Lock service with fencing tokens',
+    noteTraits: {
+      silence: [
+        'ranOut',
+        'ranOutEarly',
+        'ranOutLate',
+        'sendsLate',
+        'missedTurn',
+        'lapsed',
+        'clientGaveUp',
+        'clientStopped',
+      ],
+      clock: ['ranOutEarly', 'ranOutLate', 'lapsed', 'checked'],
+      loss: ['wroteStale', 'wroteOver'],
+    },
     laneLabels: {
       granted: 'token {token} to {client}',
       ranOut: 'lease expired',

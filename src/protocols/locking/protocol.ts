@@ -89,6 +89,7 @@ export const protocol = defineProtocol(
     id: 'locking',
     version: 1,
     title: 'Two-phase locking and distributed deadlock',
+    noteTraits: { silence: ['timesOut'] },
     leaderTitle: null,
     idLabels: {
       timers: { step: 'next step' },

@@ -127,7 +127,8 @@ export const spec = defineSpec({
 })
 
 /** Each local, send or receive event emits exactly one of these notes. */
-export const EVENT_NOTES = ['local', 'sends', 'receives', 'localTimed', 'sendsTimed', 'receivesTimed'] as const
+export const TIMED_NOTES = ['localTimed', 'sendsTimed', 'receivesTimed'] as const
+export const EVENT_NOTES = ['local', 'sends', 'receives', ...TIMED_NOTES] as const
 export const CHECKPOINT_NOTES = ['checkpoints', 'startsCheckpoint', 'joinsCheckpoint'] as const
 
 export type Config = ConfigOf<typeof spec>

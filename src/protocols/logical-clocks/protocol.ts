@@ -28,6 +28,7 @@ import {
   ONLY_WITH_LAMPORT_CLOCK,
   ONLY_WITH_LOGICAL_CLOCK,
   ONLY_WITH_VECTOR_CLOCK,
+  TIMED_NOTES,
   formatLamportTime,
   formatVector,
   getLatestCheckpoint,
@@ -201,7 +202,7 @@ function trackRecovery(state: Recovery, event: HandledNodeEvent, isDown: boolean
     'rollsBack',
   )) {
     if (rollbackTo === undefined) {
-      const isReceive = from !== undefined && note.startsWith('receives')
+      const isReceive = from !== undefined && (note === 'receives' || note === 'receivesTimed')
       const received = isReceive && { received: { message: `${message}`, from, sentInStep } }
       history = history.concat({ step, checkpoint, ...received })
       continue
@@ -358,6 +359,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'logical-clocks',
   version: 1,
   title: 'Logical clocks and checkpoints',
+  noteTraits: { restart: ['restores'] },
   operations: [
     {
       op: 'send',
@@ -371,7 +373,8 @@ export const protocol = defineProtocol(spec, machine, {
     { op: 'checkpoint', label: 'Take a checkpoint', by: 'operator', takes: [], only: ONLY_WITH_CHECKPOINTING },
   ],
   laneLabels: {
-    ...Object.fromEntries(EVENT_NOTES.map((note) => [note, note.endsWith('Timed') ? '{event}\n{time}' : '{event}\n'])),
+    ...Object.fromEntries(EVENT_NOTES.map((note) => [note, '{event}\n'])),
+    ...Object.fromEntries(TIMED_NOTES.map((note) => [note, '{event}\n{time}'])),
     ...Object.fromEntries(CHECKPOINT_NOTES.map((note) => [note, '{checkpoint}'])),
     restores: 'back to {rollbackTo}',
     rollsBack: '{message} is an orphan\nback to {rollbackTo}',

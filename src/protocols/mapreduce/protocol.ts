@@ -471,6 +471,7 @@ export const protocol = defineProtocol(
     id: 'mapreduce',
     version: 1,
     title: 'MapReduce',
+    noteTraits: { silence: ['marksFailed', 'resetsRunning'] },
     hasUnrankedServers: true,
     leaderTitle: null,
     operations: [

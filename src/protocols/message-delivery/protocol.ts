@@ -442,6 +442,7 @@ export const protocol = defineProtocol(spec, serverMachine, {
   id: 'channel',
   version: 3,
   title: 'Message delivery and retries',
+  noteTraits: { silence: ['askedAgain', 'gaveUp', 'resent'] },
   optionalFields: ['key'],
   positionFields: ['n'],
   laneLabels: {

@@ -483,7 +483,7 @@ function addNote(tracker: TxnTracker, values: TxnNote, { self: by, group }: Grou
     outcomes: [],
   }
 
-  const isAnnouncement = !note.startsWith('applies')
+  const isAnnouncement = note !== 'appliesPrepare' && note !== 'appliesOutcome'
   if (isAnnouncement) return addAnnouncement(tracker, txn, by, record)
   if (hasOutcomeAt(txn, group)) return tracker
   if (note === 'appliesOutcome') return addOutcome(tracker, txn, { group, by, record, change }, at)

@@ -148,6 +148,7 @@ export const protocol = defineProtocol(spec, servers, {
   id: 'multi-paxos',
   version: 1,
   title: 'Multi-Paxos',
+  noteTraits: { silence: ['abortsUnanswered'] },
   positionFields: ['slot', 'nextSlot', 'prepare.from', 'serial'],
   operations: [
     {

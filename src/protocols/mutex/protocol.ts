@@ -101,6 +101,7 @@ export const protocol = defineProtocol(
     id: 'mutex',
     version: 1,
     title: 'Distributed mutual exclusion',
+    noteTraits: { silence: ['regenerates'], restart: ['forgets'] },
     leaderTitle: null,
     idLabels: {
       timers: { exit: 'critical section' },

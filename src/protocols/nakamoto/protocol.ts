@@ -136,6 +136,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'nakamoto',
   version: 2,
   title: 'Nakamoto consensus',
+  noteTraits: { loss: ['paymentLost'] },
   leaderTitle: null,
   operations: [
     {

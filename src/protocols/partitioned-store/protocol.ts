@@ -149,6 +149,11 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'partitioned-store',
   version: 4,
   title: 'Sharded in-memory database (VoltDB)',
+  noteTraits: {
+    silence: ['misses', 'goesOnAlone', 'stopsAsHalf', 'stopsIncomplete'],
+    restart: ['comesBack', 'startsFromDisks', 'startsEmpty', 'startsPartlyEmpty'],
+    loss: ['startsPartlyEmpty'],
+  },
   positionFields: ['stock'],
   idLabels: { states: { leading: 'leader of shard 1', following: 'member' } },
   wallClockOps: () => ['stamp'],

@@ -702,6 +702,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'paxos',
   version: 1,
   title: 'Paxos',
+  noteTraits: { silence: ['triesAgain'] },
   laneLabels: {
     prepares: 'wants {wish}\npromise {n}',
     reusesNumber: 'wants {wish}',

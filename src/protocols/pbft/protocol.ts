@@ -71,6 +71,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'pbft',
   version: 2,
   title: 'PBFT',
+  noteTraits: { silence: ['retries', 'suspects', 'abandonsViewChange'], restart: ['asksAfterRestart'] },
   positionFields: ['prepared.seq', 'checkpoint.seq', 'state.seq'],
   leaderTitle: 'primary',
   idLabels: { timers: { view: 'view change', status: 'retransmission' } },

@@ -253,6 +253,26 @@ export const protocol = defineProtocol(spec, machines, {
   id: 'primary-backup',
   version: 5,
   title: 'Primary-backup replication',
+  noteTraits: {
+    silence: [
+      'waitsForOperator',
+      'soundsOut',
+      'tookOver',
+      'steppedDown',
+      'staysBackup',
+      'fellBack',
+      'isrLagging',
+      'isrBypassed',
+      'isrOffline',
+      'brokerFenced',
+      'monitorSuspects',
+      'monitorGivesUp',
+      'leaseExpired',
+      'leaseNotRenewed',
+      'failsafeFails',
+    ],
+    restart: ['restartedEmpty'],
+  },
   hasUnrankedServers: true,
   idLabels: {
     timers: {

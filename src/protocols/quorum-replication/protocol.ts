@@ -287,6 +287,10 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'quorum',
   version: 3,
   title: 'Read and write quorums',
+  noteTraits: {
+    silence: ['refuses', 'goesOnAlone', 'leavesOpen', 'acknowledgesAlone', 'clientGaveUp'],
+    clock: ['keepsHigher', 'discardsLower'],
+  },
   hasUnrankedServers: true,
   choiceFields: { why: Object.keys(STORE_NOTES) },
   idLabels: {

@@ -133,6 +133,12 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'raft',
   version: 3,
   title: 'Raft',
+  noteTraits: {
+    silence: ['electionStarted', 'preVoteStarted', 'noMajority', 'lostTouch', 'unseatedFromOutside'],
+    clock: ['readUnderLease'],
+    restart: ['recovered', 'snapshotRecovered'],
+    retry: ['redirected'],
+  },
   hasUnrankedServers: true,
   membership,
   positionFields: ['lastIncludedIndex'],

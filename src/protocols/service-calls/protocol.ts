@@ -251,6 +251,7 @@ export const protocol = defineProtocol(spec, machines, {
   id: 'services',
   version: 1,
   title: 'Service calls (RPC)',
+  noteTraits: { silence: ['silent', 'givenUp', 'recalls'] },
   idLabels: {
     timers: { answer: 'response', move: 'migration', forget: 'cache expiry' },
     states: { halfOpen: 'half-open' },

@@ -209,6 +209,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'swim',
   version: 1,
   title: 'SWIM gossip membership',
+  noteTraits: { silence: ['asksOthers', 'suspects', 'buries', 'gaveUp'] },
   idLabels: { timers: { period: 'protocol period' }, states: { asking: 'probing indirectly' } },
   admitsServers: 'all',
   membership,

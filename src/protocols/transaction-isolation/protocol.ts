@@ -80,6 +80,7 @@ export const protocol = defineProtocol(spec, database, {
   id: 'transactions',
   version: 3,
   title: 'Transactions and isolation',
+  noteTraits: { silence: ['givesUp', 'givesUpCommit'], restart: ['comesBack'] },
   idLabels: {
     timers: { step: 'next statement' },
     states: { quiet: 'idle', asking: 'waiting' },

@@ -349,6 +349,7 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'two-generals',
   version: 1,
   title: 'Two Generals problem',
+  noteTraits: { silence: ['staysInCamp'] },
   positionFields: ['number'],
   leaderTitle: null,
   operations: [

@@ -144,6 +144,20 @@ export const protocol = defineProtocol(
     id: 'two-phase-commit',
     version: 3,
     title: 'Two-phase commit',
+    noteTraits: {
+      silence: [
+        'abortsUnanswered',
+        'givesUp',
+        'commitsUnacked',
+        'commitsOnMajority',
+        'asksAfterAcks',
+        'abortsUnprepared',
+        'expectsTakeover',
+        'takesOver',
+        'terminatesUncertain',
+      ],
+      restart: ['comesBack', 'stillOwes', 'asksAfterRestart', 'rejoins'],
+    },
     laneLabels: {
       commits: { text: 'decide commit', is: 'outcome' },
       abortsRefused: 'decide abort',

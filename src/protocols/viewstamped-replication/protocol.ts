@@ -62,6 +62,10 @@ export const protocol = defineProtocol(spec, machine, {
   id: 'viewstamped-replication',
   version: 1,
   title: 'Viewstamped Replication',
+  noteTraits: {
+    silence: ['resendsPrepare', 'suspectsPrimary', 'abandonsView', 'repeatsViewChange'],
+    retry: ['redirects'],
+  },
   laneLabels: {
     appends: 'log #{opNumber}',
     commits: { text: '{count} of {total}\ncommit #{opNumber}', is: 'outcome' },

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { noteTraitNames } from '#engine/simulator/protocol/note-traits.ts'
 import { isRecord } from '#engine/simulator/scenario/errors.ts'
 import { opSchemaFields } from '#engine/simulator/scenario/schema-primitives.ts'
 import { pick } from '#engine/lib/omit.ts'
@@ -73,6 +74,7 @@ const isFunctionByOption: {
   visuals: true,
   figure: false,
   usesLink: true,
+  noteTraits: false,
   laneLabels: false,
   laneBars: false,
   rounds: true,
@@ -135,7 +137,7 @@ function checkSettings({ settings }: Spec): void {
 }
 
 function checkMembers(definition: Readonly<Record<string, unknown>>): void {
-  const { id, invariants = [], operations = [], progress } = definition
+  const { id, invariants = [], operations = [], progress, noteTraits = {} } = definition
 
   if (typeof id !== 'string' || !/^[\w-]+$/.test(id))
     throw new TypeError("Its last argument needs an id without spaces, as in `{ id: 'token-ring' }`.")
@@ -152,6 +154,7 @@ function checkMembers(definition: Readonly<Record<string, unknown>>): void {
     throw new TypeError("Declare the operations as in `operations: [{ op: 'send' }]`.")
 
   if (progress !== undefined) checkProgressSpec(progress, operations)
+  checkNoteTraits(noteTraits)
 
   if (!Array.isArray(invariants) || !invariants.every(isInvariant))
     throw new TypeError(
@@ -180,6 +183,13 @@ function checkProgressSpec(progress: unknown, operations: Definition['operations
   const parsed = v.safeParse(v.strictObject(pick(opSchemaFields, ['op', 'key', 'value'])), probe)
   if (!parsed.success)
     throw new TypeError('`progress.probe` may have only an `op`, a string as its `key`, and plain data as its `value`.')
+}
+
+function checkNoteTraits(traits: unknown): void {
+  if (!isRecord(traits) || !Object.values(traits).every(Array.isArray))
+    throw new TypeError("Declare the traits as in `noteTraits: { silence: ['resends'] }`.")
+
+  for (const trait of Object.keys(traits)) assertKnown('trait', trait, noteTraitNames)
 }
 
 const isInvariant = (value: unknown): value is { readonly id: string } =>

@@ -1,6 +1,6 @@
 import { groupBy, joinWithAnd, plural, type ExplorationSpec, type NodeId, type OutcomeInput } from '#kit'
 import type { State } from '../protocol.ts'
-import { toleratesCrashes, type Config } from '../spec.ts'
+import { isDeliveryNote, toleratesCrashes, type Config } from '../spec.ts'
 
 /** The deliveries of one node, in order. A node is correct if it has never crashed. */
 interface Log {
@@ -46,9 +46,7 @@ export const exploration: ExplorationSpec<State, readonly Log[], Config> = {
     step(logs, { type, node }, _before, _after, _config, effects = []) {
       const crashes = type === 'crash' || type === 'wipe'
       const texts = effects.flatMap((effect) =>
-        effect.type === 'note' && effect.params.note.startsWith('delivers')
-          ? String(effect.params.values?.['text'])
-          : [],
+        effect.type === 'note' && isDeliveryNote(effect.params.note) ? String(effect.params.values?.['text']) : [],
       )
       if (!crashes && texts.length === 0) return logs
       return logs.map((log) =>

@@ -42,7 +42,15 @@ import {
 } from '#kit'
 import type { Entry } from '../process.ts'
 import type { State } from '../protocol.ts'
-import { compareTimestamps, isRelaying, isTotalOrder, toleratesCrashes, type Config, type NoteName } from '../spec.ts'
+import {
+  DELIVERY_NOTES,
+  compareTimestamps,
+  isRelaying,
+  isTotalOrder,
+  toleratesCrashes,
+  type Config,
+  type NoteName,
+} from '../spec.ts'
 import { findSequencer } from '../total-order.ts'
 
 type Context = ResultContext<State, Config, NoteName>
@@ -50,14 +58,6 @@ type Note = NoteEvent<NoteName>
 type Node = NodeState<State>
 type Broadcast = Pick<Entry, 'id' | 'origin' | 'text'>
 type Sent = Pick<UndeliveredMessage, 'from' | 'to' | 'message'>
-
-const DELIVERY_NOTES: readonly NoteName[] = [
-  'delivers',
-  'deliversWithVector',
-  'deliversWithNumber',
-  'deliversWithTimestamp',
-  'deliversWithPriority',
-]
 
 const clocks = () => 'these broadcast algorithms use no physical clocks or timeouts'
 

@@ -136,7 +136,7 @@ function explainViolation(statement: Statement, context: Context): Wording {
   const { names } = context
   const fact =
     check === 'mutual-exclusion' ? `${names(...nodes)} were in the critical section together` : statement.fact
-  const isOrder = check?.endsWith('-order') === true
+  const isOrder = isOrderCheck(check)
   const short = {
     ...statement,
     fact: isOrder ? `the requests of ${names(...nodes)} were granted in the wrong order` : fact,
@@ -148,6 +148,8 @@ function explainViolation(statement: Statement, context: Context): Wording {
   const extension = isRegenerated ? REGENERATION : undefined
   return { text, remark: isOrder ? statement.fact : extension }
 }
+
+const isOrderCheck = (check: string | undefined) => check === 'happened-before-order' || check === 'timestamp-order'
 
 /** The cause is the action only if the run without it has no such violation. */
 function describeUnsafeCause({ check, nodes, at, isUsual }: Statement, context: Context): string | undefined {
@@ -162,9 +164,7 @@ function describeUnsafeCause({ check, nodes, at, isUsual }: Statement, context: 
   const target = getTarget(context)
   const amnesia = target && describeAmnesia([target], { since: from, until: from }, context)
   if (amnesia)
-    return check?.endsWith('-order') && nodes.includes(target)
-      ? `a restart reset ${names(target)}’s Lamport clock`
-      : amnesia
+    return isOrderCheck(check) && nodes.includes(target) ? `a restart reset ${names(target)}’s Lamport clock` : amnesia
 
   const lost = getDropped(context)
   const isRival =

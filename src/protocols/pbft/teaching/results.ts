@@ -6,6 +6,7 @@ import {
   explainToleratedMessage,
   explainWithLeader,
   findResponse,
+  getDropped,
   getField,
   getNextActionTime,
   getNotesUntil,
@@ -62,12 +63,16 @@ export const results: ResultRules<State, Config, NoteName> = {
       explainWithLeader(statement, context, describePbft(context))
 
     const sentence = typeof wording === 'string' ? { text: wording } : wording
-    if (!sentence?.text.includes('STATUS')) return sentence
-    return { ...sentence, remark: 'STATUS is not in the 1999 paper, which leaves retransmission out' }
+    return sentence && isAboutStatus(statement, context) ? { ...sentence, remark: STATUS_REMARK } : sentence
   },
 }
 
 const ATTEMPT_NOTES: readonly NoteName[] = ['suspects', 'abandonsViewChange']
+
+const STATUS_REMARK = 'STATUS is not in the 1999 paper, which leaves retransmission out'
+
+const isAboutStatus = ({ kind }: Statement, context: Context): boolean =>
+  kind === 'tolerated' && (context.delayed ?? getDropped(context))?.message.type === 'status'
 
 const SMALL_QUORUMS = 'quorums are so small that two of them need not share a correct replica'
 
@@ -271,6 +276,7 @@ function describePbft(context: Context): LeaderAlgorithm<State, NoteName> {
       return stopped && describeLossCause(stopped, context)
     },
 
+    catchUpRemark: STATUS_REMARK,
     describeCatchUp(nodes, at) {
       const restart = findNote(nodes, at, 'asksAfterRestart')
       return (

@@ -1,5 +1,5 @@
 import type { NodeId } from '#engine/simulator/protocol.ts'
-import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
+import type { TraceEvent } from '#engine/simulator/trace.ts'
 
 type Trace = readonly TraceEvent[]
 
@@ -36,6 +36,3 @@ export function isConsequence(event: TraceEvent, origin: TraceEvent, trace: Trac
   while (cause && cause.step > origin.step) cause = findParent(cause, trace)
   return cause?.step === origin.step
 }
-
-/** A client's search for the leader explains nothing about the servers. */
-export const isRetry = ({ note }: TraceEventOf<'note'>): boolean => /^client(Asks|Follows)|^redirect/.test(note)

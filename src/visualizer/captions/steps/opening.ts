@@ -44,7 +44,7 @@ export const getOpening = memoizeWeak((run: Run): readonly PlaybackStep[] => {
     return sentences.flatMap((sentence, i) => toSteps([sentence], endAfter(sentence, sentences[i + 1]?.at), context))
 
   const all = [...introduce(run, startsAt, first.at), ...sentences]
-  return fitSentences(all, BUDGET_MS, (fitted) => toSteps(fitted, endAfter(last), context))
+  return fitSentences(all, BUDGET_MS, context, (fitted) => toSteps(fitted, endAfter(last), context))
 })
 
 /** A long wait for the first key event takes only the time to read the sandbox's summary. */

@@ -1,12 +1,13 @@
 /** Follows a request or a command of the user to its response. */
 import { msToMicros, type Micros } from '#engine/simulator/protocol.ts'
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import { isEndlessRun } from '#engine/simulator/run/extension.ts'
 import type { Timeline } from '#engine/simulator/timeline.ts'
 import { isCaptionWorthy, type TraceEvent, type TraceEventOf } from '#engine/simulator/trace.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
 import type { PlaybackStep } from '#visualizer/player/steps.ts'
 import { narrateEvent, type NarrationContext } from '#visualizer/scene/text/event-sentences.ts'
-import { findParent, findTrigger, isRetry, listCauses } from './causes.ts'
+import { findParent, findTrigger, listCauses } from './causes.ts'
 import { findEndOfSentence, toEventSentence, toSteps, type Sentence } from './sequence.ts'
 import { fitSentences, MAX_STEPS } from './shorten.ts'
 
@@ -40,7 +41,7 @@ export function followRequest(actions: readonly [Action, ...Action[]], timeline:
   const sentences = [request, ...events.map((event) => toEventSentence([event], narrateEvent(event, run)))]
 
   const ending = { at: findEndOfSentence(sentences.at(-1) ?? request, run), events: [] }
-  const steps = fitSentences(sentences, BUDGET_MS, (fitted) => toSteps(fitted, ending, run))
+  const steps = fitSentences(sentences, BUDGET_MS, run, (fitted) => toSteps(fitted, ending, run))
   return steps.map((step): PlaybackStep => ({ ...step, resultAt: steps.at(-1)?.at }))
 }
 
@@ -109,7 +110,7 @@ function* readEvents(timeline: Timeline, start: TraceEvent, horizon: Micros): Ge
 }
 
 /** Returns one note of each kind, or else the arrivals of the messages that lead to the response. */
-function chooseDecisions({ events, response }: Work, { trace }: NarrationContext): readonly TraceEvent[] {
+function chooseDecisions({ events, response }: Work, { plan, trace }: NarrationContext): readonly TraceEvent[] {
   const from = events[0]?.id ?? Infinity
   const path = response ? listCauses(response, trace).filter(({ id }) => id > from) : []
   const stepsOnPath = new Set(path.map(({ step }) => step))
@@ -118,7 +119,7 @@ function chooseDecisions({ events, response }: Work, { trace }: NarrationContext
   const listNotes = (all: readonly TraceEvent[]) =>
     all
       .filter((event) => event.kind === 'note')
-      .filter((note) => !isRetry(note) && note.at < (response?.at ?? Infinity))
+      .filter((note) => !hasTrait(note, 'retry', plan.protocol) && note.at < (response?.at ?? Infinity))
   const ofWork = listNotes(events)
   const main = response
     ? listNotes(trace.slice(from, response.id).filter(({ step }) => stepsOnPath.has(step)))

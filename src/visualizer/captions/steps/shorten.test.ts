@@ -7,7 +7,9 @@ const { plan } = createTestRun()
 
 function shorten(text: string): string | undefined {
   const sentence: Sentence = { kind: 'event', at: 0, text, events: [] }
-  return fitSentences([sentence], 0, (fitted) => fitted.map((other) => toActionStep(0, other.text, plan)))[0]?.text
+  return fitSentences([sentence], 0, { plan, trace: [] }, (fitted) =>
+    fitted.map((other) => toActionStep(0, other.text, plan)),
+  )[0]?.text
 }
 
 test.each([

@@ -1,4 +1,5 @@
 import { getDurationMs, type PlaybackStep } from '#visualizer/player/steps.ts'
+import { hasClockCaveat, type NarrationContext } from '#visualizer/scene/text/event-sentences.ts'
 import type { Sentence } from './sequence.ts'
 
 /** The most steps between an action and its result, or in an opening. */
@@ -16,8 +17,7 @@ const DECISION = /\bso\b/
 
 /** Returns a note without the sentences after its decision, or else without the reason at its end. The rest stays true. */
 function shorten(text: string): string {
-  // A time means something else on a clock that drifts, so the sentence that says so stays.
-  if (countWords(text) <= SHORT_NOTE_WORDS || text.endsWith('own clock.')) return text
+  if (countWords(text) <= SHORT_NOTE_WORDS) return text
 
   const [firstSentence = text] = text.split(/(?<=[.!?]) (?=[A-Z])/)
   if (firstSentence !== text && !DECISION.test(firstSentence)) return text
@@ -28,9 +28,15 @@ function shorten(text: string): string {
   return /[.!?]$/.test(statement) ? statement : `${statement}.`
 }
 
+/** A time means something else on a clock that drifts, so a note that says so stays whole. */
+const mayShorten = ({ kind, events }: Sentence, run: NarrationContext): boolean =>
+  kind === 'event' && !events.some((event) => event.kind === 'note' && hasClockCaveat(event, run))
+
 /** Returns the sentences with the longest note shortened, or `undefined` if none can be. */
-function shortenLongest(sentences: readonly Sentence[]): readonly Sentence[] | undefined {
-  const shortenable = sentences.filter(({ kind, text }) => kind === 'event' && shorten(text) !== text)
+function shortenLongest(sentences: readonly Sentence[], run: NarrationContext): readonly Sentence[] | undefined {
+  const shortenable = sentences.filter(
+    (sentence) => mayShorten(sentence, run) && shorten(sentence.text) !== sentence.text,
+  )
   const [longest] = shortenable.toSorted((a, b) => b.text.length - a.text.length)
   return longest && sentences.map((other) => (other === longest ? { ...other, text: shorten(other.text) } : other))
 }
@@ -42,9 +48,10 @@ export const getTotalMs = (steps: readonly PlaybackStep[]): number =>
 export function fitSentences(
   sentences: readonly Sentence[],
   budgetMs: number,
+  run: NarrationContext,
   toSteps: (sentences: readonly Sentence[]) => readonly PlaybackStep[],
 ): readonly PlaybackStep[] {
   const steps = toSteps(sentences)
-  const shorter = getTotalMs(steps) > budgetMs && shortenLongest(sentences)
-  return shorter ? fitSentences(shorter, budgetMs, toSteps) : steps
+  const shorter = getTotalMs(steps) > budgetMs && shortenLongest(sentences, run)
+  return shorter ? fitSentences(shorter, budgetMs, run, toSteps) : steps
 }

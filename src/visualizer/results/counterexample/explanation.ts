@@ -31,8 +31,6 @@ export type Explainable = Pick<Counterexample, 'scenario' | 'verdict'> &
   Partial<Pick<Counterexample, 'steps' | 'cycleStart'>>
 
 export interface ExplainedStep extends Step {
-  /** The trace ids of its fault, or of the events that its nodes handle. */
-  readonly events: readonly number[]
   /** Only the marked step has a name. */
   readonly name?: string
 }

@@ -2,7 +2,6 @@ import type { NodeId } from '#engine/simulator/protocol.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import type { OperationRecord } from '#engine/simulator/world.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
-import { isRetry } from '#visualizer/captions/steps/causes.ts'
 import type { LabelMark, LossMark } from '#visualizer/scene/highlight.ts'
 import { isReadOnlyOp } from '#visualizer/scene/text/requests.ts'
 import { getResultTime, UNSAFE_KINDS, type Result } from '../result.ts'
@@ -16,6 +15,7 @@ import {
   getMarkedSends,
   getTrigger,
   isLost,
+  isRetry,
 } from './history.ts'
 import type { History, LostMessage, Note } from './history.ts'
 import { findStepDown, findTakeovers } from './leaders.ts'
@@ -74,7 +74,7 @@ function pickLoss({ marks }: Result): LossMark | undefined {
 function show(event: TraceEvent, history: History, subjects: readonly string[] = []): readonly TraceEvent[] {
   if (event.kind === 'note' || isLost(event)) return [event]
 
-  const notes = getNotes(event, history).filter((note) => !isRetry(note))
+  const notes = getNotes(event, history).filter((note) => !isRetry(note, history))
   const decision =
     pickDecision(
       notes.filter((note) => mentions(note, subjects)),
@@ -154,12 +154,12 @@ function findUnfinishedWork({ kind }: Result, shown: readonly TraceEvent[], hist
 }
 
 /** Returns the last note of each node that some work has reached. Those that the protocol names come first. */
-function findProgress(work: readonly Work[], { premises }: History): readonly Note[] {
+function findProgress(work: readonly Work[], history: History): readonly Note[] {
   const latest = work.flatMap((events) => {
-    const notes = events.filter((event) => event.kind === 'note').filter((note) => !isRetry(note))
+    const notes = events.filter((event) => event.kind === 'note').filter((note) => !isRetry(note, history))
     return uniqueBy(notes.toReversed(), ({ node }) => node)
   })
-  return [...latest.filter(({ note }) => note in premises), ...latest]
+  return [...latest.filter(({ note }) => note in history.premises), ...latest]
 }
 
 /** Returns the last write that was acknowledged before a read began, unless the read returns its value. */

@@ -15,6 +15,7 @@ export async function explainResult(result: Result, run: Run, rules: ResultRules
   const conclusion: Step = {
     ...simulateToTime(run.timeline, getResultTime(result)),
     text: result.sentence,
+    events: [],
     marks: result.marks,
   }
   return { steps: [...steps, conclusion], remark }

@@ -1,6 +1,7 @@
 import type { InterventionKind } from '#engine/simulator/faults/interventions.ts'
 import { isSchedulerMove } from '#engine/simulator/network/scheduler-moves.ts'
 import type { NodeId } from '#engine/simulator/protocol.ts'
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import type { TraceEvent, TraceEventOf } from '#engine/simulator/trace.ts'
 import { isSameJsonValue } from '#engine/lib/json-equality.ts'
 import { isFaultActiveAtEvent, type FaultInterval } from '#visualizer/scene/fault-intervals.ts'
@@ -204,7 +205,7 @@ function findCauseOfRestart(trigger: TraceEvent, history: History): readonly Tra
 export function findUnanswered(event: TraceEvent, history: History): readonly LostMessage[] {
   const timer = getTrigger(event, history)
   const start = getStartOfWait(timer, history)
-  if (event.kind !== 'note' || !start || !isAboutSilence(event, history)) return []
+  if (event.kind !== 'note' || !start || !hasTrait(event, 'silence', history.plan.protocol)) return []
 
   // An acknowledgement expects no response.
   const sender = start.kind === 'deliver' ? start.messageId.from : undefined
@@ -217,15 +218,9 @@ export function findUnanswered(event: TraceEvent, history: History): readonly Lo
   return history.lost.filter((lost) => timer.cause < lost.id && lost.id < timer.id && isOfWait(lost))
 }
 
-const getTemplate = ({ note }: TraceEventOf<'note'>, { plan }: History) => plan.protocol.noteTemplates[note] ?? note
-
-/** Other timers only pace a node's work, and fire with or without a fault. */
-const isAboutSilence = (note: TraceEventOf<'note'>, history: History): boolean =>
-  /\b(no|not|only|times out|waited|expire[sd])\b/i.test(getTemplate(note, history))
-
 function findCauseOfTimeout(event: TraceEvent, history: History): readonly TraceEvent[] {
   const timer = getTrigger(event, history)
-  if (event.kind !== 'note' || timer.kind !== 'timer' || !isAboutSilence(event, history)) return []
+  if (event.kind !== 'note' || timer.kind !== 'timer' || !hasTrait(event, 'silence', history.plan.protocol)) return []
 
   // The node waits for the nodes that it names, or else for the one whose message last started the timer.
   const start = getParent(timer, history)
@@ -297,7 +292,7 @@ function findFaultsOfState(event: TraceEvent, others: readonly TraceEvent[], his
   // A timestamp can also come from the clock of a client that has written the key.
   const writers = history.requests.filter(({ op }) => op.value !== undefined && op.key === event.values['key'])
   const owners = [...new Set([event.node, ...writers.map(({ client }) => client)])]
-  const readsClock = /timestamp|clock/.test(getTemplate(event, history))
+  const readsClock = hasTrait(event, 'clock', history.plan.protocol)
   const isWrongClock = (fault: FaultInterval) => owners.some((id) => isOfNode(fault, id, 'skew', 'drift'))
   const clocks = readsClock ? getActiveFaults(event.id, history).filter(isWrongClock) : []
 

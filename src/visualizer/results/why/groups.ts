@@ -1,3 +1,4 @@
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { getEntry, getFate, isLost, type History, type LostMessage, type Note } from './history.ts'
 
@@ -38,8 +39,7 @@ function isImplied(event: TraceEvent, events: readonly TraceEvent[], history: Hi
     other.why === 'dropped' &&
     other.messageId.from === from &&
     other.messageId.to === to
-  const isRestart = ({ step, note }: Note) =>
-    step === event.step && /restart/.test(history.plan.protocol.noteTemplates[note] ?? '')
+  const isRestart = (note: Note) => note.step === event.step && hasTrait(note, 'restart', history.plan.protocol)
 
   const action = getEntry(event, history)?.do
   if (action === 'byzantine') return notes.some(({ node, note }) => node === from && note === 'byzantineLie')

@@ -1,5 +1,6 @@
 import type { Intervention } from '#engine/simulator/faults/interventions.ts'
 import type { RunPlan } from '#engine/simulator/plan.ts'
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import type { Premises } from '#engine/simulator/protocol/results.ts'
 import { getRoleChanges, type RoleChange } from '#engine/simulator/run/role-history.ts'
 import type { RunMoment } from '#engine/simulator/timeline.ts'
@@ -67,6 +68,8 @@ export const findRequest = (id: string | undefined, { requests }: History): Oper
 
 export const getEntry = (event: TraceEvent, { plan }: History): Intervention | undefined =>
   event.kind === 'script' ? plan.script[event.line] : undefined
+
+export const isRetry = (note: Note, { plan }: History): boolean => hasTrait(note, 'retry', plan.protocol)
 
 export const getParent = (event: TraceEvent, { trace }: History) => findParent(event, trace)
 

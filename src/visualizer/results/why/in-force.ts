@@ -16,7 +16,6 @@ import { describeInterventionGroup, formatLink } from '#visualizer/scene/text/in
 import { findExplainedEdit, getExplainedPlan } from '../explained-edit.ts'
 import type { Result } from '../result.ts'
 import { getEntry, getEvents, readHistory, type History } from './history.ts'
-import { describeGroup } from './sentences.ts'
 import type { Step } from './steps.ts'
 
 type Fault = Pick<FaultInterval, 'intervention' | 'nodes' | 'sides' | 'startedBy'>
@@ -53,11 +52,8 @@ export function describeOmittedFaults(
   return sentences.filter(Boolean).join(' ') || undefined
 }
 
-function tells({ at, text, marks }: Step, event: TraceEvent, history: History): boolean {
-  if (marks.some((mark) => pointsAt(mark, event, history))) return true
-
-  return at >= event.at && text.includes(describeGroup([event], history))
-}
+const tells = ({ events, marks }: Step, event: TraceEvent, history: History): boolean =>
+  events.includes(event.id) || marks.some((mark) => pointsAt(mark, event, history))
 
 /** A drop is told as the loss of its message. */
 function pointsAt(mark: Mark, { id }: TraceEvent, { lost }: History): boolean {

@@ -1,12 +1,11 @@
 /** Chooses the events that show how an algorithm fails or copes after an action. */
 import { isCaptionWorthy, type TraceEvent } from '#engine/simulator/trace.ts'
 import { listKeyEvents } from '#visualizer/results/counterexample/selection.ts'
-import { isRetry } from '#visualizer/captions/steps/causes.ts'
 import { isFaultEvent } from '#visualizer/captions/steps/event-importance.ts'
 import type { Context } from '../context.ts'
 import { hasCauses, UNSAFE_KINDS, type Result } from '../result.ts'
 import { groupEvents, type Group } from './groups.ts'
-import { getEvents, getParent, getTrigger, isLost, readHistory, type History, type Note } from './history.ts'
+import { getEvents, getParent, getTrigger, isLost, isRetry, readHistory, type History, type Note } from './history.ts'
 import { findInterrupted } from './interrupted.ts'
 import { changesSubject } from './premises.ts'
 import { MAX_CAUSES, selectEvents } from './selection.ts'
@@ -38,7 +37,7 @@ export function rankMechanism(results: readonly Result[], context: Context, hist
   if (!result || isOldFailure(result)) return []
 
   const isAfterAction = createOrderTest(context)
-  const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note))
+  const notes = history.notes.filter((note) => isAfterAction(note) && note.at < result.at && !isRetry(note, history))
   const aftermath = { context, history, result, notes, isAfterAction, isUnusual: createUnusualTest(context) }
 
   const [ofLast = [], ...ofEarlier] = results.toReversed().map((other) => listCauses(other, aftermath))

@@ -89,7 +89,7 @@ function findLastRequest(times: readonly Micros[], from: Micros, history: Histor
 
 /** Shortens long notes, and then drops the least important steps. `ranked` has the most important first. */
 function fitToBudget(ranked: readonly Sentence[], course: Course): Told {
-  const steps = fitSentences(ranked, BUDGET_MS, (sentences) => arrange(sentences, course))
+  const steps = fitSentences(ranked, BUDGET_MS, course.history, (sentences) => arrange(sentences, course))
   const hasTooMany = steps.filter(({ kind, text }) => kind !== 'result' && text !== '').length > MAX_STEPS
   const isTooLong = getTotalMs(steps) > BUDGET_MS
 

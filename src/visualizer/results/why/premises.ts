@@ -1,7 +1,15 @@
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
-import { isRetry } from '#visualizer/captions/steps/causes.ts'
-import { getEffects, getParent, getStartOfWait, getTrigger, isLost, type History, type Note } from './history.ts'
+import {
+  getEffects,
+  getParent,
+  getStartOfWait,
+  getTrigger,
+  isLost,
+  isRetry,
+  type History,
+  type Note,
+} from './history.ts'
 
 /** Goes back from an event to the decisions that it rests on. */
 
@@ -43,7 +51,7 @@ export function getPath(event: TraceEvent, history: History): readonly TraceEven
 export function findPremises(event: TraceEvent, history: History): readonly Note[] {
   if (event.kind === 'note' && event.note in history.premises) return findNamedPremises(event, history)
 
-  const isRelated = (note: Note) => !isRetry(note) && !(event.kind === 'note' && changesSubject(event, note))
+  const isRelated = (note: Note) => !isRetry(note, history) && !(event.kind === 'note' && changesSubject(event, note))
   const related = getPrecedingNotes(event, history).filter(isRelated)
   const decision = pickDecision(related, history)
   return decision ? [decision] : []

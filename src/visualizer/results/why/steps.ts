@@ -1,5 +1,6 @@
 import type { Micros } from '#engine/simulator/protocol.ts'
 import { getIdLabel } from '#engine/simulator/protocol/labels.ts'
+import { hasTrait } from '#engine/simulator/protocol/note-traits.ts'
 import type { ResultKind, ResultRules } from '#engine/simulator/protocol/results.ts'
 import type { TraceEvent } from '#engine/simulator/trace.ts'
 import { uniqueBy } from '#engine/lib/lists.ts'
@@ -21,6 +22,8 @@ export interface Step {
   /** The engine step after which the figure shows it. */
   readonly step: number
   readonly text: string
+  /** The trace ids of the events that it tells. The step of the result, or of a scenario's caption, has none. */
+  readonly events: readonly number[]
   /** In a counterexample, a sentence on what the original does instead. */
   readonly contrast?: string | undefined
   /** The code that makes the difference. Only the marked step of a counterexample has it. */
@@ -48,7 +51,7 @@ export function listSteps(result: Result, run: Run, rules: ResultRules | undefin
 
   const causes = withToldSteps(groups, result, history)
   const steps = causes.map((cause, index) => toStep(cause, causes[index + 1]?.group, history))
-  return [...steps, { ...moment, text: conclusion, marks: result.marks }]
+  return [...steps, { ...moment, text: conclusion, events: [], marks: result.marks }]
 }
 
 function findCauses(result: Result, history: History) {
@@ -91,7 +94,8 @@ function isResultItself(group: Group, result: Result, history: History): boolean
   const isRepeatedFailover = marks.filter((mark) => mark.is === 'label' && mark.look === 'leader').length > 1
   if (isRepeatedFailover) return false
 
-  return EVENT_KINDS.has(kind) || (kind === 'lost-write' && describeGroup(group, history).endsWith(' lost.'))
+  const tellsLoss = group.some((other) => other.kind === 'note' && hasTrait(other, 'loss', history.plan.protocol))
+  return EVENT_KINDS.has(kind) || (kind === 'lost-write' && tellsLoss)
 }
 
 /** A step shows as many of its events as precede the next step. */
@@ -104,6 +108,7 @@ function toStep({ group, text }: Cause, next: Group | undefined, history: Histor
     at,
     step,
     text,
+    events: group.map(({ id }) => id),
     marks: uniqueBy(marks, (mark) => getMarkedNodes(mark).join()),
   }
 }

@@ -111,12 +111,18 @@ const engineNoteTemplates: Readonly<Record<string, string>> = {
 /** Returns the sentence for a note: an event with which a protocol or the engine explains a decision. */
 function narrateNote(event: TraceEventOf<'note'>, context: NarrationContext): string {
   const { plan } = context
-  const template = findTemplate(event, context)
-  const text = toSentence(humanizeIdsAndTimes(fillNoteTemplate(template ?? event.note, event), plan))
-  const isTimed = template !== undefined && template.includes('Ms}') && !/\bclock\b/.test(template)
-  return isTimed && hasDrifted(event, plan)
+  const text = toSentence(
+    humanizeIdsAndTimes(fillNoteTemplate(findTemplate(event, context) ?? event.note, event), plan),
+  )
+  return hasClockCaveat(event, context)
     ? `${text} These times are from ${getNodeName(plan, event.node)}’s own clock.`
     : text
+}
+
+/** Returns true if a note's sentence has to add that its durations are from a clock that drifts. */
+export function hasClockCaveat(event: TraceEventOf<'note'>, context: NarrationContext): boolean {
+  const template = findTemplate(event, context) ?? ''
+  return template.includes('Ms}') && !/\bclock\b/.test(template) && hasDrifted(event, context.plan)
 }
 
 /** A timer that is forced to fire has not run for its duration, so the sentence names none. */

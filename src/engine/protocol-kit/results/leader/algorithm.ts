@@ -58,6 +58,8 @@ export interface LeaderAlgorithm<S, N extends string = string> extends MessageRe
   describeSetback?(period: Period): string | undefined
   /** Returns how one of `nodes` has got what it lacked, between the action and `at`. */
   describeCatchUp(nodes: readonly NodeId[], at: Micros): string | undefined
+  /** The remark beside a sentence with that reason. */
+  readonly catchUpRemark?: string
 }
 
 // Servers

@@ -89,14 +89,15 @@ export function explainRecovery<S>(
   const servers = getServerIds(at, context)
   if (what.is === 'convergence') {
     const catchUp = algorithm.describeCatchUp(nodes.length > 0 ? nodes : what.changed, at)
-    return nodes.length > 1 ? { text: fact, remark: catchUp } : because(fact, catchUp)
+    if (nodes.length > 1) return { text: fact, remark: catchUp }
+    return { text: because(fact, catchUp), remark: catchUp && algorithm.catchUpRemark }
   }
   if (!request) return undefined
 
   const target = getTarget(context)
   const remark = algorithm.describeCatchUp(target === undefined ? servers : [target], at)
   const needsRepair = findUsualRequest(request, context)?.outcome !== 'ok'
-  if (!needsRepair && remark && target !== undefined) return { text: remark, remark: fact }
+  if (!needsRepair && remark && target !== undefined) return { text: remark, remark: algorithm.catchUpRemark ?? fact }
 
   const contact = needsRepair ? describeRestoredContact(statement, context, algorithm) : undefined
   return because(fact, contact ?? describeCommit(statement, context, algorithm))

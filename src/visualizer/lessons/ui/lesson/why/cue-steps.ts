@@ -11,7 +11,7 @@ const MAX_STEPS = 7
 export function listCueSteps({ plan, timeline }: Run): readonly Step[] {
   return selectKeyCues(plan).map(({ at, text, focus }) => {
     const marks = (focus?.nodes ?? []).map((node): Mark => ({ is: 'label', look: 'notice', node, text: '', since: at }))
-    return { ...timeline.momentAt(at), text, marks }
+    return { ...timeline.momentAt(at), text, events: [], marks }
   })
 }
 
