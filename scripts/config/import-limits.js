@@ -22,7 +22,8 @@ const narrowFolders = {
     imports: ['engine/kit', 'engine/code-change/schemas', 'protocols/*'],
     types: ['engine/code-change/facts'],
   },
-  'protocols/*': { imports: ['engine/kit'] },
+  'protocols/*': { imports: ['engine/kit', 'engine/result-kit'] },
+  'engine/result-kit': { imports: ['engine/simulator', 'engine/protocol-kit'] },
   'engine/kit': { imports: ['engine/simulator', 'engine/protocol-kit'] },
   'challenges/levels': { types: ['engine/simulator'] },
   // A run is opened and drawn before the checkers have loaded.
@@ -38,6 +39,7 @@ const privateFolders = {
   // Other code loads a protocol through `protocols/catalog`.
   'protocols/*': { typeUsers: ['practice'] },
   'engine/kit': { users: ['protocols'] },
+  'engine/result-kit': { users: ['protocols'] },
   'engine/protocol-kit': { users: ['engine', 'visualizer/results', 'visualizer/cli'] },
   'engine/interpreter': { users: ['engine/code-change', 'protocols/catalog'] },
   'engine/code-change': { users: ['protocols', 'visualizer/sandbox/ui', 'visualizer/results', 'visualizer/cli'] },

@@ -35,7 +35,7 @@ export function visitImports(visit) {
  * @param {string} specifier @param {string} file the importing file @param {string} root the project's folder
  */
 export function resolveImport(specifier, file, root) {
-  if (specifier === '#kit') return resolve(root, 'src/engine/kit.ts')
+  if (specifier === '#kit' || specifier === '#result-kit') return resolve(root, `src/engine/${specifier.slice(1)}.ts`)
   if (specifier.startsWith('#docs/')) return resolve(root, specifier.slice(1))
   if (specifier.startsWith('#')) return resolve(root, 'src', specifier.slice(1))
   return specifier.startsWith('.') ? resolve(dirname(file), specifier) : undefined
@@ -45,7 +45,7 @@ export function resolveImport(specifier, file, root) {
 export const toSourcePath = (file, root) => relative(resolve(root, 'src'), file).split(sep).join('/')
 
 /** A rule gets the syntax tree of one file only, so other files are scanned as text. */
-const projectImport = /\b(?:from|import|import\(|new URL\()\s*['"]([.#][^'"\n]*\.tsx?|#kit)['"]/g
+const projectImport = /\b(?:from|import|import\(|new URL\()\s*['"]([.#][^'"\n]*\.tsx?|#(?:result-)?kit)['"]/g
 
 /** @type {Map<string, string[]>} */
 const importsByFile = new Map()

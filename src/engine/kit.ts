@@ -1,5 +1,6 @@
 /**
- * `#kit`: everything that a protocol's folder imports from the rest of Faultline. The declarations have the doc comments.
+ * `#kit`: what a protocol's folder imports from the rest of Faultline. The declarations have the doc comments.
+ * The rules for the results of faults also import from `#result-kit`.
  * A helper that only one protocol needs belongs in that protocol's folder.
  */
 
@@ -220,107 +221,6 @@ export type { ScaleData, ScaleMove, ScaleTrack } from './simulator/protocol/figu
 export type { Digraph, DigraphEdge, Schedule, ScheduleColumn } from './simulator/protocol/figures/schedule.ts'
 export type { MemberNote, OutlinedSet, SetLink, SetQueue, SetsFigureData } from './simulator/protocol/figures/sets.ts'
 export type { Tree, TreeVertex } from './simulator/protocol/figures/tree.ts'
-
-// The results of faults, for `results.ts`
-export type {
-  DelayedMessage,
-  Finding,
-  Illustration,
-  NodeLabel,
-  OwnFinding,
-  Revision,
-  Statement,
-  UndeliveredMessage,
-  Wording,
-} from './simulator/protocol/results.ts'
-export {
-  definePremises,
-  type LeaderAlgorithm,
-  type ObservedRun,
-  type ResultContext,
-  type ResultRules,
-} from './protocol-kit/results/rules.ts'
-export { findNewHarm } from './protocol-kit/results/anyway.ts'
-export {
-  because,
-  describeAmnesia,
-  describeLoss,
-  describeLossCause,
-  describeObstacle,
-  describeStopped,
-  findMissing,
-  findWiped,
-  getObstacle,
-  listObstacles,
-  type Wait,
-} from './protocol-kit/results/causes.ts'
-export {
-  findNoServers,
-  getDriftPpm,
-  getNextActionTime,
-  getRunningServers,
-  getServer,
-  getServerIds,
-  getTarget,
-  isClockFault,
-} from './protocol-kit/results/context.ts'
-export { findDecisionResult } from './protocol-kit/results/decision.ts'
-export { findAwaited, illustrateMissingQuorum, illustrateWait } from './protocol-kit/results/illustrations.ts'
-export { findLongestLasting, findOnset } from './protocol-kit/results/lasting.ts'
-export { findResponse, getRunningLeaders } from './protocol-kit/results/leader/algorithm.ts'
-export { ifDecided, ifInTime, isRepeated } from './protocol-kit/results/leader/losses.ts'
-export {
-  explainOtherValue,
-  explainWithLeader,
-  reviewWithLeader,
-  withGuarantee,
-} from './protocol-kit/results/leader/rules.ts'
-export { findFailingElections } from './protocol-kit/results/leader/stalls.ts'
-export {
-  findNextArrival,
-  getArrivals,
-  getCopy,
-  getDropped,
-  getEvents,
-  getField,
-  getNewLosses,
-} from './protocol-kit/results/messages.ts'
-export {
-  aboutEvent,
-  findNoteAtArrival,
-  findNoteBeforeResult,
-  getNewNotes,
-  getNotesOfRequest,
-  getNotesUntil,
-  getPeer,
-  getPeers,
-  measureLateness,
-} from './protocol-kit/results/notes.ts'
-export { describeMissingQuorum, describeQuorum, getRepliers, type Quorum } from './protocol-kit/results/quorum.ts'
-export {
-  explainDelay,
-  explainLostRequest,
-  explainLostResponse,
-  explainUnmetNeed,
-  findUsualRequest,
-  getEndOfWait,
-  getRequestReceivers,
-} from './protocol-kit/results/requests.ts'
-export { findNoteOnPath, getResponsePath } from './protocol-kit/results/response-path.ts'
-export {
-  describeNoteTiming,
-  describeTimeoutCause,
-  describeTiming,
-  formatTimingFault,
-} from './protocol-kit/results/timing.ts'
-export {
-  explainToleratedMessage,
-  findNoteAtCopy,
-  ifResent,
-  isIdle,
-  type MessageReasons,
-} from './protocol-kit/results/tolerance.ts'
-export { explainRuleOff, explainUnsafeStep, findReadAt, type UnsafeSteps } from './protocol-kit/results/unsafe.ts'
 
 // Lists and text
 export { findCycle, findCycleThroughEdge } from './lib/cycles.ts'

@@ -1,4 +1,5 @@
-import type { Config, Micros, NodeId, ResultContext, Statement } from '#kit'
+import type { Config, Micros, NodeId } from '#kit'
+import type { ResultContext, Statement } from '#result-kit'
 import { DEFAULT_KEY } from './client.ts'
 import { getJumpSinceGrant, type ServerState } from './server.ts'
 import type { NoteName } from './spec.ts'

@@ -1,20 +1,18 @@
+import { findCycle, type Micros, type NodeId } from '#kit'
 import {
   because,
   describeAmnesia,
   describeLossCause,
   describeStopped,
-  findCycle,
   findMissing,
   getField,
   getNextActionTime,
   getRunningServers,
-  type Micros,
-  type NodeId,
   type ResultContext,
   type OwnFinding,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { State } from './deadlock-handling.ts'
 import { formatCycle, getTxnName, getTxnNumber, getWaitForEdges, type AttemptName } from './lock-table.ts'
 import { getRequestedKey, isAttemptInProgress } from './site.ts'

@@ -1,14 +1,5 @@
-import {
-  because,
-  getTarget,
-  isSameJsonValue,
-  type Micros,
-  type NodeId,
-  type OperationRecord,
-  type ResultContext,
-  type Statement,
-  type Wording,
-} from '#kit'
+import { isSameJsonValue, type Micros, type NodeId, type OperationRecord } from '#kit'
+import { because, getTarget, type ResultContext, type Statement, type Wording } from '#result-kit'
 import type { State } from './coordinator.ts'
 import { DEFAULT_KEY, getTimestampSource, type Config, type NoteName } from './spec.ts'
 import { formatVersionNumber, getIssuer, isNewer, isTimestamp, type VersionTag } from './versioned-values.ts'

@@ -1,22 +1,19 @@
+import { countWithNoun, formatAll, type Micros, type NodeState } from '#kit'
 import {
-  countWithNoun,
   definePremises,
   explainRuleOff,
   findDecisionResult,
   findMissing,
   findNoteAtCopy,
-  formatAll,
   getField,
   isClockFault,
   listObstacles,
-  type Micros,
-  type NodeState,
   type ResultContext,
   type ResultRules,
   type UndeliveredMessage,
   type Wait,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getPhaseMessages, getQuorumSize, type Config, type NoteName, type State } from '../server.ts'
 
 type Context = ResultContext<State, Config, NoteName>

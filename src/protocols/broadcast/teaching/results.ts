@@ -1,4 +1,14 @@
 import {
+  getOtherMembers,
+  majorityOf,
+  formatAll,
+  plural,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type NoteEvent,
+} from '#kit'
+import {
   because,
   describeAmnesia,
   describeLossCause,
@@ -13,24 +23,16 @@ import {
   getField,
   getNewLosses,
   getNextActionTime,
-  getOtherMembers,
   getRunningServers,
   getServer,
   getServerIds,
   getTarget,
   isClockFault,
   listObstacles,
-  majorityOf,
   measureLateness,
-  formatAll,
-  plural,
   type DelayedMessage,
   type Finding,
   type Illustration,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -39,7 +41,7 @@ import {
   type UndeliveredMessage,
   type Wait,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { Entry } from '../process.ts'
 import type { State } from '../protocol.ts'
 import {

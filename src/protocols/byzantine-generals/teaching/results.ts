@@ -1,6 +1,6 @@
+import { countWithNoun, plural, type Micros, type NodeId, type NodeState } from '#kit'
 import {
   because,
-  countWithNoun,
   describeAmnesia,
   describeLossCause,
   describeStopped,
@@ -13,17 +13,13 @@ import {
   getServerIds,
   getTarget,
   isClockFault,
-  plural,
-  type Micros,
-  type NodeId,
-  type NodeState,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { Config, NoteName } from '../general.ts'
 import type { State } from '../invariants.ts'
 import { countPlans, listValues, listVotes } from '../oral-messages.ts'

@@ -1,3 +1,4 @@
+import type { Micros, NoteEvent, OperationRecord } from '#kit'
 import {
   because,
   definePremises,
@@ -17,16 +18,13 @@ import {
   getResponsePath,
   getTarget,
   type Finding,
-  type Micros,
-  type NoteEvent,
-  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../protocol.ts'
 import { formatValue, type Config, type NoteName } from '../spec.ts'
 

@@ -1,4 +1,13 @@
 import {
+  plural,
+  type Config,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type NoteEvent,
+  type OperationRecord,
+} from '#kit'
+import {
   because,
   describeLossCause,
   describeObstacle,
@@ -19,22 +28,15 @@ import {
   getRequestReceivers,
   getRunningServers,
   ifResent,
-  plural,
-  type Config,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
-  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Revision,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import type { NoteName, State } from '../nodes.ts'
 
 type Context = ResultContext<State, Config, NoteName>

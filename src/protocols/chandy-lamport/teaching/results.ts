@@ -1,3 +1,4 @@
+import { isSameJsonValue, type Micros, type NodeId } from '#kit'
 import {
   aboutEvent,
   because,
@@ -10,10 +11,7 @@ import {
   getCopy,
   getField,
   getNotesUntil,
-  isSameJsonValue,
   type Finding,
-  type Micros,
-  type NodeId,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -21,7 +19,7 @@ import {
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { Config, NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

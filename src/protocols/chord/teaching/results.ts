@@ -1,3 +1,4 @@
+import { msToMicros, type Config, type Micros, type NodeId, type NoteEvent, type TraceEvent } from '#kit'
 import {
   because,
   describeTimeoutCause,
@@ -8,21 +9,15 @@ import {
   getDriftPpm,
   getRunningServers,
   getTarget,
-  msToMicros,
-  type Config,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
-  type TraceEvent,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getOwnId } from '../identifier-ring.ts'
 import { getLiveSuccessor, isUnsuspected, type Message, type NoteName, type State } from '../protocol.ts'
 

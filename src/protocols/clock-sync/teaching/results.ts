@@ -1,7 +1,7 @@
+import { countWithNoun, plural, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
-  countWithNoun,
   describeLoss,
   describeLossCause,
   describeStopped,
@@ -18,17 +18,13 @@ import {
   getTarget,
   isClockFault,
   listObstacles,
-  plural,
-  type Micros,
-  type NodeId,
   type NodeLabel,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../protocol.ts'
 import { formatMs, formatSignedMs, getMinDelaysMs, type Config, type NoteName } from '../spec.ts'
 

@@ -1,4 +1,5 @@
-import type { Config, OwnFinding, ResultContext, ResultRules } from '#kit'
+import type { Config } from '#kit'
+import type { OwnFinding, ResultContext, ResultRules } from '#result-kit'
 import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,3 +1,4 @@
+import { isSameJsonValue, sum, type ConfigOf, type Micros, type NodeId, type OperationRecord } from '#kit'
 import {
   because,
   explainRuleOff,
@@ -7,19 +8,13 @@ import {
   getNextActionTime,
   getRunningServers,
   ifResent,
-  isSameJsonValue,
-  sum,
-  type ConfigOf,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import { formatValues, joinStates } from '../data-types.ts'
 import type { NoteName, spec, State } from '../replica.ts'
 

@@ -1,3 +1,4 @@
+import { msToMicros, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   describeTimeoutCause,
@@ -7,13 +8,11 @@ import {
   getNotesUntil,
   getTarget,
   isClockFault,
-  msToMicros,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
-} from '#kit'
+} from '#result-kit'
 import type { Config, NoteName, State } from '../member.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,3 +1,4 @@
+import { getNoteNames, type ByNote, type Micros, type NodeId, type NodeState, type NoteEvent } from '#kit'
 import {
   because,
   definePremises,
@@ -13,23 +14,17 @@ import {
   getEvents,
   getField,
   getNewLosses,
-  getNoteNames,
   getNotesUntil,
   getRunningServers,
   isClockFault,
-  type ByNote,
   type Finding,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Revision,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import { isInElection, type State } from '../protocol.ts'
 import type { Config, NoteName } from '../spec.ts'
 

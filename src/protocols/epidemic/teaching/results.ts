@@ -1,19 +1,16 @@
+import type { Micros, NodeId, NodeState, NoteEvent } from '#kit'
 import {
   definePremises,
   describeLossCause,
   findOnset,
   getRunningServers,
   isClockFault,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { Config, Message, NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,6 +1,6 @@
+import { countWithNoun, plural, type Micros, type NodeId, type NodeState } from '#kit'
 import {
   because,
-  countWithNoun,
   definePremises,
   describeObstacle,
   describeTiming,
@@ -8,15 +8,11 @@ import {
   findDecisionResult,
   getRunningServers,
   isClockFault,
-  plural,
-  type Micros,
-  type NodeId,
-  type NodeState,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import { getSchedule, type Config, type Message, type NoteName, type State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,3 +1,4 @@
+import { msToMicros, type NodeId, type NodeState, type NoteEvent, type TraceEventOf } from '#kit'
 import {
   aboutEvent,
   because,
@@ -15,17 +16,12 @@ import {
   getPeers,
   getRunningServers,
   isClockFault,
-  msToMicros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
-  type TraceEventOf,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../server.ts'
 import type { Config, NoteName } from '../spec.ts'
 

@@ -1,3 +1,4 @@
+import { msToMicros, type Config, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   because,
   definePremises,
@@ -9,12 +10,7 @@ import {
   getField,
   getNotesOfRequest,
   isClockFault,
-  msToMicros,
-  type Config,
   type Finding,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
@@ -23,7 +19,7 @@ import {
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { DEFAULT_KEY, type ClientState } from '../client.ts'
 import { describeEarlyExpiry, describeJump, explainExtendedLease } from '../clock-jumps.ts'
 import type { ServerState } from '../server.ts'

@@ -1,3 +1,4 @@
+import type { Micros, NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
@@ -13,14 +14,12 @@ import {
   getServerIds,
   getTarget,
   isClockFault,
-  type Micros,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultRules,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getBlocks, type Block, type Context } from '../blocks.ts'
 import type { State } from '../deadlock-handling.ts'
 import { getTxnName } from '../lock-table.ts'

@@ -1,6 +1,6 @@
+import { countWithNoun, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   because,
-  countWithNoun,
   describeLossCause,
   explainRuleOff,
   findLongestLasting,
@@ -14,15 +14,12 @@ import {
   getTarget,
   isClockFault,
   measureLateness,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import {
   formatVector,
   getLatestCheckpoint,

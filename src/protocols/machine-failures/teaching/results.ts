@@ -1,14 +1,12 @@
+import { countWithNoun, type Config, type NodeState } from '#kit'
 import {
-  countWithNoun,
   describeStopped,
   getDriftPpm,
   getTarget,
-  type Config,
-  type NodeState,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
-} from '#kit'
+} from '#result-kit'
 import { getServices, isServiceUp, type NoteName, type State } from '../rack.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,7 +1,7 @@
+import { countWithNoun, joinWithAnd, msToMicros, type Micros, type NodeId, type NodeState, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
-  countWithNoun,
   definePremises,
   describeLoss,
   describeLossCause,
@@ -16,12 +16,6 @@ import {
   getNotesUntil,
   getServerIds,
   isClockFault,
-  joinWithAnd,
-  msToMicros,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
@@ -29,7 +23,7 @@ import {
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { listTasks, type CoordinatorState } from '../coordinator.ts'
 import type { State } from '../protocol.ts'
 import { formatTask, type Config, type NoteName } from '../spec.ts'

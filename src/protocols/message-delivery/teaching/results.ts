@@ -1,6 +1,6 @@
+import { chunkedListSlice, isSameJsonValue, type Micros } from '#kit'
 import {
   because,
-  chunkedListSlice,
   describeLossCause,
   formatTimingFault,
   explainLostResponse,
@@ -12,15 +12,13 @@ import {
   getNewLosses,
   getNotesOfRequest,
   getNotesUntil,
-  isSameJsonValue,
-  type Micros,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { ServerState } from '../server.ts'
 import type { Config, NoteName } from '../spec.ts'
 

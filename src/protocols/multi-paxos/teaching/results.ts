@@ -1,3 +1,4 @@
+import { majorityOf, type Micros, type NodeState } from '#kit'
 import {
   because,
   definePremises,
@@ -13,18 +14,15 @@ import {
   ifInTime,
   ifResent,
   isRepeated,
-  majorityOf,
   reviewWithLeader,
   withGuarantee,
   type LeaderAlgorithm,
-  type Micros,
-  type NodeState,
   type OwnFinding,
   type Quorum,
   type ResultContext,
   type ResultRules,
   type Statement,
-} from '#kit'
+} from '#result-kit'
 import type { Txn } from '../log.ts'
 import type { State } from '../protocol.ts'
 import { isLeader } from '../server.ts'

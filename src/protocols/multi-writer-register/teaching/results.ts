@@ -1,3 +1,4 @@
+import { isSameJsonValue, msToMicros, type Micros, type NodeId, type OperationRecord } from '#kit'
 import {
   because,
   definePremises,
@@ -9,17 +10,12 @@ import {
   getField,
   getRunningServers,
   getServerIds,
-  isSameJsonValue,
-  msToMicros,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type OperationRecord,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../protocol.ts'
 import { DEFAULT_KEY, usesCommitWait, type Config, type KeyedVersion, type NoteName } from '../spec.ts'
 import { formatAssignment, mergeVersion, type Version } from '../versions.ts'

@@ -1,3 +1,4 @@
+import type { Micros, NodeId, NodeState, NoteEvent } from '#kit'
 import {
   because,
   definePremises,
@@ -25,10 +26,6 @@ import {
   illustrateWait,
   isClockFault,
   type Illustration,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -36,7 +33,7 @@ import {
   type UndeliveredMessage,
   type Wait,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { findDeadlock, getPermissionsNeeded, getPhase, getWaitForEdges, type State } from '../invariants.ts'
 import { usesClocks } from '../settings.ts'
 import type { Config, NoteName } from '../spec.ts'

@@ -1,3 +1,4 @@
+import { sum, type Micros, type NodeId, type NodeState, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
@@ -14,18 +15,13 @@ import {
   getNotesUntil,
   getRunningServers,
   getTarget,
-  sum,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { diffBlockChains, findBlockById } from '../block-tree.ts'
 import type { Config, Message, NoteName, State } from '../miner.ts'
 

@@ -1,3 +1,4 @@
+import { msToMicros, plural, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   because,
   describeLossCause,
@@ -16,20 +17,15 @@ import {
   getRunningServers,
   getTarget,
   ifResent,
-  msToMicros,
-  plural,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Revision,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getPartitionForKey, getPartitionHosts, toNodeId } from '../database.ts'
 import { isServing, type State } from '../host.ts'
 import type { Config, NoteName } from '../spec.ts'

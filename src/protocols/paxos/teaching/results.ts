@@ -1,4 +1,14 @@
 import {
+  formatFlatValue,
+  getNoteNames,
+  majorityOf,
+  plural,
+  type ByNote,
+  type Config,
+  type Micros,
+  type NodeId,
+} from '#kit'
+import {
   aboutEvent,
   because,
   definePremises,
@@ -11,22 +21,14 @@ import {
   explainToleratedMessage,
   findResponse,
   findUsualRequest,
-  formatFlatValue,
   getNewNotes,
-  getNoteNames,
   getNotesOfRequest,
   getRequestReceivers,
   getRunningServers,
   getServerIds,
   ifDecided,
   illustrateMissingQuorum,
-  majorityOf,
-  plural,
-  type ByNote,
-  type Config,
   type Finding,
-  type Micros,
-  type NodeId,
   type OwnFinding,
   type Quorum,
   type ResultContext,
@@ -34,7 +36,7 @@ import {
   type Revision,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

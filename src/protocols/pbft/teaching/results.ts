@@ -1,3 +1,4 @@
+import type { Micros, NodeId } from '#kit'
 import {
   because,
   definePremises,
@@ -21,8 +22,6 @@ import {
   withGuarantee,
   type Finding,
   type LeaderAlgorithm,
-  type Micros,
-  type NodeId,
   type OwnFinding,
   type Quorum,
   type ResultContext,
@@ -31,7 +30,7 @@ import {
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { isChangingView, type State } from '../replica.ts'
 import { getPrimary, getQuorumSize, type Config, type NoteName, type Request } from '../spec.ts'
 

@@ -1,5 +1,5 @@
+import { chunkedListSlice, type Micros, type NodeState, type OperationRecord } from '#kit'
 import {
-  chunkedListSlice,
   describeLossCause,
   findResponse,
   getEndOfWait,
@@ -7,12 +7,9 @@ import {
   getRequestReceivers,
   getRunningServers,
   type Finding,
-  type Micros,
-  type NodeState,
-  type OperationRecord,
   type ResultContext,
   type Statement,
-} from '#kit'
+} from '#result-kit'
 import { hasLog, isPrimary, type State } from '../server.ts'
 import type { Config, NoteName } from '../spec.ts'
 

@@ -1,4 +1,4 @@
-import { definePremises, findReadAt, type ResultRules, type Statement } from '#kit'
+import { definePremises, findReadAt, type ResultRules, type Statement } from '#result-kit'
 import { results as controller } from '../failover/controller/results.ts'
 import { results as election } from '../failover/election/results.ts'
 import { results as lease } from '../failover/lease/results.ts'

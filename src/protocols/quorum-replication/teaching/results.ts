@@ -1,3 +1,4 @@
+import { getNoteNames, type ByNote, type Micros, type NodeId, type NoteEvent, type OperationRecord } from '#kit'
 import {
   because,
   describeNoteTiming,
@@ -11,24 +12,18 @@ import {
   findWiped,
   getArrivals,
   getField,
-  getNoteNames,
   getNotesOfRequest,
   getServerIds,
   listObstacles,
-  type ByNote,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
-  type OperationRecord,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Revision,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import {
   describeClocks,
   explainLowerTimestamp,

@@ -1,6 +1,6 @@
+import { chunkedListSlice, majorityOf, type Micros, type NodeId, type NodeState } from '#kit'
 import {
   because,
-  chunkedListSlice,
   definePremises,
   explainRuleOff,
   explainToleratedMessage,
@@ -17,14 +17,10 @@ import {
   ifDecided,
   ifInTime,
   ifResent,
-  majorityOf,
   reviewWithLeader,
   withGuarantee,
   type LeaderAlgorithm,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NodeState,
   type OwnFinding,
   type Quorum,
   type ResultContext,
@@ -32,7 +28,7 @@ import {
   type Statement,
   type UnsafeSteps,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getEntriesAfterSnapshot, getLastIncludedIndex } from '../log.ts'
 import type { State } from '../server.ts'
 import type { Config, NoteName, On } from '../spec.ts'

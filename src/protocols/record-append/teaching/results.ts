@@ -1,3 +1,4 @@
+import type { Config, Micros, NodeState } from '#kit'
 import {
   because,
   describeLossCause,
@@ -11,17 +12,14 @@ import {
   getNotesUntil,
   getRequestReceivers,
   getServerIds,
-  type Config,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeState,
   type ObservedRun,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import type { NoteName, State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

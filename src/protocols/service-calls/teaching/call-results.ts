@@ -1,3 +1,4 @@
+import { msToMicros, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   because,
   describeLossCause,
@@ -10,13 +11,9 @@ import {
   getRunningServers,
   getServerIds,
   getTarget,
-  msToMicros,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type OwnFinding,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import { getAnswers, type Context } from './overload-results.ts'
 import type { State } from '../server.ts'
 import type { NoteName } from '../spec.ts'

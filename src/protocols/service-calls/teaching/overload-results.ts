@@ -1,18 +1,13 @@
+import { countWithNoun, plural, type Micros, type NodeId, type NodeState, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
-  countWithNoun,
   getNextActionTime,
   getNotesUntil,
-  plural,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../server.ts'
 import type { Config, NoteName } from '../spec.ts'
 

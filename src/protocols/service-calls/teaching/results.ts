@@ -1,3 +1,4 @@
+import { memoizeWeak, msToMicros, type Micros, type NodeId } from '#kit'
 import {
   because,
   describeLossCause,
@@ -14,19 +15,15 @@ import {
   ifResent,
   isClockFault,
   isIdle,
-  memoizeWeak,
-  msToMicros,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
   type ObservedRun,
   type OwnFinding,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import {
   describeCallTiming,
   findRetry,

@@ -1,3 +1,4 @@
+import { plural, type Micros, type NodeId } from '#kit'
 import {
   because,
   describeLossCause,
@@ -11,16 +12,13 @@ import {
   getNextActionTime,
   getResponsePath,
   ifResent,
-  plural,
   type MessageReasons,
-  type Micros,
-  type NodeId,
   type ResultContext,
   type ResultRules,
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { State } from '../nodes.ts'
 import { getShardForKey } from '../placement.ts'
 import type { Config, NoteName } from '../spec.ts'

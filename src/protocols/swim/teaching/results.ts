@@ -1,5 +1,5 @@
+import { areConnected, msToMicros, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
-  areConnected,
   because,
   definePremises,
   describeObstacle,
@@ -16,16 +16,12 @@ import {
   getRunningServers,
   getTarget,
   isClockFault,
-  msToMicros,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getEntry, type Config, type NoteName, type State } from '../member.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,3 +1,4 @@
+import { getNoteNames, type ByNote, type NoteEvent } from '#kit'
 import {
   because,
   describeLossCause,
@@ -9,12 +10,9 @@ import {
   findUsualRequest,
   getField,
   getNewNotes,
-  getNoteNames,
   getNotesOfRequest,
   getObstacle,
-  type ByNote,
   type Finding,
-  type NoteEvent,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
@@ -22,7 +20,7 @@ import {
   type Statement,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { ClientState } from '../client.ts'
 import type { State } from '../database.ts'
 import type { Config, IsolationLevel, NoteName } from '../spec.ts'

@@ -1,3 +1,4 @@
+import { isSameJsonValue, msToMicros, type Micros, type NodeState } from '#kit'
 import {
   because,
   describeObstacle,
@@ -10,16 +11,12 @@ import {
   getObstacle,
   getRunningServers,
   isClockFault,
-  isSameJsonValue,
-  msToMicros,
-  type Micros,
-  type NodeState,
   type OwnFinding,
   type ResultContext,
   type ResultRules,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getMessageName, getMissingMessages, type Config, type NoteName, type State } from '../protocol.ts'
 
 type Context = ResultContext<State, Config, NoteName>

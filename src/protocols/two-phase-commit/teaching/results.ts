@@ -1,3 +1,4 @@
+import type { NodeId, NoteEvent } from '#kit'
 import {
   because,
   definePremises,
@@ -14,15 +15,13 @@ import {
   getRequestReceivers,
   getRunningServers,
   type Finding,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultRules,
   type Revision,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import type { Config, NoteName } from '../spec.ts'
 import {
   findInDoubt,

@@ -1,3 +1,4 @@
+import { memoizeWeak, plural, type ByNote, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   aboutEvent,
   because,
@@ -16,18 +17,12 @@ import {
   getRunningServers,
   getServer,
   measureLateness,
-  memoizeWeak,
-  plural,
-  type ByNote,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultContext,
   type UndeliveredMessage,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { findRecord } from '../disk.ts'
 import type { Config, NoteName } from '../spec.ts'
 import type { State } from '../two-phase.ts'

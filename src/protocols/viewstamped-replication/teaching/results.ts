@@ -1,35 +1,37 @@
 import {
+  getNoteNames,
+  majorityOf,
+  plural,
+  type ByNote,
+  type Config,
+  type Micros,
+  type NodeId,
+  type NodeState,
+} from '#kit'
+import {
   aboutEvent,
   because,
   definePremises,
   explainWithLeader,
   findFailingElections,
   getNextActionTime,
-  getNoteNames,
   getNotesUntil,
   getRequestReceivers,
   getRunningServers,
   ifDecided,
   ifInTime,
   ifResent,
-  majorityOf,
   measureLateness,
-  plural,
   reviewWithLeader,
   withGuarantee,
-  type ByNote,
-  type Config,
   type LeaderAlgorithm,
-  type Micros,
-  type NodeId,
-  type NodeState,
   type OwnFinding,
   type Quorum,
   type ResultContext,
   type ResultRules,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { getStatus, type NoteName, type State } from '../server.ts'
 
 type Context = ResultContext<State, Config, NoteName>

@@ -1,4 +1,13 @@
 import {
+  msToMicros,
+  plural,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type NoteEvent,
+  type OperationRecord,
+} from '#kit'
+import {
   because,
   describeObstacle,
   describeStopped,
@@ -16,21 +25,14 @@ import {
   getNotesUntil,
   getRunningServers,
   ifResent,
-  msToMicros,
-  plural,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NodeState,
-  type NoteEvent,
-  type OperationRecord,
   type OwnFinding,
   type ResultRules,
   type Revision,
   type Statement,
   type UndeliveredMessage,
-} from '#kit'
+} from '#result-kit'
 import { getMinIsr } from '../../ack/in-sync.ts'
 import type { Config, NoteName } from '../../spec.ts'
 import {

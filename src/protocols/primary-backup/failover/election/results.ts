@@ -1,3 +1,4 @@
+import { getNoteNames, majorityOf, type ByNote, type Micros, type NodeId, type NodeState } from '#kit'
 import {
   because,
   describeMissingQuorum,
@@ -10,21 +11,15 @@ import {
   getField,
   getNewLosses,
   getNextActionTime,
-  getNoteNames,
   getNotesUntil,
   getRunningLeaders,
   getRunningServers,
   getServerIds,
   getTarget,
   ifInTime,
-  majorityOf,
   reviewWithLeader,
-  type ByNote,
   type Finding,
   type LeaderAlgorithm,
-  type Micros,
-  type NodeId,
-  type NodeState,
   type OwnFinding,
   type Quorum,
   type ResultContext,
@@ -32,7 +27,7 @@ import {
   type Revision,
   type Statement,
   type Wording,
-} from '#kit'
+} from '#result-kit'
 import { hasLog, isPrimary } from '../../server.ts'
 import { getVoters, getWriteMajority, parseServerList } from './members.ts'
 import type { State } from './server.ts'

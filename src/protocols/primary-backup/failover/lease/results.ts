@@ -1,3 +1,4 @@
+import { msToMicros, type Micros, type NodeId, type NoteEvent } from '#kit'
 import {
   because,
   describeStopped,
@@ -13,17 +14,13 @@ import {
   getRunningServers,
   getTarget,
   ifResent,
-  msToMicros,
   type Finding,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type ObservedRun,
   type OwnFinding,
   type ResultRules,
   type Statement,
-} from '#kit'
+} from '#result-kit'
 import { hasLog } from '../../server.ts'
 import type { Config, NoteName } from '../../spec.ts'
 import {

@@ -1,6 +1,6 @@
+import { countWithNoun, msToMicros, plural, type Micros, type NodeId, type NoteEvent, type TraceEventOf } from '#kit'
 import {
   because,
-  countWithNoun,
   describeMissingQuorum,
   describeTimeoutCause,
   explainOtherValue,
@@ -12,17 +12,11 @@ import {
   getNotesUntil,
   getRunningServers,
   ifResent,
-  msToMicros,
-  plural,
   type MessageReasons,
-  type Micros,
-  type NodeId,
-  type NoteEvent,
   type OwnFinding,
   type ResultRules,
   type Statement,
-  type TraceEventOf,
-} from '#kit'
+} from '#result-kit'
 import type { Config, NoteName } from '../../spec.ts'
 import {
   explainUnreachedPrimary,
